@@ -106,7 +106,8 @@ public final class Bench implements AutoCloseable {
 
   /** Runs the measured part; blocks until it is over. */
   public BenchResult run(Progress progress) throws InterruptedException {
-    long start = System.nanoTime() + LEAD_NANOS;
+    // A closed loop begins at once: with a lead it would work for longer than is counted.
+    long start = System.nanoTime() + (load.closedLoop() ? 0 : LEAD_NANOS);
     List<CompletableFuture<Void>> parts = begin(start, start + load.duration().toNanos());
     Totals totals = new Totals();
     boolean over = false;
