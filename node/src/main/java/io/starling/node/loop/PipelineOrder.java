@@ -142,6 +142,9 @@ final class PipelineOrder {
    * @param refuse gets those whose time is up
    */
   void tryAgain(long nowNanos, Consumer<Attempt> attempt, Consumer<Attempt> refuse) {
+    if (waiting.isEmpty()) {
+      return;
+    }
     BitSet unserved = new BitSet();
     round++;
     for (Attempt each : List.copyOf(waiting.values())) {

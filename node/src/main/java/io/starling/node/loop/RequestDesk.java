@@ -431,6 +431,9 @@ public final class RequestDesk {
 
   /** Lets go of all that is answered: one that waits long must not keep others in memory. */
   private void expireUnderWay(Now now) {
+    if (underWay.isEmpty()) {
+      return;
+    }
     underWay.removeIf(Attempt::isAnswered);
     List<Attempt> late =
         underWay.stream().filter(attempt -> attempt.isLate(now.monotonicNanos())).toList();
