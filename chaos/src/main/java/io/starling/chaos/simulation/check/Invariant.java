@@ -13,6 +13,7 @@ public enum Invariant {
   I11("a primary that opens holds every committed entry"),
   I12("a segment is served soon while a majority of its members is well"),
   I13("no node goes back behind an epoch in which it has said something that others rely on"),
+  I14("no request goes round in a circle, whatever nodes believe of who leads"),
   CODE("no node fails by itself");
 
   private final String statement;

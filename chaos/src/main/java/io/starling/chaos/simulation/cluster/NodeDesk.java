@@ -1,5 +1,7 @@
 package io.starling.chaos.simulation.cluster;
 
+import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.gossip.agreement.AgreementMessage.Decided;
 import io.starling.node.loop.RequestDesk;
 import io.starling.node.metrics.LoopCounter;
@@ -12,6 +14,8 @@ import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +32,10 @@ final class NodeDesk implements RequestDesk.Surroundings {
   private final Surroundings surroundings;
   private final NodeProcess process;
   private final RequestDesk desk;
+
+  /** Requests of this node's own clients that have no answer yet, each known by its very words. */
+  private final List<List<byte[]>> asked = new ArrayList<>();
+
   private boolean triesAgain;
 
   NodeDesk(Machine machine, Surroundings surroundings, NodeProcess process, long incarnation) {
@@ -45,16 +53,41 @@ final class NodeDesk implements RequestDesk.Surroundings {
 
   /** Takes a request of a client. */
   void ask(SegmentRequest request, ReplyReceiver client) {
+    // Arrays are equal only to themselves: the same question, asked once more, is another request.
+    List<byte[]> words = request.arguments().stream().map(byte[]::clone).toList();
+    asked.add(words);
     desk.serve(
-        request, reply -> client.receive(surroundings.sabotage().reply(reply)), machine.now());
+        new SegmentRequest(request.segment(), words, request.levels(), request.connection()),
+        reply -> {
+          asked.remove(words);
+          client.receive(surroundings.sabotage().reply(reply));
+        },
+        machine.now());
   }
 
   /** Takes what another node forwards, or its answer. */
   void receive(NodeId from, ForwardMessage message) {
     if (message instanceof Forward forward) {
-      desk.serveForwarded(from, forward, machine.now());
+      serve(from, forward);
     } else {
       desk.answered(message, machine.now());
+    }
+  }
+
+  private void serve(NodeId from, Forward forward) {
+    SegmentRequest request = forward.request();
+    if (asked.contains(request.arguments())) {
+      throw new InvariantViolatedException(
+          Invariant.I14, request.segment(), from + " sends " + machine + " its own request");
+    }
+    if (surroundings.sabotage().forwardsWhatWasForwarded()) {
+      ReplyReceiver back =
+          reply -> {
+            boolean unused = send(from, new ForwardMessage.Answer(forward.id(), reply));
+          };
+      desk.serve(request, back, machine.now());
+    } else {
+      desk.serveForwarded(from, forward, machine.now());
     }
   }
 

@@ -81,6 +81,11 @@ public interface Sabotage {
     return meant;
   }
 
+  /** Whether a node takes what another one forwards for the request of a client. */
+  default boolean forwardsWhatWasForwarded() {
+    return false;
+  }
+
   /** Whether a request is sent again whose outcome is unknown. */
   default boolean repeatsWhatMayHaveHappened() {
     return false;

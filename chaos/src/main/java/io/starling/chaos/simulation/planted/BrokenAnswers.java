@@ -49,6 +49,14 @@ final class BrokenAnswers {
     }
   }
 
+  /** Each node sends a request to whom it takes for the primary, wherever it has come from. */
+  static final class PassesOn implements Sabotage {
+    @Override
+    public boolean forwardsWhatWasForwarded() {
+      return true;
+    }
+  }
+
   /** What is unknown is tried again. */
   static final class AsksAgain implements Sabotage {
     @Override

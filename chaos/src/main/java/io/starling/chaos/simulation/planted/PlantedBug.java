@@ -119,7 +119,8 @@ public enum PlantedBug {
   FORGOTTEN_EPOCH(
       "I13",
       "a member speaks in an epoch that is not on its disk",
-      BrokenAgreement.KeepsEpochsInMind::new);
+      BrokenAgreement.KeepsEpochsInMind::new),
+  FORWARDED_AGAIN("I14", "a node forwards what was forwarded to it", BrokenAnswers.PassesOn::new);
 
   private final String guarded;
   private final String story;

@@ -124,7 +124,13 @@ public enum Scenario {
       "who has just become a member and leads loses power, and another one takes over",
       4,
       PlantedBug.COUNTED_BEFORE_THE_STORE_IS_SYNCED,
-      Scripts::moveToWhoLosesPower);
+      Scripts::moveToWhoLosesPower),
+  ENDLESS_FORWARDS(
+      "Redis-Raft",
+      "the primary changes again and again, and two nodes take each other for it",
+      3,
+      PlantedBug.FORWARDED_AGAIN,
+      Scripts::passTheRoleToWhoHearsOfItLate);
 
   /** Those in which a segment has one copy, so that nothing makes up for its loss. */
   private static final Set<Scenario> ALONE =

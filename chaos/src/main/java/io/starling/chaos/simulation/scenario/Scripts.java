@@ -233,6 +233,23 @@ final class Scripts {
     }
   }
 
+  /** The former primary knows first, and its clients go on asking it. */
+  static void passTheRoleToWhoHearsOfItLate(Stage stage) {
+    for (int i = 0; i < TIMES; i++) {
+      stage.await("in sync", () -> stage.health().whyNotInSync() == null);
+      Machine primary = stage.primary(SEGMENT);
+      Machine next = stage.backups(SEGMENT).get(i % 2);
+      long before = stage.latest(SEGMENT).epoch();
+      stage.atNext(ReplicaEvent.HandingOver.class, () -> stage.isolate(List.of(next)));
+      stage.move(SEGMENT, next.id(), stage.latest(SEGMENT).members());
+      stage.await("moved", () -> hasMoved(stage, before));
+      stage.pass(MOMENT);
+      stage.heal();
+      stage.writeByWayOf(primary, SEGMENT);
+      stage.use(SOME);
+    }
+  }
+
   static void moveToWhoRestarts(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
       Machine newcomer = stage.outsider(SEGMENT);

@@ -285,13 +285,24 @@ public final class Stage {
   public void write(Machine machine, int segment) {
     NodeProcess process = machine.process();
     if (process != null) {
-      List<byte[]> words =
-          Stream.of("SET", "staged", Long.toString(queue.nowNanos()))
-              .map(word -> word.getBytes(US_ASCII))
-              .toList();
-      process.submit(
-          new SegmentRequest(segment, words, Levels.DEFAULT), reply -> {}, refusal -> {});
+      process.submit(stagedWrite(segment), reply -> {}, refusal -> {});
     }
+  }
+
+  /** The same as a client that knows nothing of primaries: the machine has to find who serves. */
+  public void writeByWayOf(Machine machine, int segment) {
+    NodeProcess process = machine.process();
+    if (process != null) {
+      process.ask(stagedWrite(segment), reply -> {});
+    }
+  }
+
+  private SegmentRequest stagedWrite(int segment) {
+    List<byte[]> words =
+        Stream.of("SET", "staged", Long.toString(queue.nowNanos()))
+            .map(word -> word.getBytes(US_ASCII))
+            .toList();
+    return new SegmentRequest(segment, words, Levels.DEFAULT);
   }
 
   /** Every link is whole again. */
