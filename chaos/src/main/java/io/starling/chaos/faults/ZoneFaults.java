@@ -20,7 +20,7 @@ import java.util.function.BiPredicate;
  * zones but for a few, and those are parted one by one.
  */
 final class ZoneFaults {
-  /** A node that was filled, and a segment that was moved, rest for five minutes. */
+  /** A node that was filled, or has refused a segment, is left alone for five minutes. */
   private static final Duration SPREADING_MAX = Duration.ofMinutes(10);
 
   /** Until nodes are missed, the grace time is over, and their copies are made anew. */

@@ -64,7 +64,7 @@ public final class Balancer {
   private boolean tooFewNodes;
   private @Nullable Long spreadAtNanos;
 
-  /** The segment whose copies were parted last. */
+  /** The segment whose copies are being parted; -1 if none. */
   private int parted = -1;
 
   /** Where the effects go. */
@@ -194,7 +194,10 @@ public final class Balancer {
     return fills(nowNanos) ? "a node is filled first: loads are weighed after that" : "";
   }
 
-  /** One segment at a time, and none that is left alone after a move: nothing is missing. */
+  /**
+   * One segment at a time, for nothing is missing. But it would not survive its zone: so it waits
+   * for no freeze, is not declined as load would be, and is not taken back.
+   */
   private void partInZones(
       Surroundings around,
       Outlook outlook,
@@ -204,17 +207,16 @@ public final class Balancer {
     if (wishes.concern(parted)) {
       return;
     }
+    parted = -1;
     spreading
         .apart(
             around,
             outlook::strength,
-            segment ->
-                wishes.free(segment, around, structural).isPresent()
-                    && !memory.isFrozen(segment, nowMillis),
+            segment -> wishes.free(segment, around, structural).isPresent(),
             memory::refusedBy)
         .ifPresent(
             step -> {
-              Wish wish = wish(step.from(), step.to(), MoveKind.BALANCE, around, nowNanos);
+              Wish wish = wish(step.from(), step.to(), MoveKind.SPREAD, around, nowNanos);
               parted = step.from().segment();
               note(parted, "has copies that share a zone: " + wish.text(), nowMillis);
             });
@@ -449,7 +451,8 @@ public final class Balancer {
             || (now.hasMember(wish.target()) && !former.hasMember(wish.target()));
     if (cameTrue) {
       unfelt.add(wish.correction(), nowNanos);
-      boolean insists = memory.refusedBy(now.segment()).contains(wish.target());
+      boolean insists =
+          now.segment() == parted || memory.refusedBy(now.segment()).contains(wish.target());
       memory.moved(now.segment(), nowMillis);
       tellMembers(now, List.of());
       if (wish.wanted() != null && wish.wanted().kind() != MoveKind.UNDO && !insists) {

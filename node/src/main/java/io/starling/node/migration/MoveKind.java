@@ -4,7 +4,7 @@ package io.starling.node.migration;
 public enum MoveKind {
   /** A segment has too few members, or one that will not come back. */
   FILL,
-  /** A node that has next to nothing gets its fair share. */
+  /** A node that has next to nothing gets its fair share, or a zone a copy that it lacks. */
   SPREAD,
   /** A node is to be emptied. */
   DRAIN,

@@ -11,6 +11,7 @@ import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.forecast.shed.View;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.migration.MigrationMessage.Moved;
 import io.starling.node.migration.MigrationMessage.TakeBack;
 import io.starling.node.migration.MoveEvent;
 import io.starling.node.migration.MoveKind;
@@ -377,7 +378,7 @@ class BalancerDecisionsTest {
 
   /** Nodes 1 and 2 share a zone, and node 4 has one of its own. */
   @Test
-  void copiesThatShareAZoneArePartedOneByOne() {
+  void copiesThatShareAZoneArePartedOneByOneThoughTheyHaveJustMoved() {
     World world = new World(4);
     world.nodes.forEach(node -> world.zones.put(node, "zone" + node.low()));
     world.zones.put(id(2), "zone1");
@@ -389,9 +390,10 @@ class BalancerDecisionsTest {
       }
     }
     int parted = 0;
-    for (int second = 0; second < 600; second++) {
+    world.configurations.keySet().forEach(each -> balancer.moved(new Moved(each, 1), nowMillis));
+    for (int second = 0; second < 60; second++) {
       decide(world);
-      SortedMap<Integer, Wanted> wishes = wishes(world, MoveKind.BALANCE);
+      SortedMap<Integer, Wanted> wishes = wishes(world, MoveKind.SPREAD);
       assertTrue(wishes.size() <= 1, () -> "at once: " + wishes);
       wishes.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
       parted += wishes.size();
