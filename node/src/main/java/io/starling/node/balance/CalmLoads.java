@@ -11,8 +11,7 @@ import java.util.TreeMap;
 /**
  * The rates that nodes tell, smoothed over about half a minute: a burst of some seconds, such as a
  * start or a collection of garbage, moves nothing. What is counted and not measured is taken as it
- * is told; what is foreseen beyond the present is foreseen beyond what is smoothed. With it comes
- * the {@link Upkeep} of each node.
+ * is told, and so is what is foreseen. With it comes the {@link Upkeep} of each node.
  */
 final class CalmLoads {
   /** In which a rate that jumps has gone two thirds of the way. */
@@ -36,9 +35,9 @@ final class CalmLoads {
             ? new Calm(told.cpu(), told.network(), nowNanos)
             : towards(before, told, nowNanos);
     calm.put(node, now);
-    return told.plus(
-        new ResourceVector(
-            now.cpu - told.cpu() + upkeep.cores(node), 0, 0, now.network - told.network(), 0));
+    return new ResourceVector(
+            now.cpu, told.memory(), told.disk(), now.network, told.presence(), told.ahead())
+        .plus(new ResourceVector(upkeep.cores(node), 0, 0, 0, 0));
   }
 
   /** Forgets the nodes that are not there any more. */

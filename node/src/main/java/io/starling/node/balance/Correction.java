@@ -11,9 +11,13 @@ import io.starling.storage.id.NodeId;
  * @param borne what {@code target} bears for it
  */
 record Correction(NodeId target, ResourceVector relieved, ResourceVector borne) {
-  /** What is counted or foreseen shows at once; only what is measured takes its time. */
-  Correction ofRates() {
-    return new Correction(target, rates(relieved), rates(borne));
+  /**
+   * What is counted or foreseen shows at once; only what is measured takes its time.
+   *
+   * @param part of that which does not show yet, 0 to 1
+   */
+  Correction ofRates(double part) {
+    return new Correction(target, rates(relieved).times(part), rates(borne).times(part));
   }
 
   /** The same if its target takes so many times the cores for it. */

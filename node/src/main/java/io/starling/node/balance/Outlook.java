@@ -2,6 +2,7 @@ package io.starling.node.balance;
 
 import io.starling.forecast.shed.NodeView;
 import io.starling.forecast.shed.Past;
+import io.starling.forecast.shed.Prospect;
 import io.starling.forecast.shed.ResourceVector;
 import io.starling.forecast.shed.SegmentView;
 import io.starling.forecast.shed.View;
@@ -135,7 +136,8 @@ final class Outlook {
         load = load.minus(correction.relieved());
       }
     }
-    return load;
+    // Who foresees nothing stays as it is with the corrections.
+    return told.ahead().moments() == 0 ? load.withAhead(Prospect.NONE) : load;
   }
 
   /** What this node itself sends to it is part of the corrections. */

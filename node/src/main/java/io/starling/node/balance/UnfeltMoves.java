@@ -14,7 +14,15 @@ final class UnfeltMoves {
 
   private final List<Made> moves = new ArrayList<>();
 
-  private record Made(Correction correction, long atNanos) {}
+  private record Made(Correction correction, long atNanos) {
+    /** Fades as the smoothed loads take it in: it would count twice otherwise. */
+    Correction unfelt(long nowNanos) {
+      double toldNanos = (double) (nowNanos - atNanos - COUNTED.toNanos());
+      return toldNanos < 0
+          ? correction
+          : correction.ofRates(StrictMath.exp(-toldNanos / CalmLoads.TIME.toNanos()));
+    }
+  }
 
   void add(Correction correction, long nowNanos) {
     moves.add(new Made(correction, nowNanos));
@@ -23,12 +31,6 @@ final class UnfeltMoves {
   /** What is still missing in what the nodes tell. */
   List<Correction> corrections(long nowNanos) {
     moves.removeIf(made -> nowNanos - made.atNanos >= FELT.toNanos());
-    return moves.stream()
-        .map(
-            made ->
-                nowNanos - made.atNanos < COUNTED.toNanos()
-                    ? made.correction
-                    : made.correction.ofRates())
-        .toList();
+    return moves.stream().map(made -> made.unfelt(nowNanos)).toList();
   }
 }

@@ -14,6 +14,7 @@ final class AheadSum {
 
   private final Margin cpu = new Margin();
   private final Margin network = new Margin();
+  private boolean foreseen;
 
   /** One resource. */
   private static final class Margin {
@@ -37,14 +38,19 @@ final class AheadSum {
   }
 
   /**
-   * @param margin see {@link ExpectedDemand}
+   * @param now as it is told: of the last seconds
+   * @param then what is foreseen, or else what it was in the last minute: a burst does not last
    */
-  void add(Resources now, Resources then, double margin) {
-    cpu.add(now.cpu(), then.cpu(), margin);
-    network.add(now.network(), then.network(), margin);
+  void add(Resources now, Resources then, ExpectedDemand expected) {
+    foreseen |= expected.demand() != null;
+    cpu.add(now.cpu(), then.cpu(), expected.margin());
+    network.add(now.network(), then.network(), expected.margin());
   }
 
+  /** No change at all if nothing is foreseen of any segment. */
   LoadAhead after(int seconds) {
-    return new LoadAhead(seconds, cpu.change(), network.change(), cpu.most(), network.most());
+    return foreseen
+        ? new LoadAhead(seconds, cpu.change(), network.change(), cpu.most(), network.most())
+        : new LoadAhead(seconds, 0, 0, 0, 0);
   }
 }

@@ -87,11 +87,7 @@ public final class LoadBook {
               each.load(cost, List.copyOf(others), expected, expectations.risk(segment));
           segments.add(load);
           for (int i = 0; i < sums.size(); i++) {
-            Resources then = load.ahead().get(i).here();
-            // What is foreseen takes the place of the present, which is told as it was just now.
-            boolean stays = expected.get(i).demand() == null;
-            Resources now = (stays ? load.ofMinute() : load.recent()).here();
-            sums.get(i).add(now, then, expected.get(i).margin());
+            sums.get(i).add(load.recent().here(), load.ahead().get(i).here(), expected.get(i));
           }
         });
     load =

@@ -78,7 +78,9 @@ public final class LoadView {
       return Prospect.NONE;
     }
     LoadAhead nearest = expected.getFirst();
-    return prospect(now.cpu() + nearest.cpu(), now.network() + nearest.network());
+    return nearest.cpu() == 0 && nearest.network() == 0
+        ? Prospect.NONE
+        : prospect(now.cpu() + nearest.cpu(), now.network() + nearest.network());
   }
 
   private static Prospect prospect(double cpu, double network) {
