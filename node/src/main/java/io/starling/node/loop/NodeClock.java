@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.Runtime;
+import jnr.ffi.annotations.IgnoreError;
 
 /**
  * The clocks of this machine. The monotonic one is {@code CLOCK_BOOTTIME} where there is one:
@@ -22,6 +23,7 @@ public final class NodeClock {
   /** The call that is needed; the name is that of the C library. */
   public interface LibC {
     /** See clock_gettime(2). */
+    @IgnoreError
     int clock_gettime(int clock, Pointer timespec);
   }
 

@@ -1,8 +1,5 @@
 package io.starling.node.loop;
 
-import com.google.protobuf.MessageLite;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufOutputStream;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.starling.antientropy.copy.SegmentCopy;
@@ -32,14 +29,10 @@ import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.shard.ShardOutput;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.LeaseCodec;
-import io.starling.node.wire.ReplicaCodec;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.StoreExtent;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
@@ -73,6 +66,7 @@ public final class NodeLoop {
   private final EventLoop eventLoop;
   private final LoopSurroundings surroundings;
   private final LoopPlace place;
+  private final PeerSender peers;
   private final Shard shard;
   private final RequestDesk desk;
   private final ShardOutput output = new Output();
@@ -95,6 +89,7 @@ public final class NodeLoop {
     this.eventLoop = eventLoop;
     this.surroundings = surroundings;
     this.place = place;
+    this.peers = new PeerSender(surroundings.transport());
     this.shard =
         new Shard(
             place,
@@ -318,20 +313,6 @@ public final class NodeLoop {
     return surroundings.clock().now();
   }
 
-  private boolean send(NodeId to, int kind, MessageLite message) {
-    return surroundings.transport().send(to, kind, out -> write(message, out));
-  }
-
-  private static void write(MessageLite message, ByteBuf out) {
-    // A frame of a synchronisation would be copied at each doubling.
-    out.ensureWritable(message.getSerializedSize());
-    try (OutputStream stream = new ByteBufOutputStream(out)) {
-      message.writeTo(stream);
-    } catch (IOException impossible) {
-      throw new UncheckedIOException("a buffer refused to grow", impossible);
-    }
-  }
-
   /** What the desk asks of its loop. */
   private final class DeskSurroundings implements RequestDesk.Surroundings {
     @Override
@@ -343,7 +324,7 @@ public final class NodeLoop {
     public boolean send(NodeId to, ForwardMessage message) {
       boolean mayGetLost =
           message instanceof ForwardMessage.Forward && !surroundings.transport().isConnected(to);
-      return !mayGetLost && NodeLoop.this.send(to, PeerKind.FORWARD, ForwardCodec.toProto(message));
+      return !mayGetLost && peers.send(to, PeerKind.FORWARD, ForwardCodec.toProto(message));
     }
 
     @Override
@@ -404,21 +385,17 @@ public final class NodeLoop {
   private final class Output implements ShardOutput {
     @Override
     public void send(NodeId to, LeaseMessage message) {
-      boolean unused = NodeLoop.this.send(to, PeerKind.LEASE, LeaseCodec.toProto(message));
+      boolean unused = peers.send(to, PeerKind.LEASE, LeaseCodec.toProto(message));
     }
 
     @Override
     public void send(NodeId to, ReplicaMessage message) {
-      boolean unused = NodeLoop.this.send(to, PeerKind.REPLICA, ReplicaCodec.toProto(message));
+      boolean unused = peers.send(to, message);
     }
 
     @Override
     public void send(NodeId to, AgreementMessage message) {
-      byte[] bytes = AgreementCodec.encode(message);
-      boolean unused =
-          surroundings
-              .transport()
-              .send(to, MessageKind.AGREEMENT, (ByteBuf out) -> out.writeBytes(bytes));
+      boolean unused = peers.send(to, MessageKind.AGREEMENT, AgreementCodec.encode(message));
     }
 
     @Override

@@ -114,8 +114,9 @@ final class WriteStream {
       PendingWrite write = pending.find(sequence);
       if (write != null) {
         replica.demand().sent(write.bytes() * recipients.all().size());
+        Append append = append(write);
         for (Recipient recipient : recipients.all()) {
-          sendTo(recipient, write);
+          context.output().send(recipient.node(), append);
         }
       }
     }
@@ -146,12 +147,8 @@ final class WriteStream {
     }
   }
 
-  private void sendTo(Recipient recipient, PendingWrite write) {
-    context
-        .output()
-        .send(
-            recipient.node(),
-            new Append(configuration.segment(), configuration.epoch(), write.write()));
+  private Append append(PendingWrite write) {
+    return new Append(configuration.segment(), configuration.epoch(), write.write());
   }
 
   /**
@@ -183,7 +180,7 @@ final class WriteStream {
               boolean needed = !write.isCommitted() || recipient.isTracked();
               boolean underWay = recipient.isStillTaking(write.sequence(), context.nanos() - after);
               if (needed && !underWay && !write.isHeldBy(recipient.slot())) {
-                sendTo(recipient, write);
+                context.output().send(recipient.node(), append(write));
               }
             }
           }

@@ -1,0 +1,64 @@
+package io.starling.node.loop;
+
+import com.google.protobuf.MessageLite;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufOutputStream;
+import io.starling.gossip.transport.PeerTransport;
+import io.starling.node.replication.ReplicaMessage;
+import io.starling.node.wire.ReplicaCodec;
+import io.starling.storage.id.NodeId;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the messages of one loop on the wire. Each method answers false if its message was certainly
+ * not sent. Belongs to that loop.
+ */
+final class PeerSender {
+  /** Up to this size an array and a copy of it cost less than a stream. */
+  private static final int SMALL_BYTES_MAX = 4 << 10;
+
+  private final PeerTransport transport;
+  private @Nullable ReplicaMessage last;
+  private byte[] lastEncoded = {};
+
+  PeerSender(PeerTransport transport) {
+    this.transport = transport;
+  }
+
+  /** A small message that goes to one peer after the other, as a write does, is encoded once. */
+  @SuppressWarnings("ReferenceEquality") // To compare two would take as long as to encode one.
+  boolean send(NodeId to, ReplicaMessage message) {
+    if (message != last) {
+      MessageLite proto = ReplicaCodec.toProto(message);
+      if (proto.getSerializedSize() > SMALL_BYTES_MAX) {
+        return send(to, PeerKind.REPLICA, proto);
+      }
+      lastEncoded = proto.toByteArray();
+      last = message;
+    }
+    return send(to, PeerKind.REPLICA, lastEncoded);
+  }
+
+  boolean send(NodeId to, int kind, MessageLite message) {
+    return message.getSerializedSize() <= SMALL_BYTES_MAX
+        ? send(to, kind, message.toByteArray())
+        : transport.send(to, kind, out -> stream(message, out));
+  }
+
+  boolean send(NodeId to, int kind, byte[] encoded) {
+    return transport.send(to, kind, (ByteBuf out) -> out.writeBytes(encoded));
+  }
+
+  private static void stream(MessageLite message, ByteBuf out) {
+    // A frame of a synchronisation would be copied at each doubling.
+    out.ensureWritable(message.getSerializedSize());
+    try (OutputStream stream = new ByteBufOutputStream(out)) {
+      message.writeTo(stream);
+    } catch (IOException impossible) {
+      throw new UncheckedIOException("a buffer refused to grow", impossible);
+    }
+  }
+}
