@@ -63,9 +63,14 @@ final class DayProfile {
     }
   }
 
+  /** Whether anything is known of this time of day: not in the first ten minutes. */
+  boolean isKnown() {
+    return least <= most;
+  }
+
   /** By how much a value lies above the band, or below it if negative; 0 within. */
   double excess(double value) {
-    return least > most ? 0 : value - Math.clamp(value, least, most);
+    return isKnown() ? value - Math.clamp(value, least, most) : 0;
   }
 
   /** Adds a sample. It tells of the slot when that is over. */

@@ -12,7 +12,7 @@ final class Deviation {
   private static final double OUTLIER = 3;
 
   /** One metric alone can say no more than this, in units. */
-  private static final double MOST = 20;
+  static final double MOST = 20;
 
   /**
    * Of the span of all values: a metric that never moves is not alarming when it moves a little.
@@ -20,7 +20,7 @@ final class Deviation {
   private static final double LEAST_UNIT = 0.004;
 
   private static final int SAMPLES_TO_LEARN = 300;
-  private static final double SHARE_OF_SAMPLE = 1e-5;
+  static final double SHARE_OF_SAMPLE = 1e-5;
 
   private final DayProfile profile = new DayProfile();
   private long samples;
@@ -31,18 +31,29 @@ final class Deviation {
   /**
    * Adds a sample.
    *
-   * @return above 0 if it is higher than usual, below if lower; 0 for the first few hundred
+   * @return above 0 if it is higher than usual, below if lower; 0 for the first few hundred that
+   *     can be compared
    */
   double take(long epochSecond, double value) {
     profile.turnTo(epochSecond);
     double excess = profile.excess(value);
     span(value);
-    double unit = Math.sqrt(meanSquare) + LEAST_UNIT * (most - least);
+    if (!profile.isKnown()) {
+      // Nothing would be off, and all that is later would seem to be so by far.
+      profile.learn(value);
+      return 0;
+    }
+    double unit = Math.sqrt(meanSquare) + leastUnit();
     boolean learning = samples++ < SAMPLES_TO_LEARN;
     double credible = learning ? excess : Math.clamp(excess, -OUTLIER * unit, OUTLIER * unit);
     profile.learn(value - excess + credible);
     meanSquare += Math.max(1.0 / samples, SHARE_OF_SAMPLE) * (credible * credible - meanSquare);
     return learning || unit == 0 ? 0 : Math.clamp(excess / unit, -MOST, MOST);
+  }
+
+  /** By how much it may move though it never has. */
+  double leastUnit() {
+    return least < most ? LEAST_UNIT * (most - least) : 0;
   }
 
   /** Both ends come back to the values there are, so that one bad day is forgotten. */

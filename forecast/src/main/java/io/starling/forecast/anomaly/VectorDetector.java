@@ -2,13 +2,16 @@ package io.starling.forecast.anomaly;
 
 import java.time.Duration;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Scores how far several metrics of one thing are out of line together, each compared with itself
  * at this time of day. Many metrics that are a little off count as much as one that is far off, and
- * the score stays up for as long as they are.
+ * the score stays up for as long as they are. Six or more are compared with each other as well
+ * ({@link Relations}), which counts as much.
  *
- * <p>Takes 1.3 kilobytes for each metric, and some thirty nanoseconds for each value.
+ * <p>Takes 1.3 kilobytes for each metric, and some thirty nanoseconds for each value; relations
+ * take eight bytes and a nanosecond for each pair.
  */
 public final class VectorDetector {
   /** From this score on the metrics are out of line. */
@@ -25,6 +28,7 @@ public final class VectorDetector {
   private static final double ALARMING = 9;
 
   private final Deviation[] deviations;
+  private final @Nullable Relations relations;
   private final Sense sense;
   private final RecentMean meanSquare;
 
@@ -35,6 +39,7 @@ public final class VectorDetector {
   public VectorDetector(int metrics, Sense sense, Duration memory) {
     this.sense = sense;
     this.meanSquare = new RecentMean(memory);
+    relations = metrics < Relations.METRICS_MIN ? null : new Relations(metrics, sense);
     deviations = new Deviation[metrics];
     Arrays.setAll(deviations, i -> new Deviation());
   }
@@ -58,7 +63,14 @@ public final class VectorDetector {
         squares += sense == Sense.RISING && deviation < 0 ? 0 : deviation * deviation;
       }
     }
-    double lately = meanSquare.take(epochSecond, squares / values.length);
+    double lately = meanSquare.take(epochSecond, squares / values.length + unrelated(values));
     return lately / (lately + ALARMING);
+  }
+
+  private double unrelated(double[] values) {
+    return relations == null
+        ? 0
+        : relations.take(
+            values, Arrays.stream(deviations).mapToDouble(Deviation::leastUnit).toArray());
   }
 }

@@ -35,8 +35,7 @@ class VectorDetectorTest {
   }
 
   @Test
-  void staysLowInANoisyDay() {
-    highest(HOUR, 0);
+  void staysLowInANoisyDayFromItsFirstMinuteOn() {
     double highest = highest(24 * HOUR, 0);
     assertTrue(highest < VectorDetector.ALARM, "score " + highest);
   }
