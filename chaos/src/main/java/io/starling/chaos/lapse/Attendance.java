@@ -1,7 +1,6 @@
 package io.starling.chaos.lapse;
 
 import io.starling.chaos.lapse.DayReport.Moment;
-import io.starling.chaos.process.ProcessorLimit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,23 +12,37 @@ final class Attendance {
   private static final double VIOLATION = 0.8;
   private static final int DIGITS = 2;
 
-  private final List<ProcessorLimit> nodes;
-  private final double cores;
+  private final Lines lines;
+  private final double bytesPerSecond;
   private final Recorder latency;
   private final Histogram all = new Histogram(DIGITS);
   private final List<Moment> moments = new ArrayList<>();
-  private final long[] usedNanos;
-  private long lastNanos = System.nanoTime();
+  private final long[] sentBytes;
+  private long lastNanos;
   private int violations;
 
-  Attendance(List<ProcessorLimit> nodes, double cores, Recorder latency) throws IOException {
-    this.nodes = nodes;
-    this.cores = cores;
+  /** Those of the nodes to their clients. */
+  @FunctionalInterface
+  interface Lines {
+    long sentBytes(int node) throws IOException;
+  }
+
+  /**
+   * @param bytesPerSecond that each line carries
+   */
+  Attendance(Lines lines, int nodes, long bytesPerSecond, Recorder latency) {
+    this.lines = lines;
+    this.bytesPerSecond = (double) bytesPerSecond;
     this.latency = latency;
-    this.usedNanos = new long[nodes.size()];
-    for (int i = 0; i < usedNanos.length; i++) {
-      usedNanos[i] = nodes.get(i).usedNanos();
+    this.sentBytes = new long[nodes];
+  }
+
+  /** What was before does not count. */
+  void begin(long nowNanos) throws IOException {
+    for (int node = 0; node < sentBytes.length; node++) {
+      sentBytes[node] = lines.sentBytes(node);
     }
+    lastNanos = nowNanos;
     latency.reset();
   }
 
@@ -38,17 +51,16 @@ final class Attendance {
    *
    * @param hour of the played day
    */
-  Moment look(double hour) throws IOException {
-    long now = System.nanoTime();
+  Moment look(double hour, long nowNanos) throws IOException {
     double busiest = 0;
-    for (int i = 0; i < usedNanos.length; i++) {
-      long used = nodes.get(i).usedNanos();
-      double share = (used - usedNanos[i]) / (cores * (now - lastNanos));
-      usedNanos[i] = used;
+    for (int node = 0; node < sentBytes.length; node++) {
+      long sent = lines.sentBytes(node);
+      double share = (sent - sentBytes[node]) / (bytesPerSecond * (nowNanos - lastNanos) / 1e9);
+      sentBytes[node] = sent;
       busiest = Math.max(busiest, share);
       violations += share > VIOLATION ? 1 : 0;
     }
-    lastNanos = now;
+    lastNanos = nowNanos;
     Histogram second = latency.getIntervalHistogram();
     all.add(second);
     Moment moment = new Moment(hour, busiest, second.getValueAtPercentile(99) / 1e6);

@@ -3,6 +3,8 @@ package io.starling.chaos.lapse;
 import io.starling.chaos.history.Call;
 import io.starling.chaos.workload.Answer;
 import io.starling.chaos.workload.StoreClient;
+import java.io.IOException;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -13,8 +15,17 @@ import org.HdrHistogram.Recorder;
  * that cannot keep up shows in all calls that it delays.
  */
 final class DayCaller implements Runnable {
-  private static final double READS = 0.8;
-  private static final String VALUE = "v".repeat(100);
+  private static final double READS = 0.95;
+  private static final String VALUE = "v".repeat(4_000);
+
+  /** What clients are sent for a call, on average. */
+  static final double BYTES_OF_A_CALL = READS * VALUE.length();
+
+  /**
+   * What nodes send and receive in all for each byte that clients read: a written value comes to
+   * the primary, leaves it twice, and comes to two backups.
+   */
+  static final double TRAFFIC_OF_A_BYTE_READ = 1 + 5 * (1 - READS) / READS;
 
   /** What is later than that is given up: what was overloaded gets air when the load is gone. */
   private static final long BEHIND_NANOS_MAX = 1_000_000_000;
@@ -43,6 +54,20 @@ final class DayCaller implements Runnable {
     this.failures = failures;
     this.threads = threads;
     this.random = new SplittableRandom(seed);
+  }
+
+  /**
+   * Gives keys their values, so that reads find some.
+   *
+   * @throws IOException if one is refused
+   */
+  static void write(StoreClient client, List<String> keys) throws IOException {
+    for (String key : keys) {
+      Answer answer = client.call(new Call.Write(key, VALUE));
+      if (answer.error().isPresent()) {
+        throw new IOException(key + " cannot be written: " + answer.error().get());
+      }
+    }
   }
 
   /** From any thread: ends after the call under way. */

@@ -26,7 +26,7 @@ final class DayPicture {
         "hour of the day",
         List.of(
             new Panel(
-                "busiest node, % of what it has",
+                "busiest node, % of its line",
                 Scale.LINEAR, lines(report, moment -> 100 * moment.busiest())),
             new Panel("p99, ms", Scale.LOGARITHMIC, lines(report, Moment::p99Millis)),
             new Panel("moves so far", Scale.LINEAR, moves(report))),

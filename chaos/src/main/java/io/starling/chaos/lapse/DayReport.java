@@ -10,9 +10,10 @@ import java.util.Locale;
  *
  * @param load what was played
  * @param speed played seconds in a second
- * @param cores that each node had
+ * @param lineBytesPerSecond that each node could send to its clients
  */
-record DayReport(String load, int speed, double cores, List<PolicyDay> days) implements Verdict {
+record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay> days)
+    implements Verdict {
   private static final int HOUR_SECONDS = 3_600;
 
   DayReport {
@@ -65,7 +66,9 @@ record DayReport(String load, int speed, double cores, List<PolicyDay> days) imp
   @Override
   public String text() {
     StringBuilder out = new StringBuilder();
-    out.append("%s, %d times faster, %.2f cores a node%n%n".formatted(load, speed, cores));
+    out.append(
+        "%s, %d times faster, lines of %.2f MB/s%n%n"
+            .formatted(load, speed, lineBytesPerSecond / 1e6));
     out.append(
         "policy      violation-s   p50 ms   p99 ms  p99.9 ms    calls  failed  roles  copies  early%n"
             .formatted());
@@ -87,7 +90,7 @@ record DayReport(String load, int speed, double cores, List<PolicyDay> days) imp
     }
     if (days.stream().anyMatch(day -> day.policy().equals("predictive"))) {
       out.append(
-          "%npredictive foresees its load every %d s instead of every %s, and pays for that as well"
+          "%npredictive foresees its load every %d s instead of every %s"
               .formatted(
                   DayPolicy.forecastSeconds(HOUR_SECONDS / speed),
                   Setting.FORECAST_INTERVAL.defaultText()));

@@ -63,14 +63,20 @@ final class PastDays {
     for (long ago = minutes; beginsAtMillis - (ago - 1) * MINUTE_MILLIS <= nowMillis; ago--) {
       long atMillis = beginsAtMillis - ago * MINUTE_MILLIS;
       // The history keeps minutes of the clock, and what it holds of one is what was played in it.
-      long middleMillis =
-          Math.floorDiv(atMillis, MINUTE_MILLIS) * MINUTE_MILLIS + MINUTE_MILLIS / 2;
-      double second = load.playedFrom() - speed * (beginsAtMillis - middleMillis) / 1_000;
-      double calls = rateAtPeak * load.total(second) * MINUTE_MILLIS / 1_000;
-      for (int segment = 0; segment < load.segments(); segment++) {
-        boolean unused = log.add(segment, atMillis, calls * load.share(segment, second));
+      long fromMillis = Math.floorDiv(atMillis, MINUTE_MILLIS) * MINUTE_MILLIS;
+      for (long millis = 500; millis < MINUTE_MILLIS; millis += 1_000) {
+        double second = load.playedFrom() - speed * (beginsAtMillis - fromMillis - millis) / 1_000;
+        addSecond(log, atMillis, Math.max(0, second));
       }
     }
     return log;
+  }
+
+  /** The calls of the one real second in which this one is played. */
+  private void addSecond(LoggedLoad log, long atMillis, double second) {
+    double calls = rateAtPeak * load.total(second);
+    for (int segment = 0; segment < load.segments(); segment++) {
+      boolean unused = log.add(segment, atMillis, calls * load.share(segment, second));
+    }
   }
 }

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 
 /** Some keys of each segment. */
 final class SegmentKeys {
-  private static final int OF_EACH = 100;
+  private static final int OF_EACH = 30;
 
   private final List<List<String>> keys = new ArrayList<>();
 

@@ -7,13 +7,11 @@ import io.starling.chaos.forecasts.Load;
 import io.starling.chaos.forecasts.LoadOptions;
 import io.starling.chaos.lapse.DayReport.PolicyDay;
 import io.starling.chaos.policies.Curve;
-import io.starling.chaos.process.ProcessorLimit;
+import io.starling.chaos.process.IsolatedNetwork;
 import io.starling.node.cli.CommandFailedException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,21 +24,23 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code starling time-lapse}. */
 @Command(
     name = "time-lapse",
-    header = "Play a recorded day to real nodes, once for each way of deciding what moves.",
+    header = "Play a recorded day to real nodes, a cluster for each way of deciding what moves.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpWidth = 100,
     description = {
-      "%nRuns a cluster on this machine, each node with a part of a processor, tells it what the load"
-          + " of earlier days was, and plays the last day of a record to it, many times faster. Most"
-          + " of the load is on a few neighbouring segments at a time, which wander: each day the same"
-          + " way.",
+      "%nRuns clusters on this machine, side by side, each node with a narrow line to its clients"
+          + " (needs root and tc). Tells them what the load of earlier days was, and plays the last"
+          + " day of a record to them, many times faster. Most of the load is on a few neighbouring"
+          + " segments at a time, which wander: each day the same way. At first each node leads one"
+          + " range of segments.",
       "%nPolicies: static (nothing moves), reactive (goes by what is measured), predictive (goes by"
           + " its forecasts as well).",
       "%nWhat nodes wait for, such as whether a load lasts, they wait for as long as ever, which is"
@@ -48,8 +48,8 @@ import picocli.CommandLine.Spec;
     },
     defaultValueProvider = TimeLapseCommand.Defaults.class,
     footer = {
-      "%nThe table: a violation-second is a second in which one node took more than 80 %% of what it"
-          + " had. early: moves of segments that were cold then, and hot an hour later.",
+      "%nThe table: a violation-second is a second in which one node filled more than 80 %% of its"
+          + " line. early: moves of segments that were cold then, and hot an hour later.",
       "%nExamples:",
       "    starling time-lapse requests-per-minute.csv.gz --step 1m --svg day.svg",
       "    starling time-lapse requests.csv --policy reactive,predictive --hours 8",
@@ -107,16 +107,17 @@ final class TimeLapseCommand implements Callable<Integer> {
   @Option(
       names = "--peak-rate",
       paramLabel = "N",
-      defaultValue = "6000",
+      defaultValue = "1200",
       description = "Calls a second when most is asked. Default: ${DEFAULT-VALUE}.")
   private int rate;
 
   @Option(
-      names = "--cores",
-      paramLabel = "N",
-      defaultValue = "0.3",
-      description = "Processors that each node has. Default: ${DEFAULT-VALUE}.")
-  private double cores;
+      names = "--peak",
+      paramLabel = "PART",
+      defaultValue = "0.7",
+      description =
+          "Of its line, what each node would fill then if load were even. Default: ${DEFAULT-VALUE}.")
+  private double peak;
 
   @Option(
       names = "--warm-up",
@@ -134,23 +135,36 @@ final class TimeLapseCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    Optional<String> obstacle = ProcessorLimit.obstacle();
-    if (obstacle.isPresent()) {
-      throw new CommandFailedException("nodes cannot be made small here: " + obstacle.get());
-    }
-    PlayedLoad played = played();
+    check();
     int seconds = Math.min(hours, DAY_HOURS - fromHour) * 3_600 / speed;
-    DayRun.Pace pace = new DayRun.Pace(speed, rate, cores, warmUp, seconds);
-    PrintWriter progress = report.progress(spec);
-    List<PolicyDay> days = new ArrayList<>();
-    for (DayPolicy policy : policies) {
-      days.add(new DayRun(cluster, played, pace, progress).play(policy));
-    }
-    DayReport result = new DayReport(String.valueOf(file.getFileName()), speed, cores, days);
+    long line = Math.round(rate * DayCaller.BYTES_OF_A_CALL / cluster.nodes() / peak);
+    DayRun.Pace pace = new DayRun.Pace(speed, rate, line, warmUp, seconds);
+    List<PolicyDay> days =
+        new DayRun(cluster, played(), pace, report.progress(spec)).play(policies);
+    DayReport result = new DayReport(String.valueOf(file.getFileName()), speed, line, days);
     if (svg != null) {
       Files.writeString(svg, SvgChart.of(DayPicture.of(result)));
     }
     return report.print(spec, result);
+  }
+
+  private void check() throws CommandFailedException {
+    require(speed >= 1 && speed <= 3_600, "--speed is 1 to 3600");
+    require(fromHour >= 0 && fromHour < DAY_HOURS, "--from-hour is 0 to 23");
+    require(hours > 0 && rate > 0 && peak > 0, "--hours, --peak-rate and --peak are above 0");
+    require(
+        policies.size() == 1 || cluster.directory().isEmpty(),
+        "--directory has room for one cluster: name one --policy");
+    Optional<String> obstacle = IsolatedNetwork.obstacleToNarrowing();
+    if (obstacle.isPresent()) {
+      throw new CommandFailedException("lines cannot be made narrow here: " + obstacle.get());
+    }
+  }
+
+  private void require(boolean holds, String what) {
+    if (!holds) {
+      throw new ParameterException(spec.commandLine(), what);
+    }
   }
 
   private static Load fromMidnight(Load recorded) {

@@ -3,8 +3,10 @@ package io.starling.chaos.process;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A network namespace for each server. What one server sends to another passes through this process
@@ -19,6 +21,11 @@ import java.util.Optional;
 public final class IsolatedNetwork implements AutoCloseable {
   private static final int SERVERS_MAX = 120;
   private static final int HOST = 254;
+
+  /** So many that one process has made in a row have names and addresses of their own. */
+  private static final int SIDE_BY_SIDE_MAX = 8;
+
+  private static final AtomicInteger MADE = new AtomicInteger();
 
   private final String prefix;
   private final String subnet;
@@ -49,6 +56,16 @@ public final class IsolatedNetwork implements AutoCloseable {
     }
   }
 
+  /** Why there can be none here with lines that are {@link #narrow}; empty if there can. */
+  public static Optional<String> obstacleToNarrowing() {
+    try {
+      HostCommand.run(tokenBucket(List.of("unshare", "--net"), "lo", 1_000_000));
+      return obstacle();
+    } catch (IOException refused) {
+      return obstacle().or(() -> Optional.of("tc does not do it: " + refused.getMessage()));
+    }
+  }
+
   /**
    * @param servers how many, numbered from 0
    * @throws IOException if the machine refuses; nothing is left behind
@@ -58,8 +75,9 @@ public final class IsolatedNetwork implements AutoCloseable {
       throw new IllegalArgumentException(servers + " servers, of at most " + SERVERS_MAX);
     }
     long pid = ProcessHandle.current().pid();
-    String prefix = "sl" + Long.toString(pid % (36 * 36 * 36 * 36), 36);
-    String subnet = "10." + (64 + pid / 250 % 64) + "." + pid % 250;
+    int number = MADE.getAndIncrement() % SIDE_BY_SIDE_MAX;
+    String prefix = "sl" + Long.toString(pid % (36 * 36 * 36 * 36), 36) + number;
+    String subnet = "10." + (64 + (pid / 250 + 8L * number) % 64) + "." + pid % 250;
     IsolatedNetwork network = new IsolatedNetwork(prefix, subnet, servers, pid);
     try {
       for (int server = 0; server < servers; server++) {
@@ -93,6 +111,25 @@ public final class IsolatedNetwork implements AutoCloseable {
    */
   public long hits() {
     return switchboard.hits();
+  }
+
+  /** Lets a server send no more than so much to its clients; the rest waits, a second at most. */
+  public void narrow(int server, long bytesPerSecond) throws IOException {
+    HostCommand.run(tokenBucket(enter(server), "eth0", bytesPerSecond));
+  }
+
+  /** See tc-tbf(8). */
+  private static String[] tokenBucket(List<String> place, String device, long bytesPerSecond) {
+    List<String> words = new ArrayList<>(place);
+    words.addAll(List.of("tc", "qdisc", "replace", "dev", device, "root", "tbf"));
+    words.addAll(List.of("rate", bytesPerSecond + "bps", "burst", "16kb", "latency", "1s"));
+    return words.toArray(String[]::new);
+  }
+
+  /** What a server has sent to its clients so far, as the kernel counts it. */
+  public long bytesToClients(int server) throws IOException {
+    Path counter = Path.of("/sys/class/net", link(namespace(server)), "statistics", "rx_bytes");
+    return Long.parseLong(Files.readString(counter).strip());
   }
 
   /** Lets nothing pass between these servers and the others, in either direction. */

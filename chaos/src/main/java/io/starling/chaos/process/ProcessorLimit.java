@@ -2,21 +2,15 @@ package io.starling.chaos.process;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Lets a process have no more than a part of a processor, and counts what it takes: by a {@link
- * ControlGroup}. Needs root.
+ * Lets a process have no more than a part of a processor: by a {@link ControlGroup}. Needs root.
  */
 public final class ProcessorLimit implements AutoCloseable {
   private static final String CPU = "cpu";
-  private static final String ACCOUNTING = "cpuacct";
 
   /** Short, so that a process at its limit waits often and not long. */
   private static final int PERIOD_MICROS = 20_000;
-
-  private static final Pattern USAGE = Pattern.compile("(?m)^usage_usec (\\d+)$");
 
   private final ControlGroup group;
 
@@ -26,7 +20,7 @@ public final class ProcessorLimit implements AutoCloseable {
 
   /** Why no process can be limited here; empty if they can. */
   public static Optional<String> obstacle() {
-    try (ControlGroup attempt = ControlGroup.attempt(CPU, ACCOUNTING)) {
+    try (ControlGroup attempt = ControlGroup.attempt(CPU)) {
       limit(attempt, 1);
       return Optional.empty();
     } catch (IOException refused) {
@@ -40,7 +34,7 @@ public final class ProcessorLimit implements AutoCloseable {
    * @param name of the group, which no other has
    */
   public static ProcessorLimit of(String name, long pid, double cores) throws IOException {
-    ControlGroup group = ControlGroup.create(name, CPU, ACCOUNTING);
+    ControlGroup group = ControlGroup.create(name, CPU);
     limit(group, cores);
     group.add(pid);
     return new ProcessorLimit(group);
@@ -54,15 +48,6 @@ public final class ProcessorLimit implements AutoCloseable {
       group.write(CPU, "cpu.cfs_period_us", Integer.toString(PERIOD_MICROS));
       group.write(CPU, "cpu.cfs_quota_us", Long.toString(quota));
     }
-  }
-
-  /** Processor time that was taken in the group so far. */
-  public long usedNanos() throws IOException {
-    if (!group.isUnified()) {
-      return Long.parseLong(group.read(ACCOUNTING, "cpuacct.usage").strip());
-    }
-    Matcher usage = USAGE.matcher(group.read(CPU, "cpu.stat"));
-    return usage.find() ? 1_000 * Long.parseLong(usage.group(1)) : 0;
   }
 
   /** Lifts the limit. */
