@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * a segment that lacks a member nothing else is wanted.
  *
  * <p>Then come nodes that have next to nothing: they are filled by count, all at once, and while
- * that goes on nobody weighs loads that tell of copying. After that load decides, step by step, and
- * copies that share a zone without need are parted one by one.
+ * that goes on nobody weighs loads that tell of copying. After that load decides, step by step.
+ * Copies that share a zone without need are parted one by one, all the time.
  *
  * <p>A decision is a wish until the segment is in another epoch, whatever that one says, or until
  * it has taken too long; then its target counts as one that refused it.
@@ -132,13 +132,14 @@ public final class Balancer {
     askAgain();
     tooFewNodes = spreading.hasTooFewNodes(around);
     Outlook outlook = outlook(around, nowNanos);
-    if (paused
-        || tooFewNodes
-        || !outlook.isComplete()
-        || spreads(around, outlook, structural, nowNanos, nowMillis)) {
+    if (paused || tooFewNodes || !outlook.isComplete()) {
       return;
     }
+    spread(around, outlook, structural, nowNanos, nowMillis);
     partInZones(around, outlook, structural, nowNanos, nowMillis);
+    if (fills(nowNanos)) {
+      return;
+    }
     View<NodeId> view = outlook.view(nowMillis, past, memory);
     Decision<NodeId> decision = plan(view);
     long since = decision.over() ? Math.min(past.overSinceMillis(), nowMillis) : Past.NOT_OVER;
@@ -153,8 +154,8 @@ public final class Balancer {
     }
   }
 
-  /** Fills nodes that have next to nothing; whether that goes on, or has ended just now. */
-  private boolean spreads(
+  /** Fills nodes that have next to nothing. */
+  private void spread(
       Surroundings around,
       Outlook outlook,
       SortedMap<Integer, Wanted> structural,
@@ -175,9 +176,9 @@ public final class Balancer {
                 .ifPresent(wish -> begun.merge(wish.target(), 1, Integer::sum)));
     begun.forEach(
         (node, count) -> note(-1, "fills " + node + " with " + count + " segments", nowMillis));
-    return fills(nowNanos);
   }
 
+  /** Whether that goes on, or has ended just now. */
   private boolean fills(long nowNanos) {
     Long last = spreadAtNanos;
     return spreading.waits() || (last != null && nowNanos - last < UnfeltMoves.FELT.toNanos());
