@@ -61,7 +61,6 @@ final class DayCluster implements AutoCloseable {
     this.attendance =
         new Attendance(network::bytesToClients, nodes.size(), pace.lineBytesPerSecond(), latency);
     this.decisions = decisions(operator, nodes);
-    arena.forgetData();
   }
 
   private static Staging staging(DayPolicy policy, PlayedLoad load, Pace pace) {
@@ -148,8 +147,10 @@ final class DayCluster implements AutoCloseable {
     Thread unused = Thread.startVirtualThread(decisions::ask);
   }
 
-  /** What the day was like that began then. */
+  /** What the day was like that began then. Data and logs are kept unless it comes to this. */
   PolicyDay day(long beganMillis) throws IOException {
+    DayMoves moves = DayMoves.of(decisions.all(), beganMillis, load, pace.speed());
+    arena.forgetData();
     Histogram all = attendance.latency();
     return new PolicyDay(
         policy.toString(),
@@ -159,7 +160,7 @@ final class DayCluster implements AutoCloseable {
         all.getTotalCount(),
         failures.get(),
         attendance.violations(),
-        DayMoves.of(decisions.all(), beganMillis, load, pace.speed()),
+        moves,
         attendance.moments());
   }
 

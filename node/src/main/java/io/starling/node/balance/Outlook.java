@@ -125,9 +125,15 @@ final class Outlook {
   }
 
   private ResourceVector corrected(NodeId node, ResourceVector told) {
-    List<Correction> corrections = new ArrayList<>(unfelt);
-    underWay.forEach(wish -> corrections.add(wish.correction()));
-    ResourceVector load = calm.take(node, told, nowNanos);
+    ResourceVector felt = with(unfelt, node, calm.take(node, told, nowNanos));
+    // Who foresees nothing stays as it is, with what has come and gone.
+    ResourceVector load = told.ahead().moments() == 0 ? felt.withAhead(Prospect.NONE) : felt;
+    return with(underWay.stream().map(Wish::correction).toList(), node, load);
+  }
+
+  private ResourceVector with(
+      Collection<Correction> corrections, NodeId node, ResourceVector before) {
+    ResourceVector load = before;
     for (Correction correction : corrections) {
       if (correction.target().equals(node)) {
         load = load.plus(correction.borne());
@@ -136,8 +142,7 @@ final class Outlook {
         load = load.minus(correction.relieved());
       }
     }
-    // Who foresees nothing stays as it is with the corrections.
-    return told.ahead().moments() == 0 ? load.withAhead(Prospect.NONE) : load;
+    return load;
   }
 
   /** What this node itself sends to it is part of the corrections. */
