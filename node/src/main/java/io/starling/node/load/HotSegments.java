@@ -2,6 +2,7 @@ package io.starling.node.load;
 
 import io.starling.gossip.status.HeavySegment;
 import io.starling.gossip.status.NodeStatus;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -18,38 +19,55 @@ public final class HotSegments {
   /** Below that a primary does not notice them; half of that ends it. */
   private static final double COMMANDS_PER_SECOND = 2_000;
 
-  private SortedSet<Integer> hot = new TreeSet<>();
+  /** So many bytes cost as much as a command; to send a client elsewhere costs one. */
+  private static final double BYTES_OF_A_COMMAND = 8 << 10;
+
+  private Hot hot = Hot.NONE;
+
+  /**
+   * Which they are.
+   *
+   * @param bulky those of them whose values cost a primary more to send than a redirection does
+   */
+  public record Hot(SortedSet<Integer> all, SortedSet<Integer> bulky) {
+    public static final Hot NONE =
+        new Hot(Collections.emptySortedSet(), Collections.emptySortedSet());
+  }
 
   /** What all holders of a segment together tell of it: reads count where they are answered. */
-  private record Asked(double commandsPerSecond, double hottestKeyShare) {
+  private record Asked(double commandsPerSecond, double bytesPerSecond, double hottestKeyShare) {
     Asked and(Asked other) {
       return new Asked(
           commandsPerSecond + other.commandsPerSecond,
+          bytesPerSecond + other.bytesPerSecond,
           Math.max(hottestKeyShare, other.hottestKeyShare));
     }
 
     boolean isHot(double enough) {
-      return hottestKeyShare >= enough * SHARE && commandsPerSecond >= enough * COMMANDS_PER_SECOND;
+      double work = commandsPerSecond + bytesPerSecond / BYTES_OF_A_COMMAND;
+      return hottestKeyShare >= enough * SHARE && work >= enough * COMMANDS_PER_SECOND;
+    }
+
+    boolean isBulky() {
+      return bytesPerSecond > BYTES_OF_A_COMMAND * commandsPerSecond;
     }
   }
 
   /** Those that are hot by what the nodes tell now. */
-  public SortedSet<Integer> observe(List<NodeStatus> statuses) {
+  public Hot observe(List<NodeStatus> statuses) {
     TreeMap<Integer, Asked> asked = new TreeMap<>();
     for (NodeStatus status : statuses) {
       for (HeavySegment heavy : status.report().heaviest()) {
-        Asked here = new Asked(heavy.commandsPerSecond(), heavy.hottestKeyShare());
+        Asked here =
+            new Asked(
+                heavy.commandsPerSecond(), heavy.networkBytesPerSecond(), heavy.hottestKeyShare());
         asked.merge(heavy.segment(), here, Asked::and);
       }
     }
-    TreeSet<Integer> now = new TreeSet<>();
-    asked.forEach(
-        (segment, all) -> {
-          if (all.isHot(hot.contains(segment) ? 0.5 : 1)) {
-            now.add(segment);
-          }
-        });
-    hot = now;
-    return now;
+    asked.entrySet().removeIf(it -> !it.getValue().isHot(hot.all.contains(it.getKey()) ? 0.5 : 1));
+    TreeSet<Integer> all = new TreeSet<>(asked.keySet());
+    asked.values().removeIf(each -> !each.isBulky());
+    hot = new Hot(all, new TreeSet<>(asked.keySet()));
+    return hot;
   }
 }

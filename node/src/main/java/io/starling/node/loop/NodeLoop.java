@@ -8,6 +8,7 @@ import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.transport.MessageKind;
 import io.starling.node.lease.LeaseMessage;
+import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.replication.Aim;
 import io.starling.node.replication.CopyComparison;
@@ -33,11 +34,11 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.StoreExtent;
-import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -74,7 +75,7 @@ public final class NodeLoop {
   private final LoopMeter meter;
   private final SealMeter seals;
   private final ReadShares readShares = new ReadShares();
-  private volatile SortedSet<Integer> hotSegments = Collections.emptySortedSet();
+  private volatile Hot hotSegments = Hot.NONE;
   private @Nullable ScheduledFuture<?> ticking;
   private volatile List<SegmentSnapshot> snapshot = List.of();
   private boolean triesAgain;
@@ -264,6 +265,14 @@ public final class NodeLoop {
   private void tell() {
     log.flush();
     snapshot = shard.replicas().stream().map(SegmentSnapshot::of).toList();
+    TreeMap<Integer, List<NodeId>> helpers = new TreeMap<>();
+    for (int segment : hotSegments.bulky()) {
+      Replica replica = shard.replica(segment);
+      if (replica != null) {
+        helpers.put(segment, replica.equalMembers());
+      }
+    }
+    readShares.spread(helpers);
   }
 
   /** A bug in one part must not keep the others from theirs, nor fill the disk with its traces. */
@@ -300,7 +309,7 @@ public final class NodeLoop {
   }
 
   /** From now on reads of these segments are answered from the copy here, if there is one. */
-  void spreadReads(SortedSet<Integer> segments) {
+  void spreadReads(Hot segments) {
     hotSegments = segments;
   }
 
@@ -363,7 +372,7 @@ public final class NodeLoop {
 
     @Override
     public boolean spreadsReads(int segment) {
-      return hotSegments.contains(segment);
+      return hotSegments.all().contains(segment);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.starling.gossip.transport.PeerListener;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.command.Reply;
 import io.starling.node.lease.LeaseMessage;
+import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.replication.ReplicaMessage;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Forward;
@@ -20,7 +21,6 @@ import io.starling.node.wire.LeaseCodec;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.storage.id.NodeId;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,7 +64,7 @@ public final class NodeLoops {
    * From now on linearizable reads of these segments are answered by any node that has a copy, on
    * the word of the primary, which says it for many at a time. Any thread.
    */
-  public void spreadReads(SortedSet<Integer> segments) {
+  public void spreadReads(Hot segments) {
     loops.forEach(loop -> loop.spreadReads(segments));
   }
 

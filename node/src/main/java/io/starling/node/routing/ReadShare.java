@@ -17,7 +17,7 @@ import java.util.List;
  * @param percent of the keys, 1 to 100
  */
 public record ReadShare(NodeId node, int percent) {
-  private static final int ALL = 100;
+  static final int ALL = 100;
 
   public ReadShare {
     if (percent < 1 || percent > ALL) {

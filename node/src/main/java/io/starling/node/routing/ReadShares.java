@@ -2,8 +2,10 @@ package io.starling.node.routing;
 
 import io.starling.storage.id.NodeId;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadShares {
   private volatile SortedMap<Integer, ReadShare> bySegment = Collections.emptySortedMap();
+  private volatile SortedMap<Integer, List<NodeId>> helpers = Collections.emptySortedMap();
+  private final AtomicInteger turns = new AtomicInteger();
 
   /**
    * From now on this share of the reads of a segment goes to another node.
@@ -29,9 +33,23 @@ public final class ReadShares {
     bySegment = changed;
   }
 
-  /** What of a segment goes elsewhere; null if nothing does. */
+  /** From now on these members take turns with the primary, read by read, and no others. */
+  public void spread(SortedMap<Integer, List<NodeId>> helpersBySegment) {
+    helpers = helpersBySegment;
+  }
+
+  /** What of a segment goes elsewhere, for the next read; null if nothing does. */
   public @Nullable ReadShare find(int segment) {
     SortedMap<Integer, ReadShare> now = bySegment;
-    return now.isEmpty() ? null : now.get(segment);
+    ReadShare moving = now.isEmpty() ? null : now.get(segment);
+    return moving != null || helpers.isEmpty() ? moving : inTurn(helpers.get(segment));
+  }
+
+  private @Nullable ReadShare inTurn(@Nullable List<NodeId> members) {
+    if (members == null) {
+      return null;
+    }
+    int turn = Math.floorMod(turns.getAndIncrement(), members.size() + 1);
+    return turn == members.size() ? null : new ReadShare(members.get(turn), ReadShare.ALL);
   }
 }

@@ -22,9 +22,10 @@ import org.junit.jupiter.api.Test;
 
 class HotSegmentsTest {
   private final HotSegments hot = new HotSegments();
+  private int valueBytes = 100;
 
   /** Three holders of segment 7, each with what it is asked. */
-  private static List<NodeStatus> told(float keyShare, float... commandsPerSecond) {
+  private List<NodeStatus> told(float keyShare, float... commandsPerSecond) {
     List<NodeStatus> statuses = new ArrayList<>();
     for (float commands : commandsPerSecond) {
       boolean leads = statuses.isEmpty();
@@ -42,23 +43,33 @@ class HotSegmentsTest {
                   Reserve.NONE,
                   MovesReport.NONE,
                   HealthReport.SOUND,
-                  List.of(new HeavySegment(7, leads, 1, commands, 0, 0, keyShare)))));
+                  List.of(
+                      new HeavySegment(
+                          7, leads, 1, commands, commands * valueBytes, 0, keyShare)))));
     }
     return statuses;
   }
 
   @Test
   void areThoseThatAreAskedALotForOneKey() {
-    assertEquals(Set.of(7), hot.observe(told(0.9f, 5_000, 0, 0)));
-    assertEquals(Set.of(), new HotSegments().observe(told(0.3f, 5_000, 0, 0)));
-    assertEquals(Set.of(), new HotSegments().observe(told(0.9f, 500, 0, 0)));
+    assertEquals(Set.of(7), hot.observe(told(0.9f, 5_000, 0, 0)).all());
+    assertEquals(Set.of(), new HotSegments().observe(told(0.3f, 5_000, 0, 0)).all());
+    assertEquals(Set.of(), new HotSegments().observe(told(0.9f, 500, 0, 0)).all());
   }
 
   @Test
   void staySoWhenTheirReadsAreSpread() {
-    assertEquals(Set.of(7), hot.observe(told(0.9f, 2_100, 0, 0)));
-    assertEquals(Set.of(7), hot.observe(told(0.9f, 700, 700, 700)));
-    assertEquals(Set.of(7), hot.observe(told(0.9f, 400, 400, 400)));
-    assertEquals(Set.of(), hot.observe(told(0.9f, 300, 300, 300)));
+    assertEquals(Set.of(7), hot.observe(told(0.9f, 2_100, 0, 0)).all());
+    assertEquals(Set.of(7), hot.observe(told(0.9f, 700, 700, 700)).all());
+    assertEquals(Set.of(7), hot.observe(told(0.9f, 400, 400, 400)).all());
+    assertEquals(Set.of(), hot.observe(told(0.9f, 300, 300, 300)).all());
+  }
+
+  @Test
+  void areWorthARedirectionOnlyIfTheirValuesAreLarge() {
+    assertEquals(Set.of(), hot.observe(told(0.9f, 5_000, 0, 0)).bulky());
+    valueBytes = 100_000;
+    assertEquals(Set.of(7), new HotSegments().observe(told(0.9f, 500, 0, 0)).bulky());
+    assertEquals(Set.of(), new HotSegments().observe(told(0.9f, 50, 0, 0)).bulky());
   }
 }

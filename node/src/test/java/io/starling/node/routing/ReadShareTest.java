@@ -12,6 +12,8 @@ import io.starling.storage.id.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -48,6 +50,19 @@ class ReadShareTest {
     assertFalse(covers(100, "GET k", new Levels(WriteLevel.QUORUM, ReadLevel.ONE)));
     assertFalse(covers(100, "GET k", Levels.DEFAULT.with(Levels.Detour.OVER)));
     assertTrue(covers(100, "MEMORY USAGE k"));
+  }
+
+  @Test
+  void theMembersOfAHotSegmentTakeTurnsWithItsPrimary() {
+    ReadShares shares = new ReadShares();
+    shares.spread(new TreeMap<>(Map.of(3, List.of(NODE))));
+    assertNull(shares.find(2));
+    assertEquals(new ReadShare(NODE, 100), shares.find(3));
+    assertNull(shares.find(3));
+    assertEquals(new ReadShare(NODE, 100), shares.find(3));
+    shares.spread(new TreeMap<>());
+    assertNull(shares.find(3));
+    assertNull(shares.find(3));
   }
 
   @Test

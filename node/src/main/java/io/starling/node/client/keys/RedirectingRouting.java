@@ -22,8 +22,9 @@ import java.util.function.IntUnaryOperator;
 /**
  * The Redis Cluster port: the keys of a command lie in one slot, and a client is sent to the slot's
  * primary unless that is this node (Redis Cluster specification, "Redirection and resharding").
- * While reads move over to another node, their share is sent there with ASK. A primary that is
- * quite new is asked by this node: the client might be sent to and fro until it knows what it is.
+ * While reads move over to another node, their share is sent there with ASK, and so are those of a
+ * hot key with a large value to the other members in turn. A primary that is quite new is asked by
+ * this node: the client might be sent to and fro until it knows what it is.
  */
 public final class RedirectingRouting implements KeyRouting {
   private static final Reply NOT_SERVED =
