@@ -5,6 +5,7 @@ import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
 import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Policy;
+import io.starling.forecast.shed.ResourceVector;
 import io.starling.forecast.shed.View;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Tries decisions of the {@link io.starling.forecast.shed.ShedRule} before they are carried out.
@@ -45,7 +47,9 @@ public final class WhatIf<N extends Comparable<N>> {
 
   /** What is left of a decision without the moves to targets where they do not help. */
   public Decision<N> tried(View<N> view, Decision<N> decision) {
-    if (distances.isEmpty() || decision.explanations().isEmpty()) {
+    if (decision.explanations().isEmpty()
+        || (decision.over() && !foreseesAChange(view))
+        || distances.isEmpty()) {
       return decision;
     }
     Course<N> course = new Course<>(policy, distances, view);
@@ -67,6 +71,17 @@ public final class WhatIf<N extends Comparable<N>> {
         helpful.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
         helpful.stream().map(Explanation::move).toList(),
         helpful);
+  }
+
+  /** If not, the rule knows better: it weighs all resources, the excess only two of them. */
+  private boolean foreseesAChange(View<N> view) {
+    return view.nodes().stream().anyMatch(node -> changes(node.load()))
+        || view.segments().stream().anyMatch(segment -> changes(segment.asPrimary()));
+  }
+
+  private static boolean changes(ResourceVector load) {
+    return IntStream.rangeClosed(1, load.ahead().moments())
+        .anyMatch(at -> load.cpuAt(at) != load.cpu() || load.networkAt(at) != load.network());
   }
 
   /** The moves to each target, in the order of the decision. */

@@ -88,7 +88,9 @@ public final class Model {
   private static ResourceVector foreseen(ResourceVector load, DoubleBinaryOperator ahead) {
     double[] cpu = new double[load.ahead().moments()];
     Arrays.setAll(cpu, i -> ahead.applyAsDouble(load.cpuAt(0), load.cpuAt(i + 1)));
-    return load.withAhead(Prospect.of(cpu, new double[cpu.length]));
+    double[] network = new double[cpu.length];
+    Arrays.fill(network, load.network());
+    return load.withAhead(Prospect.of(cpu, network));
   }
 
   private static ResourceVector turned(ResourceVector load) {

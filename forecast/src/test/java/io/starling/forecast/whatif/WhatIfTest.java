@@ -131,6 +131,11 @@ class WhatIfTest {
     return timing.due();
   }
 
+  @Test
+  void alsoAMovePassesThatLowersThePotentialAndAddsToTheExcess() {
+    whereNothingIsForeseenToChangeAllThatTheRuleDecidedPasses(933182678566497743L);
+  }
+
   @Property(tries = 50)
   void whereNothingIsForeseenToChangeAllThatTheRuleDecidedPasses(@ForAll long seed) {
     Model model = new Model(seed, 6, 48, HOURS.size(), 4);
