@@ -265,14 +265,21 @@ public final class NodeLoop {
   private void tell() {
     log.flush();
     snapshot = shard.replicas().stream().map(SegmentSnapshot::of).toList();
+    readShares.spread(helpers(now()));
+  }
+
+  /** Of hot segments. While nothing is written a member that stands still stays equal. */
+  private SortedMap<Integer, List<NodeId>> helpers(Now now) {
     TreeMap<Integer, List<NodeId>> helpers = new TreeMap<>();
     for (int segment : hotSegments.bulky()) {
       Replica replica = shard.replica(segment);
       if (replica != null) {
-        helpers.put(segment, replica.equalMembers());
+        helpers.put(
+            segment,
+            replica.equalMembers().stream().filter(node -> !shard.isSilent(node, now)).toList());
       }
     }
-    readShares.spread(helpers);
+    return helpers;
   }
 
   /** A bug in one part must not keep the others from theirs, nor fill the disk with its traces. */
