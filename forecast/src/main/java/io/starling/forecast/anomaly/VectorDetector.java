@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * ({@link Relations}), which counts as much.
  *
  * <p>Takes 1.3 kilobytes for each metric, and some thirty nanoseconds for each value; relations
- * take eight bytes and a nanosecond for each pair.
+ * take eight bytes for each pair.
  */
 public final class VectorDetector {
   /** From this score on the metrics are out of line. */

@@ -19,9 +19,6 @@ public final class HotSegments {
   /** Below that a primary does not notice them; half of that ends it. */
   private static final double COMMANDS_PER_SECOND = 2_000;
 
-  /** So many bytes cost as much as a command; to send a client elsewhere costs one. */
-  private static final double BYTES_OF_A_COMMAND = 8 << 10;
-
   private Hot hot = Hot.NONE;
 
   /**
@@ -44,12 +41,12 @@ public final class HotSegments {
     }
 
     boolean isHot(double enough) {
-      double work = commandsPerSecond + bytesPerSecond / BYTES_OF_A_COMMAND;
+      double work = commandsPerSecond + bytesPerSecond / WorkCost.BYTES_OF_A_UNIT;
       return hottestKeyShare >= enough * SHARE && work >= enough * COMMANDS_PER_SECOND;
     }
 
     boolean isBulky() {
-      return bytesPerSecond > BYTES_OF_A_COMMAND * commandsPerSecond;
+      return bytesPerSecond > WorkCost.BYTES_OF_A_UNIT * commandsPerSecond;
     }
   }
 

@@ -28,7 +28,7 @@ final class WorkCost {
   private static final double UNITS_OF_A_REFUSAL = 2;
 
   /** Copies, checksums and system calls: about a gigabyte a second at the typical cost. */
-  private static final double BYTES_OF_A_UNIT = 8 << 10;
+  static final double BYTES_OF_A_UNIT = 8 << 10;
 
   private double units;
   private double nanos;
