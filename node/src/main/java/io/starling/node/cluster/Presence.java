@@ -58,6 +58,11 @@ final class Presence {
     return olderThan(presentSince, settleNanos, nowNanos);
   }
 
+  /** Nodes that have been there for so long without a break. */
+  List<NodeId> thereFor(Duration time, long nowNanos) {
+    return olderThan(presentSince, time.toNanos(), nowNanos);
+  }
+
   /** Members of segments that have been away for longer than the grace time. */
   List<NodeId> gone(long nowNanos) {
     return olderThan(missingSince, graceNanos, nowNanos);

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class Steering {
   private static final Duration SETTLE = Duration.ofSeconds(1);
 
+  /** In which it gets round what a node says that was away. */
+  private static final Duration NEWS = Duration.ofSeconds(3);
+
   /** Its multiples, less what is whole of them, lie evenly between 0 and 1, however many. */
   private static final double GOLDEN = 0.6180339887498949;
 
@@ -153,7 +156,13 @@ public final class Steering {
     Stream<NodeId> dead = placed.stream().filter(gone::contains);
     Stream<NodeId> emptied =
         placed.stream().filter(node -> !gone.contains(node) && leaveOf(node).drains());
-    List<NodeId> forced = placed.stream().filter(node -> leaveOf(node) == Leave.EVACUATES).toList();
+    // An order that was taken back meanwhile must cost no segment its copies.
+    List<NodeId> heard = presence.thereFor(NEWS, nowNanos);
+    List<NodeId> forced =
+        placed.stream()
+            .filter(node -> leaveOf(node) == Leave.EVACUATES)
+            .filter(node -> heard.contains(node) || gone.contains(node))
+            .toList();
     boolean othersMayReturn =
         placed.stream()
             .filter(node -> !live.contains(node) && !gone.contains(node))

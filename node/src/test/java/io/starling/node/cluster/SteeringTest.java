@@ -231,4 +231,24 @@ class SteeringTest {
     run(63);
     assertEquals(1, aim.get(1).members().size());
   }
+
+  /** Seed 629856: the order had been taken back, and the only copy that was left was damaged. */
+  @Test
+  void whatANodeSaidBeforeItWasAwayIsNoReasonToGoOnWithFewerMembers() {
+    IntStream.rangeClosed(1, 3).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    die(3);
+    leaves.put(id(3), Leave.EVACUATES);
+    run(10);
+    assertEquals(3, aim.get(0).members().size());
+
+    join(3, "zone");
+    run(11);
+    run(13);
+    assertEquals(3, aim.get(0).members().size());
+
+    run(14);
+    assertEquals(1, aim.get(0).members().size(), "it still says so");
+  }
 }

@@ -245,6 +245,12 @@ final class NodeControl {
     return wanted;
   }
 
+  boolean hasHeardOfForce() {
+    return configurations.members().values().stream()
+        .flatMap(List::stream)
+        .anyMatch(member -> leaveOf(member) == Leave.EVACUATES);
+  }
+
   private boolean stays(NodeId node) {
     return !leaveOf(node).isLeaving();
   }

@@ -407,6 +407,11 @@ public final class NodeProcess {
     return control;
   }
 
+  /** Whether the last that this node has heard of some member is that it is emptied by force. */
+  public boolean hasHeardOfForce() {
+    return control.hasHeardOfForce();
+  }
+
   /** Whether this node, which is to be emptied, says that it holds nothing. */
   public boolean saysItIsEmpty() {
     return control.copies() == 0;

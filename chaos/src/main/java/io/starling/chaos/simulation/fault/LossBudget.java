@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.fault;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Health;
 import io.starling.chaos.simulation.cluster.Machine;
+import io.starling.chaos.simulation.cluster.NodeProcess;
 import io.starling.chaos.simulation.cluster.Stay;
 import io.starling.gossip.agreement.Accepted;
 import io.starling.gossip.agreement.Configuration;
@@ -74,9 +75,15 @@ public final class LossBudget {
 
   /** A node that is emptied by force may leave groups so small that they have no minority. */
   private boolean areGroupsWhole() {
-    return cluster.machines().stream().noneMatch(each -> each.stay() == Stay.EVACUATING)
+    return cluster.machines().stream().noneMatch(LossBudget::knowsOfForce)
         && cluster.witness().configurations().latest().stream()
             .allMatch(known -> isWhole(known) && !mayShrinkAfter(known));
+  }
+
+  /** That an order was taken back takes its time to get round. */
+  private static boolean knowsOfForce(Machine machine) {
+    NodeProcess process = machine.process();
+    return machine.stay() == Stay.EVACUATING || (process != null && process.hasHeardOfForce());
   }
 
   private boolean isWhole(Configuration configuration) {
