@@ -8,9 +8,6 @@ package io.starling.forecast.anomaly;
  * of what is not one: trouble does not become usual by lasting for an hour.
  */
 final class Deviation {
-  /** Units from which on a sample is an outlier. */
-  private static final double OUTLIER = 3;
-
   /** One metric alone can say no more than this, in units. */
   static final double MOST = 20;
 
@@ -19,12 +16,13 @@ final class Deviation {
    */
   private static final double LEAST_UNIT = 0.004;
 
-  private static final int SAMPLES_TO_LEARN = 300;
   static final double SHARE_OF_SAMPLE = 1e-5;
 
   private final DayProfile profile = new DayProfile();
-  private long samples;
-  private double meanSquare;
+  private final UsualSize excesses = new UsualSize();
+  private final UsualSize jumps = new UsualSize();
+  private double last = Double.NaN;
+  private double jump;
   private double least = Double.POSITIVE_INFINITY;
   private double most = Double.NEGATIVE_INFINITY;
 
@@ -38,17 +36,20 @@ final class Deviation {
     profile.turnTo(epochSecond);
     double excess = profile.excess(value);
     span(value);
+    jump = Double.isNaN(last) ? 0 : jumps.take(value - last, leastUnit());
+    last = value;
     if (!profile.isKnown()) {
       // Nothing would be off, and all that is later would seem to be so by far.
       profile.learn(value);
       return 0;
     }
-    double unit = Math.sqrt(meanSquare) + leastUnit();
-    boolean learning = samples++ < SAMPLES_TO_LEARN;
-    double credible = learning ? excess : Math.clamp(excess, -OUTLIER * unit, OUTLIER * unit);
-    profile.learn(value - excess + credible);
-    meanSquare += Math.max(1.0 / samples, SHARE_OF_SAMPLE) * (credible * credible - meanSquare);
-    return learning || unit == 0 ? 0 : Math.clamp(excess / unit, -MOST, MOST);
+    profile.learn(value - excess + excesses.credible(excess, leastUnit()));
+    return excesses.take(excess, leastUnit());
+  }
+
+  /** How far the last sample was from the one before it, in units of how far that usually is. */
+  double jump() {
+    return jump;
   }
 
   /** By how much it may move though it never has. */
@@ -58,7 +59,7 @@ final class Deviation {
 
   /** Both ends come back to the values there are, so that one bad day is forgotten. */
   private void span(double value) {
-    double nearer = samples == 0 ? 0 : SHARE_OF_SAMPLE * (most - least);
+    double nearer = least < most ? SHARE_OF_SAMPLE * (most - least) : 0;
     least = Math.min(least + nearer, value);
     most = Math.max(most - nearer, value);
   }

@@ -5,15 +5,25 @@ import java.time.Duration;
 /**
  * The mean over the last while, of which the latest counts most. How often samples come makes no
  * difference: each stands for the time since the one before.
+ *
+ * <p>It is made of a quick mean and a slow one: so a short burst shows at once, and is soon over,
+ * while trouble that comes and goes adds up.
  */
 public final class RecentMean {
+  /** Times the memory. */
+  private static final double QUICK = 0.2;
+
+  private static final double SLOW = 4;
+
+  private static final double SHARE_OF_QUICK = 0.2;
+
   private final double memorySeconds;
   private long lastSecond;
-  private double mean;
+  private double quick;
+  private double slow;
 
   /**
-   * @param memory after which a third of a sample's weight is left; samples that are further apart
-   *     than that are not smoothed at all
+   * @param memory the quick mean is over a fifth of it, the slow one over four times as long
    */
   public RecentMean(Duration memory) {
     this.memorySeconds = memory.toSeconds();
@@ -26,9 +36,10 @@ public final class RecentMean {
    * @return the mean with it
    */
   public double take(long epochSecond, double value) {
-    double share = Math.clamp((epochSecond - lastSecond) / memorySeconds, 0, 1);
+    double passed = (epochSecond - lastSecond) / memorySeconds;
     lastSecond = epochSecond;
-    mean += share * (value - mean);
-    return mean;
+    quick += Math.clamp(passed / QUICK, 0, 1) * (value - quick);
+    slow += Math.clamp(passed / SLOW, 0, 1) * (value - slow);
+    return slow + SHARE_OF_QUICK * (quick - slow);
   }
 }

@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Scores how far several metrics of one thing are out of line together, each compared with itself
- * at this time of day. Many metrics that are a little off count as much as one that is far off, and
- * the score stays up for as long as they are. Six or more are compared with each other as well
- * ({@link Relations}), which counts as much.
+ * at this time of day, and a moment ago. Many metrics that are a little off count as much as one
+ * that is far off, and the score stays up for as long as they are. Six or more are compared with
+ * each other as well ({@link Relations}), which counts as much.
  *
  * <p>Takes 1.3 kilobytes for each metric, and some thirty nanoseconds for each value; relations
  * take eight bytes for each pair.
@@ -60,7 +60,13 @@ public final class VectorDetector {
     for (int i = 0; i < values.length; i++) {
       if (Double.isFinite(values[i])) {
         double deviation = deviations[i].take(epochSecond, values[i]);
-        squares += sense == Sense.RISING && deviation < 0 ? 0 : deviation * deviation;
+        double jump = deviations[i].jump();
+        if (sense == Sense.RISING) {
+          // What comes back from below has not risen.
+          deviation = Math.max(0, deviation);
+          jump = Math.clamp(jump, 0, deviation);
+        }
+        squares += deviation * deviation + jump * jump;
       }
     }
     double lately = meanSquare.take(epochSecond, squares / values.length + unrelated(values));

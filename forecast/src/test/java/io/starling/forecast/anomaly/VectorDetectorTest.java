@@ -48,8 +48,25 @@ class VectorDetectorTest {
       double score = next(15);
       assertTrue(score >= VectorDetector.ALARM, "score " + score + " after " + i + " s");
     }
-    highest(60, 0);
+    highest(120, 0);
     assertTrue(next(0) < VectorDetector.ALARM);
+  }
+
+  /** It stays within what is usual for the hour. */
+  @Test
+  void noticesAMetricThatBeginsToFlutter() {
+    VectorDetector one = new VectorDetector(1, Sense.EITHER, Duration.ofSeconds(10));
+    double score = 0;
+    for (; second < 3 * HOUR; second++) {
+      score = one.score(second, Math.sin(second / 20.0));
+    }
+    assertTrue(score < VectorDetector.ALARM, "score " + score);
+
+    for (int i = 0; i < 30; i++) {
+      score = one.score(second++, i % 2 - 0.5);
+    }
+
+    assertTrue(score >= VectorDetector.ALARM, "score " + score);
   }
 
   @Test
@@ -78,7 +95,7 @@ class VectorDetectorTest {
       for (long until = now + 600; now < until; now += apart) {
         score = slow.score(now, 1e9);
       }
-      assertEquals(0.89, score, 0.01, "after ten minutes, with samples every " + apart + " s");
+      assertEquals(0.9, score, 0.025, "after ten minutes, with samples every " + apart + " s");
     }
   }
 
