@@ -18,7 +18,8 @@ public final class FrameCodec {
       FrameCodec.HEADER_LENGTH + SegmentFrame.RAW_LENGTH_MAX;
 
   private static final int HEADER_LENGTH = 2 + 2 * Integer.BYTES;
-  private static final int CHECKSUM_AT = 2 + Integer.BYTES;
+  private static final int RAW_LENGTH_AT = 2;
+  private static final int CHECKSUM_AT = RAW_LENGTH_AT + Integer.BYTES;
 
   /** So much of a long frame is shortened first, to see whether the rest is worth it. */
   private static final int SAMPLE_LENGTH = 8 * 1024;
@@ -41,6 +42,12 @@ public final class FrameCodec {
   /** Raw bytes that an item takes in a frame. */
   public static int rawLength(FrameItem item) {
     return ItemWriter.length(item);
+  }
+
+  /** The length that a frame says it would have uncompressed; nothing is checked. */
+  public static int expandedLength(byte[] encoded) {
+    int raw = encoded.length < HEADER_LENGTH ? 0 : ByteBuffer.wrap(encoded).getInt(RAW_LENGTH_AT);
+    return HEADER_LENGTH + Math.clamp(raw, 0, SegmentFrame.RAW_LENGTH_MAX);
   }
 
   /** Raw bytes of a value that a part takes along in a room of so many; less than one if none. */

@@ -38,4 +38,15 @@ public record SyncSettings(
       throw new IllegalArgumentException("every limit of a session is at least 1");
     }
   }
+
+  /** The same, with frames of no more than so many raw bytes. */
+  public SyncSettings withFramesUpTo(int bytes) {
+    return new SyncSettings(
+        Math.min(frameBytes, bytes),
+        windowFrames,
+        windowBytes,
+        waitNanos,
+        roundsMax,
+        heldBackBytesMax);
+  }
 }

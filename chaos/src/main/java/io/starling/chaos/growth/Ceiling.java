@@ -10,7 +10,8 @@ import java.util.function.IntUnaryOperator;
 
 /** The highest load that servers, and this machine, sustain. */
 final class Ceiling {
-  private static final Duration WARM_UP = Duration.ofSeconds(8);
+  /** Until the compilers of three nodes on two processors are done. */
+  private static final Duration WARM_UP = Duration.ofSeconds(25);
 
   private Ceiling() {}
 

@@ -29,8 +29,8 @@ final class HoldsTable {
         | --- | ---: | ---: | ---: | ---: |
         %s%s%s
         Moves that had not ended after ten seconds: %d; orders that a node refused: %d. Errors of these writes: %s; \
-        of the load: %s. The nodes themselves count %,d seals in the whole run, of which \
-        99 %% lasted at most %.0f ms (`starling_seal_seconds`).
+        of the load: %s. The nodes themselves count %,d seals since the join, of which half lasted at most %.0f ms and \
+        99 %% at most %.0f ms (`starling_seal_seconds`).
         """,
         ordered.size(),
         quantiles("in the move", ordered, Held::gapMillis),
@@ -41,6 +41,7 @@ final class HoldsTable {
         LoadSeries.text(ofWrites),
         LoadSeries.text(failures),
         seals.count(),
+        seals.millis(0.5),
         seals.millis(0.99));
   }
 

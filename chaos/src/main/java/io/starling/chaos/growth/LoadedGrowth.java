@@ -17,7 +17,7 @@ import java.util.function.IntUnaryOperator;
 public final class LoadedGrowth {
   private static final Duration CEILING = Duration.ofSeconds(10);
   private static final Duration BEFORE = Duration.ofSeconds(15);
-  private static final Duration LOAD = Duration.ofSeconds(80);
+  private static final Duration LOAD = Duration.ofSeconds(140);
   private static final Duration HOLDS = Duration.ofSeconds(50);
 
   /** The newcomer's answers take processor time that is measured here. */
@@ -62,8 +62,9 @@ public final class LoadedGrowth {
           Ceiling.find(closed, Entries.target(cluster.seeds()), IntUnaryOperator.identity());
       int rate = (int) (ceiling * part);
       tell("the highest load is %,.0f/s; %,d/s follow".formatted(ceiling, rate));
+      Seals ofFounding = cluster.seals();
       String growth = grow(cluster, rate);
-      String holds = holds(cluster, rate);
+      String holds = holds(cluster, rate, ofFounding);
       return """
       **At %.0f %% of the highest load**: %d clients of the cluster port, half of their requests writes, send \
       %,d requests a second on %,d entries of %d B, of the %,.0f that they get answered in a closed loop. \
@@ -141,7 +142,8 @@ public final class LoadedGrowth {
         span.failureText());
   }
 
-  private String holds(StarlingCluster cluster, int rate) throws IOException, InterruptedException {
+  private String holds(StarlingCluster cluster, int rate, Seals before)
+      throws IOException, InterruptedException {
     cluster.pauseMoves();
     Thread.sleep(Duration.ofSeconds(2));
     try (Bench bench = load(cluster, rate, HOLDS)) {
@@ -150,7 +152,7 @@ public final class LoadedGrowth {
       long until = System.nanoTime() + HOLDS.minusSeconds(8).toNanos();
       List<Held> holds = new Holds(cluster).measure(MOVES, until);
       BenchResult result = load.await();
-      return HoldsTable.of(holds, result.totals().failures(), cluster.seals());
+      return HoldsTable.of(holds, result.totals().failures(), cluster.seals().since(before));
     }
   }
 

@@ -45,6 +45,13 @@ record Seals(long count, SortedMap<Double, Long> atMostSeconds) {
     return new Seals(count, atMost);
   }
 
+  /** Those that have come since. */
+  Seals since(Seals earlier) {
+    TreeMap<Double, Long> atMost = new TreeMap<>(atMostSeconds);
+    atMost.replaceAll((bound, all) -> all - earlier.atMostSeconds.getOrDefault(bound, 0L));
+    return new Seals(count - earlier.count, atMost);
+  }
+
   /** A bound that so large a part of them kept, in milliseconds; infinite if none is known. */
   double millis(double part) {
     return atMostSeconds.entrySet().stream()

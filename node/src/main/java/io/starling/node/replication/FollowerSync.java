@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.antientropy.stream.FrameCodec;
 import io.starling.antientropy.sync.SourceCopy;
 import io.starling.antientropy.sync.SourceSession;
 import io.starling.antientropy.sync.SyncChannel;
@@ -101,7 +102,7 @@ final class FollowerSync {
     TargetSession session = target;
     if (session != null) {
       if (message instanceof SyncFrame frame && !replica.isMember()) {
-        context.moveBudget().spend(frame.bytes().length, context.nanos());
+        context.moveBudget().spend(FrameCodec.expandedLength(frame.bytes()), context.nanos());
       }
       session.received(message, context.nanos());
     }

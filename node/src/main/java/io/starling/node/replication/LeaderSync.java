@@ -1,5 +1,6 @@
 package io.starling.node.replication;
 
+import io.starling.antientropy.stream.FrameCodec;
 import io.starling.antientropy.sync.SourceCopy;
 import io.starling.antientropy.sync.SourceSession;
 import io.starling.antientropy.sync.SyncChannel;
@@ -10,6 +11,7 @@ import io.starling.antientropy.sync.SyncMessage.SyncFrameReceived;
 import io.starling.antientropy.sync.SyncOutcome;
 import io.starling.antientropy.sync.SyncOutput;
 import io.starling.antientropy.sync.SyncProgress;
+import io.starling.antientropy.sync.SyncSettings;
 import io.starling.node.replication.CopyComparison.Finding.Different;
 import io.starling.node.replication.CopyComparison.Finding.Equal;
 import io.starling.node.replication.CopyComparison.Finding.NotCompared;
@@ -164,9 +166,13 @@ final class LeaderSync {
   }
 
   private void offer(Recipient recipient) {
+    SyncSettings settings = context.settings().sync();
+    if (recipient.isLearner()) {
+      settings = settings.withFramesUpTo(context.moveBudget().frameBytesMax());
+    }
     SourceSession session =
         SourceSession.push(
-            new SyncChannel(context.nextId(), context.settings().sync(), new Output(recipient)),
+            new SyncChannel(context.nextId(), settings, new Output(recipient)),
             new SourceCopy(
                 replica.ownCopy(),
                 marker,
@@ -342,7 +348,7 @@ final class LeaderSync {
     @Override
     public void send(SyncMessage message) {
       if (recipient.isLearner() && message instanceof SyncFrame frame) {
-        context.moveBudget().spend(frame.bytes().length, context.nanos());
+        context.moveBudget().spend(FrameCodec.expandedLength(frame.bytes()), context.nanos());
       }
       context.output().send(recipient.node(), replica.carry(message));
     }

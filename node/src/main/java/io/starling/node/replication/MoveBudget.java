@@ -34,6 +34,9 @@ final class MoveBudget {
   /** Of a second: what may be saved up while nothing is shipped. */
   private static final double SAVED_MAX = 0.04;
 
+  private static final int FRAME_BYTES_MIN = 16 << 10;
+  private static final int FRAMES_PER_SECOND = 250;
+
   private final long heldNanosMax;
   private final ArrayDeque<Held> line = new ArrayDeque<>();
 
@@ -68,7 +71,12 @@ final class MoveBudget {
     }
   }
 
-  /** A frame of so many bytes was sent, or has come. */
+  /** How long a frame may be: a loop does nothing else while it makes one, or takes one in. */
+  int frameBytesMax() {
+    return (int) Math.max(FRAME_BYTES_MIN, bytesPerSecond / FRAMES_PER_SECOND);
+  }
+
+  /** A frame was sent, or has come; of so many bytes uncompressed, for these make the work. */
   void spend(long bytes, long nowNanos) {
     fill(nowNanos);
     spent += bytes;

@@ -95,6 +95,18 @@ class MovingCopyTest {
     assertEquals(60, keysAtD());
   }
 
+  @Test
+  void whatCompressesWellIsHeldBackAsMuch() {
+    for (int i = 0; i < 60; i++) {
+      assertEquals("OK", ensemble.submit('a', "SET key" + i + " " + "v".repeat(2_000)).toString());
+    }
+    ensemble.actor('a').context().limitMoves(20_000);
+    aim('a', "abd");
+    ensemble.pass(1_000);
+
+    assertTrue(keysAtD() > 0 && keysAtD() <= 10, keysAtD() + " keys");
+  }
+
   /** Has a copy on its way to d, for seconds. */
   private void beginToFill() {
     write(60);
