@@ -127,9 +127,4 @@ public final class FakeStore implements SegmentStore {
 
   @Override
   public void close() {}
-
-  @Override
-  public void drop() {
-    clear();
-  }
 }

@@ -4,6 +4,7 @@ import io.starling.node.loop.StoreThread;
 import io.starling.storage.journal.Checkpoint;
 import io.starling.storage.journal.MappedJournal;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,7 +28,7 @@ final class Checkpoints {
   private final Checkpoint checkpoint;
   private final StoreThread storeThread;
   private final RandomGenerator random;
-  private final long cutFromMax;
+  private final LongSupplier cutFromMax;
   private boolean underWay;
   private long cutAt;
   private long cutFrom;
@@ -44,7 +45,7 @@ final class Checkpoints {
       Checkpoint checkpoint,
       StoreThread storeThread,
       RandomGenerator random,
-      long cutFromMax) {
+      LongSupplier cutFromMax) {
     this.journal = journal;
     this.checkpoint = checkpoint;
     this.storeThread = storeThread;
@@ -56,7 +57,8 @@ final class Checkpoints {
   }
 
   private long drawn() {
-    return Math.max(1, cutFromMax / 2 + random.nextLong(cutFromMax / 2 + 1));
+    long half = cutFromMax.getAsLong() / 2;
+    return Math.max(1, half + random.nextLong(half + 1));
   }
 
   /**

@@ -116,7 +116,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
             new Checkpoint(journal, stores, surroundings.loops()),
             storeThread,
             new SplittableRandom(directory.nodeId().low()),
-            settings.checkpointBytes());
+            () -> settings.checkpointBytesFor(room.usedBytes()));
   }
 
   /**
@@ -299,7 +299,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   @Override
   public void dropCopy(int segment) {
     long unused = log.appendReset(segment);
-    stores.drop(segment);
+    stores.drop(segment, fileThread::execute);
   }
 
   /** Bytes that copies on their way in may take: what is free, less what is kept for writes. */

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param syncInterval how often the journal is synced otherwise
  * @param reserveBytes free space that is left alone
  * @param journal measures of the journal
- * @param checkpointBytes the journal is cut when it has grown by so much
+ * @param checkpointBytes the journal is cut when it has grown by so much, if little is stored
  */
 public record DiskSettings(
     Path directory,
@@ -22,6 +22,10 @@ public record DiskSettings(
     JournalSettings journal,
     long checkpointBytes) {
   private static final long CHECKPOINT_BYTES_DEFAULT = 48L << 20;
+  private static final int STORED_TO_JOURNALLED = 2;
+
+  /** What the journal holds is replayed after a kill. */
+  private static final int CHECKPOINT_GROWTH_MAX = 4;
 
   public DiskSettings {
     if (reserveBytes < 0 || checkpointBytes < 1 || syncInterval.toMillis() < 1) {
@@ -39,5 +43,17 @@ public record DiskSettings(
         reserve,
         JournalSettings.DEFAULT,
         CHECKPOINT_BYTES_DEFAULT);
+  }
+
+  /**
+   * By how much the journal may grow beside so many bytes of entries. A checkpoint writes each page
+   * that was touched, and the next write to it is a page fault: with scattered writes that is all
+   * that is stored, each time.
+   */
+  long checkpointBytesFor(long storedBytes) {
+    return Math.clamp(
+        storedBytes / STORED_TO_JOURNALLED,
+        checkpointBytes,
+        CHECKPOINT_GROWTH_MAX * checkpointBytes);
   }
 }

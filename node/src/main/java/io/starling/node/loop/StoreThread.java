@@ -9,11 +9,12 @@ import java.util.function.Consumer;
 
 /**
  * A thread of a node for what stores need and what takes long: one makes them durable, which have
- * many pages; another makes the files of new ones. The journal and the metadata, for which clients
- * and other nodes wait, are synced beside them by the {@link DiskThread}.
+ * many pages; another makes the files of new ones, and deletes old ones. The journal and the
+ * metadata, for which clients and other nodes wait, are synced beside them by the {@link
+ * DiskThread}.
  *
- * <p>The queue holds a task for each copy that is being filled, of which there are only so many,
- * and one for the checkpoint.
+ * <p>The queue holds a task for each copy that is being filled or was dropped, of which there are
+ * only so many, and one for the checkpoint.
  */
 public final class StoreThread implements AutoCloseable {
   private static final long CLOSE_MILLIS_MAX = 10_000;

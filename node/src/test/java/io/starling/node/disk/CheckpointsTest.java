@@ -68,7 +68,7 @@ final class CheckpointsTest {
               new Checkpoint(journal, stores, begun::countDown),
               thread,
               new SplittableRandom(node),
-              GROWTH_MAX);
+              () -> GROWTH_MAX);
       while (begun.getCount() > 0) {
         write(journal);
         checkpoints.goOn(Long.MAX_VALUE, () -> {});

@@ -122,9 +122,4 @@ final class FlawedStore implements SegmentStore {
 
   @Override
   public void close() {}
-
-  @Override
-  public void drop() {
-    sound.drop();
-  }
 }

@@ -5,6 +5,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -240,13 +241,13 @@ public final class ChronicleSegmentStore implements SegmentStore {
     }
   }
 
-  @Override
-  public void drop() {
+  /** Closes the store, and has its files deleted. */
+  void drop(Executor deleter) {
     closed = true;
-    entries.drop();
+    entries.drop(deleter);
     ValueParts at = parts;
     if (at != null) {
-      at.table().drop();
+      at.table().drop(deleter);
     }
   }
 

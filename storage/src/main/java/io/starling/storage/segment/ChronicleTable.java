@@ -4,6 +4,7 @@ import io.starling.storage.mapfile.Findings;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.MapEntry;
@@ -267,9 +268,9 @@ final class ChronicleTable {
     table.close();
   }
 
-  void drop() {
+  void drop(Executor deleter) {
     giveGrowthUp();
     table.close();
-    file.drop();
+    file.drop(deleter);
   }
 }

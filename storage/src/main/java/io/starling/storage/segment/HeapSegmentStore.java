@@ -94,11 +94,6 @@ public final class HeapSegmentStore implements SegmentStore {
   @Override
   public void close() {}
 
-  @Override
-  public void drop() {
-    clear();
-  }
-
   private record Place(long reversedHash, Key key) implements Comparable<Place> {
     static Place of(Key key) {
       return new Place(Long.reverse(key.placementHash()), key);

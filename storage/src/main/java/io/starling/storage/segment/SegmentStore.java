@@ -66,9 +66,6 @@ public interface SegmentStore extends AutoCloseable {
   @Override
   void close();
 
-  /** Closes the store and deletes its files. */
-  void drop();
-
   /** Sees the entries of a slice one by one. */
   @FunctionalInterface
   interface EntryVisitor {

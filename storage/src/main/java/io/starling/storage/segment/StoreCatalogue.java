@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -157,11 +158,15 @@ public final class StoreCatalogue implements AutoCloseable {
     }
   }
 
-  /** Closes the store of a segment and deletes its files, if there is one. */
-  public void drop(int segment) {
+  /**
+   * Closes the store of a segment, if there is one; nobody finds it again.
+   *
+   * @param deleter deletes its files, which waits for the disk
+   */
+  public void drop(int segment, Executor deleter) {
     ChronicleSegmentStore store = stores.remove(segment);
     if (store != null) {
-      store.drop();
+      store.drop(deleter);
     }
   }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,13 +154,13 @@ final class TableFile {
     }
   }
 
-  /** Closes and deletes all files. */
-  void drop() {
+  /** Closes, and has all files deleted. */
+  void drop(Executor deleter) {
     synchronized (lock) {
       closed = true;
-      TableFiles.delete(current);
+      TableFiles.deleteLater(current, deleter);
       if (synced != null) {
-        TableFiles.delete(synced);
+        TableFiles.deleteLater(synced, deleter);
       }
     }
   }

@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -44,6 +46,16 @@ record TableFiles(
       Files.deleteIfExists(path);
     } catch (IOException e) {
       throw new UncheckedIOException("could not delete " + path, e);
+    }
+  }
+
+  /** Takes its name from a file at once. What a process leaves of it, the next one deletes. */
+  static void deleteLater(Path path, Executor deleter) {
+    try {
+      Path nameless = Files.move(path, unfinished(path), StandardCopyOption.ATOMIC_MOVE);
+      deleter.execute(() -> delete(nameless));
+    } catch (IOException noRoomForAName) {
+      delete(path);
     }
   }
 

@@ -290,11 +290,27 @@ final class ChronicleSegmentStoreTest {
       store.put(Key.of("key " + i), value(i + 1, 100));
     }
     store.put(Key.of("large"), value(1, 20_000));
-    catalogue.drop(3);
+    catalogue.drop(3, Runnable::run);
     assertEquals(List.of(), files());
     assertTrue(catalogue.find(3).isEmpty());
     store = catalogue.create(3);
     assertEquals(0, store.entryCount());
+  }
+
+  @Test
+  void aDroppedStoreStaysAwayIfItsProcessEndsBeforeTheFilesAreDeleted() throws IOException {
+    openNew();
+    store.put(Key.of("large"), value(1, 20_000));
+    catalogue.drop(3, never -> {});
+    assertEquals(2, files().size());
+    catalogue.close();
+
+    catalogue =
+        StoreCatalogue.open(
+            directory, PreviousStop.PROCESS_DIED, bytes -> true, (segment, key) -> {});
+
+    assertTrue(catalogue.find(3).isEmpty());
+    assertEquals(List.of(), files());
   }
 
   @Test
@@ -310,7 +326,7 @@ final class ChronicleSegmentStoreTest {
     assertThrows(StoreFailedException.class, () -> store.get(Key.of("a")));
     assertThrows(StoreFailedException.class, () -> store.put(Key.of("b"), value(2, 100)));
     assertEquals(value(1, 100), other.get(Key.of("a")));
-    catalogue.drop(3);
+    catalogue.drop(3, Runnable::run);
     store = catalogue.create(3);
     store.put(Key.of("a"), value(3, 100));
     assertEquals(value(3, 100), store.get(Key.of("a")));

@@ -141,7 +141,4 @@ final class SimulatedStore implements SegmentStore {
 
   @Override
   public void close() {}
-
-  @Override
-  public void drop() {}
 }
