@@ -124,9 +124,17 @@ public final class ClusterGossip {
     executor.execute(() -> assignments.adopt(configuration));
   }
 
-  /** Compares configurations with one peer; in the executor. */
-  public void compareAssignments(List<NodeId> members) {
+  /**
+   * Compares configurations with one peer; in the executor, some times a second. Status too, while
+   * that of some member is missing: nothing is decided without it, and a newcomer waits to be
+   * filled.
+   */
+  public void compare(List<NodeId> members) {
     assignmentExchange.tick(members);
+    if (members.stream().anyMatch(member -> statusExchange.status(member).isEmpty())) {
+      statusExchange.members(members);
+      statusExchange.tick();
+    }
   }
 
   /** Publishes the own report and begins a round; in the executor, about once a second. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread rule: the control thread, but for {@link #adopted}.
  */
 final class MoveControl implements ClusterMoves.Follower {
-  /** Runs to one decision: about a second. */
+  /** Runs to one decision: about a second, unless a node is new. */
   private static final int RUNS_TO_DECIDE = 4;
 
   private final NodeId self;
@@ -52,6 +52,7 @@ final class MoveControl implements ClusterMoves.Follower {
   private final MoveBook book = new MoveBook();
   private final MoveBrake brake;
   private int runs;
+  private int nodesHeard;
 
   /** What it must know of the rest of the node. */
   interface Outside {
@@ -96,7 +97,9 @@ final class MoveControl implements ClusterMoves.Follower {
     long now = System.nanoTime();
     brake.run(moves.ships());
     SortedMap<Integer, Wanted> structural = structural(desired);
-    if (runs++ % RUNS_TO_DECIDE == 0) {
+    int heardBefore = nodesHeard;
+    nodesHeard = outside.statuses().size();
+    if (runs++ % RUNS_TO_DECIDE == 0 || nodesHeard > heardBefore) {
       balancer.decide(surroundings(), structural, now, System.currentTimeMillis());
     }
     List<NodeId> stayers =

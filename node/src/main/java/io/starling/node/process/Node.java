@@ -384,7 +384,7 @@ public final class Node implements RunningNode {
       steering.run(System.nanoTime());
       lastSeen.forget(left.stream().filter(node -> !steering.away().containsKey(node)).toList());
       List<NodeId> members = membership.members().stream().map(Member::nodeId).toList();
-      gossip.compareAssignments(members);
+      gossip.compare(members);
       if (steps++ % STATUS_STEPS == 0) {
         NodeReading now = vitals.read(load.load(), load.networkBytes());
         health.observe(now, load.load());
