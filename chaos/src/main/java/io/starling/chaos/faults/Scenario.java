@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
  * What goes wrong, and what the cluster is busy with then.
  *
  * @param faults that happen at once, each to another node as far as there are enough
+ * @param hold how long they last
  */
-public record Scenario(State state, List<Fault> faults) {
+public record Scenario(State state, List<Fault> faults, Duration hold) {
   private static final String ANY = "all";
   private static final String AND = "+";
 
@@ -28,6 +29,14 @@ public record Scenario(State state, List<Fault> faults) {
     if (faults.stream().filter(fault -> fault.means() == Means.NETWORK).count() > 1) {
       throw new IllegalArgumentException("only one fault of the network can happen at a time");
     }
+  }
+
+  /** For as long as is usual for the longest of them. */
+  public Scenario(State state, List<Fault> faults) {
+    this(
+        state,
+        faults,
+        faults.stream().map(Fault::hold).max(Comparator.naturalOrder()).orElse(Duration.ZERO));
   }
 
   public Scenario(State state, Fault fault) {
@@ -69,11 +78,6 @@ public record Scenario(State state, List<Fault> faults) {
     int members = faults.stream().mapToInt(Fault::nodesMin).max().orElse(1);
     int before = state.needsNewcomer() ? members - 1 : members;
     return Math.max(before, state.needsAnother() ? 2 : 1);
-  }
-
-  /** How long it lasts. */
-  public Duration hold() {
-    return faults.stream().map(Fault::hold).max(Comparator.naturalOrder()).orElse(Duration.ZERO);
   }
 
   /**

@@ -10,11 +10,13 @@ import io.starling.chaos.workload.Connecting.Recovery;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -62,6 +64,13 @@ final class SurviveCommand implements Callable<Integer> {
   private int count = 20;
 
   @Option(
+      names = "--hold",
+      paramLabel = "SECONDS",
+      description =
+          "How long each fault lasts. Default: 3 for kill, 25 for stop, 10 for partition, and so on.")
+  private @Nullable Integer holdSeconds;
+
+  @Option(
       names = "--duration",
       paramLabel = "SECONDS",
       defaultValue = "1800",
@@ -78,8 +87,7 @@ final class SurviveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     cluster.check(spec, count);
-    List<Scenario> scenarios =
-        faults.stream().map(fault -> new Scenario(State.WRITING, fault)).toList();
+    List<Scenario> scenarios = faults.stream().map(this::scenario).toList();
     cluster.provide(scenarios.stream().mapToInt(Scenario::nodesMin).max().orElse(1));
     List<PlannedFault> plan = PlannedFault.plan(scenarios, count, cluster.nodes(), seed);
     SurvivalReport result =
@@ -87,5 +95,15 @@ final class SurviveCommand implements Callable<Integer> {
             .run(plan, seed, Duration.ofSeconds(seconds))
             .withAllOf(plan.size());
     return report.print(spec, result);
+  }
+
+  private Scenario scenario(Fault fault) {
+    if (holdSeconds == null) {
+      return new Scenario(State.WRITING, fault);
+    }
+    if (holdSeconds < 0) {
+      throw new ParameterException(spec.commandLine(), "--hold: give 0 seconds or more");
+    }
+    return new Scenario(State.WRITING, List.of(fault), Duration.ofSeconds(holdSeconds));
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.chaos.workload;
 
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.SocketOptions;
 import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
@@ -13,6 +14,11 @@ import java.time.Duration;
 final class LettuceCluster implements AutoCloseable {
   private static final Duration REFRESH_PERIOD = Duration.ofSeconds(2);
   private static final Duration REFRESH_PAUSE = Duration.ofMillis(100);
+
+  /**
+   * The first connection has no longer than any call, and the library loads its classes meanwhile.
+   */
+  private static final int ATTEMPTS_MAX = 3;
 
   private final RedisClusterClient client;
   private final StatefulRedisClusterConnection<String, String> connection;
@@ -30,7 +36,16 @@ final class LettuceCluster implements AutoCloseable {
                 .map(address -> LettuceNodes.uri(address, connecting))
                 .toList());
     client.setOptions(options(connecting));
-    return new LettuceCluster(client, client.connect());
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return new LettuceCluster(client, client.connect());
+      } catch (RedisConnectionException late) {
+        if (attempt == ATTEMPTS_MAX) {
+          client.shutdown();
+          throw late;
+        }
+      }
+    }
   }
 
   /** What was sent is not replayed after a reconnect, and what cannot be sent is not kept. */
