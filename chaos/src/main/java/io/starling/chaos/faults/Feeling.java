@@ -17,7 +17,9 @@ import java.util.function.IntConsumer;
  * @param patience for which a fault goes on that was not felt yet
  */
 record Feeling(String node, IntConsumer task, Duration patience) {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  /** Nodes may have to start first. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
   private static final long POLL_MILLIS = 100;
 
   /** Something to sync, and more than a slow line carries at once. */

@@ -105,8 +105,14 @@ public record Scenario(State state, List<Fault> faults, Duration hold) {
     long begunAt = System.nanoTime();
     Deque<Undo> undone = new ArrayDeque<>();
     List<Scene> scenes = scenes(scene);
+    boolean endsAll = faults.contains(Fault.KILL_ALL) || faults.contains(Fault.BLACKOUT);
     for (int i = 0; i < faults.size(); i++) {
-      undone.push(faults.get(i).begin(scenes.get(i % scenes.size())));
+      Undo undo = faults.get(i).begin(scenes.get(i % scenes.size()));
+      if (endsAll && faults.get(i).means() == Means.NETWORK) {
+        undone.addLast(undo); // The dead send nothing: they are to come back to a bad network.
+      } else {
+        undone.push(undo);
+      }
     }
     Thread.sleep(hold());
     undone.addLast(calm);

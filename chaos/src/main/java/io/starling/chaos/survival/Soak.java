@@ -80,7 +80,8 @@ record Soak(List<Scenario> scenarios, int faults, int nodes, long seed, Duration
             .distinct()
             .toList();
     for (int i = 0; i < drawn.size() && !ofNetwork.isEmpty(); i += ON_A_BAD_NETWORK) {
-      if (!drawn.get(i).needs(Means.NETWORK)) {
+      // With two nodes of three dead there might be no packet for it to hit.
+      if (!drawn.get(i).needs(Means.NETWORK) && drawn.get(i).state() != State.FAILING_OVER) {
         Scenario worse = drawn.get(i).with(ofNetwork.get(random.nextInt(ofNetwork.size())));
         drawn.set(i, worse.isPossible() ? worse : drawn.get(i));
       }

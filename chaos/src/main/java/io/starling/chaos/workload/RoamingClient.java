@@ -4,16 +4,19 @@ import io.starling.chaos.history.Call;
 import io.starling.chaos.history.Outcome;
 import io.starling.chaos.process.Address;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plain client behind what a load balancer does: after a broken connection it goes on with the
- * next node. A call is tried on the next node only if no connection to this one came about.
+ * A plain client behind what a load balancer does: after a broken connection it goes on with a
+ * neighbour of its node, on either side: else all clients would soon be at the same one. A call is
+ * tried on the next node only if no connection to this one came about.
  */
 final class RoamingClient implements StoreClient {
   private final List<Address> addresses;
   private final Function<Address, StoreClient> opener;
+  private final SplittableRandom random;
   private int index;
   private @Nullable StoreClient client;
 
@@ -21,15 +24,17 @@ final class RoamingClient implements StoreClient {
     this.addresses = addresses;
     this.index = first % addresses.size();
     this.opener = opener;
+    this.random = new SplittableRandom(first);
   }
 
   @Override
   public Answer call(Call call) {
     Answer answer = Answer.unreachable();
+    int direction = random.nextBoolean() ? 1 : -1;
     for (int tried = 0; tried < addresses.size() && isUnreachable(answer); tried++) {
       answer = here().call(call);
       if (isBroken(answer)) {
-        moveOn();
+        moveOn(direction);
       }
     }
     return answer;
@@ -51,9 +56,9 @@ final class RoamingClient implements StoreClient {
     return isUnreachable(answer) || (answer.outcome().equals(Outcome.UNKNOWN) && !said);
   }
 
-  private void moveOn() {
+  private void moveOn(int direction) {
     close();
-    index = (index + 1) % addresses.size();
+    index = Math.floorMod(index + direction, addresses.size());
   }
 
   @Override

@@ -49,6 +49,18 @@ final class RoamingClientTest {
     assertEquals(List.of(ONE, ONE), called);
   }
 
+  @Test
+  void thoseWhoLeaveANodeDoNotAllGoToTheSameOne() {
+    Address three = new Address("10.0.0.3", 1);
+    Map<Address, Answer> answers = Map.of(ONE, Answer.unreachable(), TWO, APPLIED, three, APPLIED);
+    for (int thread = 0; thread < 48; thread += 3) {
+      new RoamingClient(List.of(ONE, TWO, three), thread, address -> answering(address, answers))
+          .call(CALL);
+    }
+
+    assertEquals(3, called.stream().distinct().count());
+  }
+
   private RoamingClient between(Map<Address, Answer> answers) {
     return new RoamingClient(List.of(ONE, TWO), 0, address -> answering(address, answers));
   }
