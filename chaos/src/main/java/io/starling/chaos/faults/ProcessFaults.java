@@ -133,9 +133,7 @@ final class ProcessFaults {
         limit(process, before);
       }
       Scene.revive(victim);
-      if (!felt) {
-        throw new IOException(victim.server().name() + " had files enough: nothing went wrong");
-      }
+      Feeling.require(felt, victim, "had files enough");
     };
   }
 
@@ -155,9 +153,7 @@ final class ProcessFaults {
       boolean felt = limit.refusals() > 0;
       limit.close();
       Scene.revive(victim);
-      if (!felt) {
-        throw new IOException(victim.server().name() + " had memory enough: nothing went wrong");
-      }
+      Feeling.require(felt, victim, "had memory enough");
     };
   }
 

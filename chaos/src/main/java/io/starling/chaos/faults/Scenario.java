@@ -127,7 +127,7 @@ public record Scenario(State state, List<Fault> faults, Duration hold) {
       try {
         undone.pop().run();
       } catch (IOException failed) {
-        failure = failure == null ? failed : failure;
+        failure = failure == null || failure instanceof NoEffectException ? failed : failure;
       }
     }
     if (failure != null) {

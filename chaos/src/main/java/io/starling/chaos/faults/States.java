@@ -3,6 +3,7 @@ package io.starling.chaos.faults;
 import io.starling.chaos.arena.Operator;
 import io.starling.chaos.process.ServerProcess;
 import io.starling.chaos.process.StarlingNode;
+import io.starling.node.admin.NodeHealth;
 import io.starling.node.admin.SegmentReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,6 +50,10 @@ final class States {
         String to = outside.get(random.nextInt(outside.size()));
         ordered += isOrdered(operator, primary, segment.segment(), to) ? 1 : 0;
       }
+    }
+    if (ordered == 0
+        && operator.nodes().stream().anyMatch(node -> node.health() == NodeHealth.AILING)) {
+      throw new NoEffectException("the node that could take a copy fears to fail");
     }
     if (ordered == 0) {
       throw new IOException("no segment could be moved");

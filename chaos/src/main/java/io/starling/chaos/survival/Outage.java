@@ -48,13 +48,21 @@ record Outage(
     /**
      * What clients noticed of each fault, until something was done to the cluster for the next one.
      *
+     * @param passedOverAt when something was done for a fault that had no effect
      * @param start of the run
      * @param end of the run
      */
-    static List<Outage> all(List<Past> past, AnsweredCalls answered, long start, long end) {
+    static List<Outage> all(
+        List<Past> past, List<Long> passedOverAt, AnsweredCalls answered, long start, long end) {
       List<Outage> outages = new ArrayList<>();
       for (int i = 0; i < past.size(); i++) {
-        long until = i + 1 < past.size() ? past.get(i + 1).preparedAt() : end;
+        long next = i + 1 < past.size() ? past.get(i + 1).preparedAt() : end;
+        long ready = past.get(i).readyAt();
+        long until =
+            passedOverAt.stream()
+                .filter(at -> at - ready > 0 && at - next < 0)
+                .findFirst()
+                .orElse(next);
         outages.add(past.get(i).outage(answered, start, until));
       }
       return outages;

@@ -50,6 +50,7 @@ final class SoakRounds implements Soak.Round {
   private SurvivalReport judged(List<PlannedFault> plan, long seed)
       throws IOException, InterruptedException {
     SurvivalRun run = runs.get();
+    run.passOverWhatHasNoEffect();
     SurvivalReport report = run.run(plan, load.withSeed(seed), ROUND_MAX);
     if (!report.held()) {
       return report;

@@ -3,6 +3,7 @@ package io.starling.chaos.survival;
 import io.starling.chaos.arena.Arena;
 import io.starling.chaos.arena.OwnDisks;
 import io.starling.chaos.arena.Setting;
+import io.starling.chaos.faults.NoEffectException;
 import io.starling.chaos.faults.PlannedFault;
 import io.starling.chaos.faults.Scenario;
 import io.starling.chaos.faults.Scene;
@@ -32,9 +33,11 @@ final class SurvivalRun {
   private final ClusterUnderTest cluster;
   private final PrintWriter progress;
   private final List<Outage.Past> past = new ArrayList<>();
+  private final List<Long> passedOverAt = new ArrayList<>();
   private final List<Check> checks = new ArrayList<>();
   private List<String> deleted = List.of();
   private long start;
+  private boolean passesOver;
 
   SurvivalRun(Arena arena, OwnDisks ground, Setting setting, PrintWriter progress) {
     this.arena = arena;
@@ -42,6 +45,11 @@ final class SurvivalRun {
     this.setting = setting;
     this.cluster = arena.cluster();
     this.progress = progress;
+  }
+
+  /** A scenario that has no effect shall not end the run. It is not counted either. */
+  void passOverWhatHasNoEffect() {
+    passesOver = true;
   }
 
   /**
@@ -73,7 +81,7 @@ final class SurvivalRun {
     say("reading every key again ...");
     WorkloadReport judged = workload.judge(clients.getFirst());
     deleted = workload.deleted();
-    List<Outage> outages = Outage.Past.all(past, judged.answered(), start, end);
+    List<Outage> outages = Outage.Past.all(past, passedOverAt, judged.answered(), start, end);
     if (isWell) {
       List<Scenario> scenarios = past.stream().map(each -> each.fault().scenario()).toList();
       patience.ifPresent(limits -> checks.add(limits.check(scenarios, outages)));
@@ -111,7 +119,11 @@ final class SurvivalRun {
       checks.add(
           new Check(SurvivalReport.RECOVERED, true, "after %d faults".formatted(past.size())));
       if (past.isEmpty()) {
-        checks.add(new Check("something went wrong", false, "there was no time for it"));
+        checks.add(
+            new Check(
+                "something went wrong",
+                false,
+                passedOverAt.isEmpty() ? "there was no time for it" : "nothing had an effect"));
       }
       return true;
     } catch (IOException broken) {
@@ -139,7 +151,14 @@ final class SurvivalRun {
     SplittableRandom random = new SplittableRandom(fault.seed());
     Scene scene = new Scene(arena, workload, ground, fault.victim(), random);
     long preparedAt = System.nanoTime();
-    long begunAt = scenario.inflict(scene);
+    long begunAt;
+    try {
+      begunAt = scenario.inflict(scene);
+    } catch (NoEffectException none) {
+      passedOverAt.add(preparedAt);
+      passOver(scenario, scene, none);
+      return;
+    }
     cluster.awaitReady(READY_TIMEOUT);
     long readyAt = System.nanoTime();
     scenario.state().settle(scene);
@@ -150,6 +169,17 @@ final class SurvivalRun {
                 primaries,
                 Duration.ofNanos(readyAt - begunAt).toMillis(),
                 workload.operationsSoFar()));
+  }
+
+  private void passOver(Scenario scenario, Scene scene, NoEffectException none)
+      throws IOException, InterruptedException {
+    if (!passesOver) {
+      throw none;
+    }
+    scene.load().writeBulk(false);
+    cluster.awaitReady(READY_TIMEOUT);
+    scenario.state().settle(scene);
+    say("does not count: " + none.getMessage());
   }
 
   private void say(String line) {

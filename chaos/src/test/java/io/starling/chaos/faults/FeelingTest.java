@@ -30,7 +30,7 @@ final class FeelingTest {
   @Test
   void failsAndHealsIfNothingWasFelt() {
     Undo undo = undo(Duration.ZERO, /* tasksUntilFelt= */ 1);
-    IOException failed = assertThrows(IOException.class, undo::run);
+    IOException failed = assertThrows(NoEffectException.class, undo::run);
     assertEquals("node1 had every packet as ever: nothing went wrong", failed.getMessage());
     assertEquals(1, healings.get());
   }

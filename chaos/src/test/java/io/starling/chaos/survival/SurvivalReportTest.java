@@ -122,6 +122,7 @@ final class SurvivalReportTest {
             List.of(
                 new Outage.Past(kill, 85, seconds(1), seconds(2), seconds(4)),
                 new Outage.Past(kill, 85, seconds(6), seconds(20), seconds(22))),
+            List.of(),
             AnsweredCalls.NONE,
             0,
             seconds(25));
