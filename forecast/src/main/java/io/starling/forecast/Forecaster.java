@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * all that share its pool.
  */
 public final class Forecaster {
+  /** Times all that was seen or is expected: no interval reaches higher. */
+  private static final double UPPER_MAX = 100;
+
   private final LoadSeries series;
   private ForecastSettings settings;
   private final Calibration calibration;
@@ -119,7 +122,7 @@ public final class Forecaster {
       double error = known.error(i + 1, fresh);
       mean[i] = known.load(ahead[i]);
       lower[i] = known.load(ahead[i] - below * error);
-      upper[i] = known.load(ahead[i] + above * error);
+      upper[i] = credible(known.load(ahead[i] + above * error), mean[i]);
     }
     int outage = Math.min(steps, known.outageSteps(series));
     for (int i = 0; i < outage; i++) {
@@ -127,5 +130,16 @@ public final class Forecaster {
       lower[i] = 0;
     }
     return new Forecast(mean, lower, upper);
+  }
+
+  /** Errors are those of logarithms: a zero among a few samples makes them as large as it likes. */
+  private double credible(double upper, double mean) {
+    double highest = mean;
+    for (int i = series.size() - 1; i >= 0 && upper > UPPER_MAX * highest; i--) {
+      if (series.get(i) > highest) {
+        highest = series.get(i);
+      }
+    }
+    return Math.min(upper, UPPER_MAX * highest);
   }
 }

@@ -52,6 +52,15 @@ class ForecasterTest {
     }
   }
 
+  @Test
+  void aFewWildSamplesMakeNoAbsurdInterval() {
+    for (int seed = -100; seed < 100; seed++) {
+      for (int size = 2; size < 8; size++) {
+        everyForecastIsFiniteAndWithinItsInterval(seed, size);
+      }
+    }
+  }
+
   @Property(tries = 20)
   void twiceTheLoadGivesTwiceTheForecast(
       @ForAll @DoubleRange(min = 0.01, max = 1000) double factor) {
