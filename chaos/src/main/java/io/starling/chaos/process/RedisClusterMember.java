@@ -11,12 +11,12 @@ import java.util.List;
  * replica it is away for as long as its process, but keeps its word: they must not cry out.
  */
 public final class RedisClusterMember extends RedisServer {
-  /** The cluster bus listens that far above the client port. */
-  private static final int BUS_DISTANCE = 10_000;
-
   private static final int NODE_TIMEOUT_MILLIS = 2_000;
 
   private final Keeping keeping;
+
+  /** By default it is 10,000 above the client port, where outgoing connections get theirs. */
+  private final int busPort = FreePorts.find(1).getFirst();
 
   private RedisClusterMember(String name, Path directory, Address address, Keeping keeping) {
     super(name, directory, address);
@@ -75,7 +75,7 @@ public final class RedisClusterMember extends RedisServer {
   protected List<String> options() {
     List<String> options = new ArrayList<>(List.of("--cluster-enabled", "yes"));
     options.addAll(List.of("--protected-mode", "no"));
-    options.addAll(List.of("--cluster-port", Integer.toString(address().port() + BUS_DISTANCE)));
+    options.addAll(List.of("--cluster-port", Integer.toString(busPort)));
     options.addAll(List.of("--cluster-node-timeout", Integer.toString(NODE_TIMEOUT_MILLIS)));
     options.addAll(List.of("--cluster-require-full-coverage", "no"));
     String file = keeping.sync.equals("no") ? "no" : "yes";
