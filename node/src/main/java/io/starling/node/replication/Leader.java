@@ -237,8 +237,8 @@ final class Leader implements Role {
 
   /**
    * The own copy is damaged, and nobody gives back what it lacks: another member shall be the
-   * primary, once one is in sync and a majority can be reached without this node. Until then what
-   * is damaged is refused.
+   * primary, once a majority can be reached without this node. Until then what is damaged is
+   * refused.
    */
   void giveWay() {
     if (!open || givingWay || replica.isWedged()) {

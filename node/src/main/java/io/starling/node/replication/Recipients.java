@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** All to whom a primary sends its writes: the other members, and learners. */
@@ -102,12 +103,16 @@ final class Recipients {
     return slots;
   }
 
-  /** A member in sync, if without the primary a majority can be reached. */
+  /**
+   * Who takes over from a damaged primary, if without that a majority can be reached: one in sync,
+   * or else any. Its opening merges what they hold, and to a damaged copy none may ever be equal.
+   */
   Optional<NodeId> successor(Predicate<NodeId> isReachable) {
     List<NodeId> reachable = otherMembers.stream().filter(isReachable).toList();
     return reachable.size() < majority
         ? Optional.empty()
-        : equalMembers().stream().filter(reachable::contains).findFirst();
+        : Stream.concat(equalMembers().stream().filter(reachable::contains), reachable.stream())
+            .findFirst();
   }
 
   /** The members that equal the primary, but for itself. */

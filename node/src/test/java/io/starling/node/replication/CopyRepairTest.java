@@ -172,6 +172,22 @@ class CopyRepairTest {
     assertEquals("value-7", valueAt(primary, "key-7"));
   }
 
+  /** A purge passes over what it cannot read, so that the others drop what the primary keeps. */
+  @Test
+  void aPrimaryToWhichNobodyIsEqualAnyMoreLeavesTheRoleAllTheSame() {
+    write(primary, 50);
+    assertNotNull(primary.call(0, "DEL", "key-7"));
+    primary.store(0).damage("key-7");
+    group.nodes.stream()
+        .filter(node -> node != primary)
+        .forEach(node -> node.copy(0).forget(Key.of("key-7")));
+    assertEquals(2, primary.replica(0).leader().orElseThrow().compareCopies((node, found) -> {}));
+    group.await("another primary", () -> group.awaitPrimary(0) != primary);
+    awaitEqual();
+    assertNull(primary.copy(0).get(Key.of("key-7")));
+    assertEquals("value-8", valueAt(primary, "key-8"));
+  }
+
   /** The disk has failed once, however many entries were on that page. */
   @Test
   void tellsOnceOfWhatIsRepairedTogether() {
