@@ -6,10 +6,12 @@ import io.starling.forecast.Forecast;
 import io.starling.forecast.ForecastSettings;
 import io.starling.forecast.Forecaster;
 import io.starling.forecast.Models;
+import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.history.Resolution;
 import io.starling.forecast.interval.ErrorPool;
 import io.starling.forecast.model.Model;
 import io.starling.node.admin.HistoryReport;
+import io.starling.node.admin.HistoryReport.Event;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.HistoryOptions;
 import java.io.IOException;
@@ -45,7 +47,8 @@ import picocli.CommandLine.Spec;
       "%nThe file is CSV, also as .gz: a sample in each row, as a rule with its time; or, if its header"
           + " is V1,V2,..., a series in each row with its name in front.",
       "%nWith --segment it is what a running cluster remembers of a segment: by hours, or with --every"
-          + " 1m or 1s by minutes or seconds. The node that leads it also trains a network of its own;"
+          + " 1m or 1s by minutes or seconds, and with the events that were announced for it."
+          + " The node that leads it also trains a network of its own;"
           + " the last line says how much that counts in what the node itself foresees."
     },
     footer = {
@@ -107,6 +110,9 @@ final class ForecastCommand implements Callable<Integer> {
   /** What the primary of a live segment says of its own network. */
   private String network = "";
 
+  /** What was announced for a live segment. */
+  private List<KnownEvent> events = List.of();
+
   @Option(
       names = "--cost",
       description = "Also measure the processor time it takes; that goes to standard error.")
@@ -129,6 +135,7 @@ final class ForecastCommand implements Callable<Integer> {
     List<Foreseen> all = new ArrayList<>();
     for (Load load : loads) {
       Forecaster forecaster = new Forecaster(load.until(load.samples().length), settings, pool);
+      forecaster.expect(events);
       forecaster.refit();
       Forecast forecast = forecaster.forecast(horizon, level);
       all.add(new Foreseen(load, forecast));
@@ -164,6 +171,7 @@ final class ForecastCommand implements Callable<Integer> {
     }
     HistoryReport told = live.ask(step);
     network = told.network().isEmpty() ? "" : LiveLoad.network(told);
+    events = told.events().stream().map(Event::known).toList();
     Load load = LiveLoad.of(told);
     if (load.samples().length == 0) {
       throw new CommandFailedException(

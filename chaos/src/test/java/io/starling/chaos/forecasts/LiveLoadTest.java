@@ -27,6 +27,7 @@ class LiveLoadTest {
                 new Series("writes/s", Arrays.asList(5.0, null, 1.0)),
                 new Series("turned away/s", Arrays.asList(2.0, null, 0.0)),
                 new Series("size B", Arrays.asList(1e6, null, 1e6))),
+            List.of(),
             List.of());
     Load load = LiveLoad.of(report);
     assertEquals("segment 17", load.name());
@@ -44,7 +45,8 @@ class LiveLoadTest {
             0,
             60,
             List.of(),
-            List.of(new NetworkShare(3_600, 0.125), new NetworkShare(86_400, 0)));
+            List.of(new NetworkShare(3_600, 0.125), new NetworkShare(86_400, 0)),
+            List.of());
     assertEquals(
         "In its own forecasts the node's network counts for 12.5 % 60 min ahead, 0.0 % 1440 min ahead.\n",
         LiveLoad.network(report));

@@ -297,7 +297,8 @@ public final class PeerMessageSeeds {
             new AssignmentMessage.Newer(List.of(CONFIGURATION)))
         .forEach(message -> add(PeerDecoder.ASSIGNMENT, AssignmentCodec.encode(message)));
     ClusterFacts facts =
-        new ClusterFacts(new ClusterId(1, 2), new SegmentLayout(256), Duration.ofMillis(600));
+        new ClusterFacts(
+            new ClusterId(1, 2), new SegmentLayout(256), Duration.ofMillis(600), 3, Levels.DEFAULT);
     add(PeerDecoder.FACTS, facts.encode());
   }
 

@@ -1,9 +1,11 @@
 package io.starling.node.admin;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.forecast.calendar.KnownEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param startMillis when the first step began, in milliseconds since 1970
  * @param stepSeconds how long each is
  * @param network how much the network that this node trains counts when it foresees the segment
+ * @param events that were announced for the segment, past ones too
  */
 public record HistoryReport(
     String node,
@@ -21,12 +24,41 @@ public record HistoryReport(
     long startMillis,
     int stepSeconds,
     List<Series> series,
-    List<NetworkShare> network) {
+    List<NetworkShare> network,
+    List<Event> events) {
   private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   public HistoryReport {
     series = List.copyOf(series);
     network = List.copyOf(network);
+    events = List.copyOf(Objects.requireNonNullElse(events, List.of())); // Older nodes tell none.
+  }
+
+  /** A {@link KnownEvent} as JSON can hold it: what is unknown is 0. */
+  public record Event(
+      String name, long fromMillis, long toMillis, double factor, double remembered) {
+    /** The same as it is told. */
+    public static Event of(KnownEvent event) {
+      return new Event(
+          event.kind(),
+          event.fromMillis(),
+          event.toMillis(),
+          told(event.factor()),
+          told(event.remembered()));
+    }
+
+    /** The same as forecasts take it. */
+    public KnownEvent known() {
+      return new KnownEvent(name, fromMillis, toMillis, read(factor), read(remembered));
+    }
+
+    private static double told(double strength) {
+      return Double.isNaN(strength) ? 0 : strength;
+    }
+
+    private static double read(double strength) {
+      return strength == 0 ? KnownEvent.UNKNOWN : strength;
+    }
   }
 
   /**

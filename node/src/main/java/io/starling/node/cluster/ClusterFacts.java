@@ -1,7 +1,9 @@
 package io.starling.node.cluster;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.starling.node.routing.Levels;
 import io.starling.node.wire.ClusterFactsProto;
+import io.starling.node.wire.LevelCodec;
 import io.starling.storage.id.ClusterId;
 import io.starling.storage.id.SegmentLayout;
 import java.nio.ByteBuffer;
@@ -13,8 +15,14 @@ import java.time.Duration;
  * @param id of the cluster
  * @param layout how its slots are cut into segments
  * @param lease length of a lease
+ * @param replicas copies of every segment, for nodes that are not told otherwise
+ * @param levels of writes and reads, likewise
  */
-public record ClusterFacts(ClusterId id, SegmentLayout layout, Duration lease) {
+public record ClusterFacts(
+    ClusterId id, SegmentLayout layout, Duration lease, int replicas, Levels levels) {
+  /** Of a cluster that was founded before the number was noted. */
+  private static final int REPLICAS_UNNOTED = 3;
+
   public ClusterFacts {
     if (lease.toMillis() < 1) {
       throw new IllegalArgumentException("a lease of " + lease);
@@ -28,6 +36,9 @@ public record ClusterFacts(ClusterId id, SegmentLayout layout, Duration lease) {
         .setIdLow(id.low())
         .setSegments(layout.segmentCount())
         .setLeaseMillis(lease.toMillis())
+        .setReplicas(replicas)
+        .setWriteLevel(LevelCodec.toProto(levels.write()))
+        .setReadLevel(LevelCodec.toProto(levels.read()))
         .build()
         .toByteArray();
   }
@@ -43,7 +54,11 @@ public record ClusterFacts(ClusterId id, SegmentLayout layout, Duration lease) {
       return new ClusterFacts(
           new ClusterId(proto.getIdHigh(), proto.getIdLow()),
           new SegmentLayout(proto.getSegments()),
-          Duration.ofMillis(proto.getLeaseMillis()));
+          Duration.ofMillis(proto.getLeaseMillis()),
+          proto.getReplicas() == 0 ? REPLICAS_UNNOTED : proto.getReplicas(),
+          new Levels(
+              LevelCodec.fromProto(proto.getWriteLevel()),
+              LevelCodec.fromProto(proto.getReadLevel())));
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException("no facts of a cluster", malformed);
     }

@@ -56,6 +56,7 @@ final class ClusterPicture implements StatusSource, Readiness {
   private final Supplier<SortedMap<NodeId, Duration>> away;
   private final LastSeen lastSeen;
   private final Supplier<List<MoveStatus>> moves;
+  private volatile boolean stopping;
 
   /**
    * @param moves of this node, all of them
@@ -93,6 +94,11 @@ final class ClusterPicture implements StatusSource, Readiness {
     return all;
   }
 
+  /** From now on this node is not ready: its ports are about to close. */
+  void stopping() {
+    stopping = true;
+  }
+
   @Override
   public List<String> obstacles() {
     return obstacles(segments(), present());
@@ -100,6 +106,9 @@ final class ClusterPicture implements StatusSource, Readiness {
 
   private List<String> obstacles(List<SegmentSnapshot> segments, NavigableSet<NodeId> present) {
     List<String> obstacles = new ArrayList<>();
+    if (stopping) {
+      obstacles.add("this node is stopping");
+    }
     int unknown = facts.layout().segmentCount() - segments.size();
     if (unknown > 0) {
       obstacles.add(unknown + " segments were not heard of yet");

@@ -76,7 +76,9 @@ final class Founding {
         new ClusterFacts(
             new ClusterId(random.nextLong(), random.nextLong()),
             new SegmentLayout(settings.segments()),
-            settings.lease());
+            settings.lease(),
+            settings.replicas(),
+            settings.levels());
     long unused = metadata.put(FOUNDING, facts.encode());
     metadata.sync();
     finish(disk, facts);

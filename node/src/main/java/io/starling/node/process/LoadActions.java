@@ -8,7 +8,9 @@ import io.starling.node.admin.AdminAction.Outcome;
 import io.starling.node.admin.AdminAction.Outcome.Done;
 import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.admin.HistoryReport;
+import io.starling.node.admin.HistoryReport.Event;
 import io.starling.node.admin.HistoryReport.NetworkShare;
+import io.starling.node.foresight.Announcements;
 import io.starling.node.history.HistoryBook;
 import io.starling.node.history.HistoryPart;
 import io.starling.node.loop.NodeLoops;
@@ -28,15 +30,22 @@ import org.jspecify.annotations.Nullable;
 final class LoadActions {
   private final NodeId self;
   private final OwnLoad load;
+  private final Announcements events;
   private final HistoryBook book;
   private final NodeLoops loops;
   private final int segmentCount;
   private final ControlTurn turn;
 
   LoadActions(
-      NodeId self, OwnLoad load, NodeLoops loops, int segmentCount, ExecutorService control) {
+      NodeId self,
+      OwnLoad load,
+      Announcements events,
+      NodeLoops loops,
+      int segmentCount,
+      ExecutorService control) {
     this.self = self;
     this.load = load;
+    this.events = events;
     this.book = load.history();
     this.loops = loops;
     this.segmentCount = segmentCount;
@@ -91,7 +100,8 @@ final class LoadActions {
       Resolution step) {
     if (history == null || history.isEmpty()) {
       return new Done(
-          new HistoryReport(self.toHex(), segment, 0, step.stepSeconds(), List.of(), List.of())
+          new HistoryReport(
+                  self.toHex(), segment, 0, step.stepSeconds(), List.of(), List.of(), List.of())
               .toJson());
     }
     long last = history.lastCell(step);
@@ -106,7 +116,8 @@ final class LoadActions {
                 step.startMillis(first),
                 step.stepSeconds(),
                 columns.series(history, step, first, last),
-                segment == null ? List.of() : network(segment))
+                segment == null ? List.of() : network(segment),
+                segment == null ? List.of() : events.of(segment).stream().map(Event::of).toList())
             .toJson());
   }
 

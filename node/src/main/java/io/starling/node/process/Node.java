@@ -114,38 +114,37 @@ public final class Node implements RunningNode {
   private int steps;
   private volatile boolean failed;
 
-  private Node(NodeSettings settings)
-      throws StartRefusedException, IOException, InterruptedException {
-    this.settings = settings;
-    TlsCheck.require(settings.security(), Instant.now());
+  private Node(NodeSettings given) throws StartRefusedException, IOException, InterruptedException {
+    TlsCheck.require(given.security(), Instant.now());
     OwnHostName.requireResolvable();
     this.room =
         new NodeRoom(
-            settings.process().loops(),
-            new MemoryLimit(settings.memory().maxmemoryBytes(), settings.memory().policy()));
-    this.disk = openDisk();
-    this.eventLoops = EventLoops.open("starling-loop", settings.process().loops());
+            given.process().loops(),
+            new MemoryLimit(given.memory().maxmemoryBytes(), given.memory().policy()));
+    this.disk = openDisk(given);
+    this.eventLoops = EventLoops.open("starling-loop", given.process().loops());
     this.metrics = new NodeMetrics(eventLoops);
     Founding founding = new Founding(disk.metadata());
     Optional<ClusterFacts> remembered = founding.remembered(disk);
-    List<PeerAddress> seeds = WireSettings.seeds(settings.network());
-    FreePorts.require(settings.network());
+    List<PeerAddress> seeds = WireSettings.seeds(given.network());
+    FreePorts.require(given.network());
     boolean founds = remembered.isEmpty() && seeds.isEmpty();
     ClusterFacts founded =
-        founds ? founding.found(disk, settings.cluster(), random) : remembered.orElse(null);
+        founds ? founding.found(disk, given.cluster(), random) : remembered.orElse(null);
     long incarnation = random.nextLong();
     this.transport =
         NettyPeerTransport.open(
             eventLoops,
             new PeerIdentity(disk.nodeId(), incarnation, founded == null ? null : founded.id()),
-            WireSettings.peers(settings),
+            WireSettings.peers(given),
             random);
     founding.listenTo(transport);
     KnownPeers knownPeers = new KnownPeers(disk.metadata());
     if (founded != null && knownPeers.areNone()) {
-      founding.refuseBesideAnother(transport, seeds, settings.data().directory());
+      founding.refuseBesideAnother(transport, seeds, given.data().directory());
     }
     this.facts = founded != null ? founded : joined(founding, seeds);
+    this.settings = given.inClusterOf(facts.replicas(), facts.levels());
     this.configurations = new KnownConfigurations(facts.layout().segmentCount(), System::nanoTime);
     this.loops = makeLoops();
     turning.are(loops);
@@ -269,9 +268,9 @@ public final class Node implements RunningNode {
     return founding.join(transport, seeds);
   }
 
-  private DataDisk openDisk() {
+  private DataDisk openDisk(NodeSettings given) {
     return DataDisk.open(
-        WireSettings.disk(settings),
+        WireSettings.disk(given),
         new NodeId(random.nextLong(), random.nextLong()),
         new DiskSurroundings(turning::foundDamaged, turning::await, this::diskFailed, room));
   }
@@ -411,21 +410,15 @@ public final class Node implements RunningNode {
   private Map<String, AdminAction> actions() {
     TreeMap<String, AdminAction> actions = new TreeMap<>();
     int segments = configurations.segmentCount();
+    int replicas = settings.cluster().replicas();
     actions.put("accept-loss", new AcceptLoss(loops, configurations, this::present));
     actions.put("verify", new VerifyCopies(disk.nodeId(), loops, segments));
-    actions.putAll(new LoadActions(disk.nodeId(), load, loops, segments, control).byName());
+    actions.putAll(new LoadActions(disk.nodeId(), load, events, loops, segments, control).byName());
     actions.putAll(events.actions());
     actions.put("scale", new ScaleAdvice(gossip::statuses, settings, room::limit));
     actions.putAll(new MoveActions(disk.nodeId(), moveControl, orders, control).byName());
     actions.putAll(
-        new LifeActions(
-                disk.nodeId(),
-                settings.cluster().replicas(),
-                moveControl,
-                steering,
-                control,
-                orders)
-            .byName());
+        new LifeActions(disk.nodeId(), replicas, moveControl, steering, control, orders).byName());
     return actions;
   }
 
@@ -472,6 +465,7 @@ public final class Node implements RunningNode {
   @Override
   public void stop(Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
+    picture.stopping();
     new HandOver(
             disk.nodeId(),
             steering,

@@ -1,5 +1,7 @@
 package io.starling.node.settings;
 
+import io.starling.node.routing.Levels;
+
 /**
  * All that an operator said about a node, checked. Protected mode is a rule of this record: without
  * a secret there is no node on an address that others can reach.
@@ -35,5 +37,20 @@ public record NodeSettings(
    */
   public static NodeSettings from(SettingSources sources) {
     return new SettingsReader(sources).read();
+  }
+
+  /** The same with what a cluster was founded with, where the operator has said nothing here. */
+  public NodeSettings inClusterOf(int replicas, Levels levels) {
+    return new NodeSettings(
+        data,
+        network,
+        security,
+        cluster.orElse(replicas, levels),
+        memory,
+        durability,
+        audits,
+        balance,
+        clients,
+        process);
   }
 }

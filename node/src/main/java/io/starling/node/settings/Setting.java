@@ -92,7 +92,12 @@ public enum Setting {
       "",
       "Authorities (PEM) that must have signed the other nodes' certificates."),
 
-  REPLICAS(Group.CLUSTER, "replicas", "COUNT", "3", "Copies of every segment, an odd number."),
+  REPLICAS(
+      Group.CLUSTER,
+      "replicas",
+      "COUNT",
+      "3",
+      "Copies of every segment, an odd number; if not set, as the cluster was founded."),
   SEGMENTS(
       Group.CLUSTER,
       "segments",
@@ -106,13 +111,13 @@ public enum Setting {
       "write-level",
       "LEVEL",
       "quorum",
-      "Copies that hold a write when it is acknowledged: quorum, one or all."),
+      "Copies that hold a write when it is acknowledged: quorum, one or all; if not set, likewise."),
   READ_LEVEL(
       Group.CLUSTER,
       "read-level",
       "LEVEL",
       "primary",
-      "Copy that answers a read: primary (never stale) or one."),
+      "Copy that answers a read: primary (never stale) or one; if not set, likewise."),
 
   MAXMEMORY(
       Group.MEMORY,

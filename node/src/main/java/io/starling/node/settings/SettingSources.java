@@ -61,6 +61,10 @@ public final class SettingSources {
       SettingValue value = value(setting);
       if (!value.present()) {
         out.append("# %s is not set%n".formatted(setting.settingName()));
+      } else if (value.isDefault() && ClusterSettings.INHERITED.contains(setting)) {
+        out.append(
+            "# %s is as the cluster was founded; %s if this node founds it%n"
+                .formatted(setting.settingName(), value.text()));
       } else if (setting.secret()) {
         out.append(
             "# %s is set by %s, not shown%n".formatted(setting.settingName(), value.origin()));

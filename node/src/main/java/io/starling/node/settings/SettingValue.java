@@ -13,6 +13,10 @@ public record SettingValue(String text, String origin) {
     return new SettingValue(setting.defaultText(), DEFAULT);
   }
 
+  boolean isDefault() {
+    return origin.equals(DEFAULT);
+  }
+
   boolean present() {
     return !text.isEmpty();
   }

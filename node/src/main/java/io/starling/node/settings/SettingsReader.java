@@ -86,7 +86,10 @@ final class SettingsReader {
         count(Setting.REPLICAS),
         count(Setting.SEGMENTS),
         time(Setting.LEASE),
-        new Levels(write, read));
+        new Levels(write, read),
+        ClusterSettings.INHERITED.stream()
+            .filter(each -> !sources.value(each).isDefault())
+            .toList());
   }
 
   private MemorySettings memory() {

@@ -13,8 +13,6 @@ import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.Detour;
-import io.starling.node.routing.Levels.ReadLevel;
-import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
 import java.nio.ByteBuffer;
@@ -48,8 +46,8 @@ public final class ForwardCodec {
     ForwardProto.Builder proto =
         ForwardProto.newBuilder()
             .setSegment(request.segment())
-            .setWriteLevel(toProto(request.levels().write()))
-            .setReadLevel(toProto(request.levels().read()))
+            .setWriteLevel(LevelCodec.toProto(request.levels().write()))
+            .setReadLevel(LevelCodec.toProto(request.levels().read()))
             .setDetour(toProto(request.levels().detour()))
             .setConnection(request.connection())
             .setResumes(forward.resumes());
@@ -120,21 +118,6 @@ public final class ForwardCodec {
         WriteCodec.segment(proto.getSegment()), arguments, levels(proto), proto.getConnection());
   }
 
-  private static WriteLevelProto toProto(WriteLevel level) {
-    return switch (level) {
-      case QUORUM -> WriteLevelProto.WRITE_LEVEL_QUORUM;
-      case ONE -> WriteLevelProto.WRITE_LEVEL_ONE;
-      case ALL -> WriteLevelProto.WRITE_LEVEL_ALL;
-    };
-  }
-
-  private static ReadLevelProto toProto(ReadLevel level) {
-    return switch (level) {
-      case PRIMARY -> ReadLevelProto.READ_LEVEL_PRIMARY;
-      case ONE -> ReadLevelProto.READ_LEVEL_ONE;
-    };
-  }
-
   private static DetourProto toProto(Detour detour) {
     return switch (detour) {
       case POSSIBLE -> DetourProto.DETOUR_POSSIBLE;
@@ -144,19 +127,6 @@ public final class ForwardCodec {
   }
 
   private static Levels levels(ForwardProto proto) {
-    WriteLevel write =
-        switch (proto.getWriteLevel()) {
-          case WRITE_LEVEL_QUORUM -> WriteLevel.QUORUM;
-          case WRITE_LEVEL_ONE -> WriteLevel.ONE;
-          case WRITE_LEVEL_ALL -> WriteLevel.ALL;
-          case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown write level");
-        };
-    ReadLevel read =
-        switch (proto.getReadLevel()) {
-          case READ_LEVEL_PRIMARY -> ReadLevel.PRIMARY;
-          case READ_LEVEL_ONE -> ReadLevel.ONE;
-          case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown read level");
-        };
     Detour detour =
         switch (proto.getDetour()) {
           case DETOUR_POSSIBLE -> Detour.POSSIBLE;
@@ -164,7 +134,10 @@ public final class ForwardCodec {
           case DETOUR_OVER -> Detour.OVER;
           case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown detour");
         };
-    return new Levels(write, read, detour);
+    return new Levels(
+        LevelCodec.fromProto(proto.getWriteLevel()),
+        LevelCodec.fromProto(proto.getReadLevel()),
+        detour);
   }
 
   private static Reply fromProto(ReplyProto proto) {

@@ -20,7 +20,8 @@ class HistoryTextTest {
           List.of(
               new Series("reads/s", Arrays.asList(0.0, 7.0, null, 14.0)),
               new Series("commit ms", Arrays.asList(null, null, null, null))),
-          List.of(new NetworkShare(3_600, 0.25)));
+          List.of(new NetworkShare(3_600, 0.25)),
+          List.of());
 
   @Test
   void showsACourseWithGaps() {

@@ -3,6 +3,10 @@ package io.starling.node.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.Levels.ReadLevel;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.wire.ClusterFactsProto;
 import io.starling.storage.id.ClusterId;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.SegmentLayout;
@@ -21,12 +25,17 @@ class ClusterFactsTest {
       @ForAll long high,
       @ForAll long low,
       @ForAll @IntRange(max = SEGMENT_BITS_MAX) int segmentBits,
-      @ForAll @IntRange(min = 1) int leaseMillis) {
+      @ForAll @IntRange(min = 1) int leaseMillis,
+      @ForAll @IntRange(min = 1, max = 7) int replicas,
+      @ForAll WriteLevel write,
+      @ForAll ReadLevel read) {
     ClusterFacts facts =
         new ClusterFacts(
             new ClusterId(high, low),
             new SegmentLayout(1 << segmentBits),
-            Duration.ofMillis(leaseMillis));
+            Duration.ofMillis(leaseMillis),
+            replicas,
+            new Levels(write, read));
     assertEquals(facts, ClusterFacts.decode(ByteBuffer.wrap(facts.encode())));
   }
 
@@ -41,6 +50,20 @@ class ClusterFactsTest {
   }
 
   @Example
+  void aClusterThatNotedNoDefaultsHasThoseOfItsTime() {
+    byte[] old =
+        ClusterFactsProto.newBuilder()
+            .setIdLow(1)
+            .setSegments(4)
+            .setLeaseMillis(600)
+            .build()
+            .toByteArray();
+    ClusterFacts facts = ClusterFacts.decode(ByteBuffer.wrap(old));
+    assertEquals(3, facts.replicas());
+    assertEquals(Levels.DEFAULT, facts.levels());
+  }
+
+  @Example
   void refusesNothingAtAll() {
     assertThrows(IllegalArgumentException.class, () -> ClusterFacts.decode(ByteBuffer.allocate(0)));
   }
@@ -50,6 +73,6 @@ class ClusterFactsTest {
     SegmentLayout layout = new SegmentLayout(4);
     assertThrows(
         IllegalArgumentException.class,
-        () -> new ClusterFacts(new ClusterId(1, 2), layout, Duration.ZERO));
+        () -> new ClusterFacts(new ClusterId(1, 2), layout, Duration.ZERO, 3, Levels.DEFAULT));
   }
 }

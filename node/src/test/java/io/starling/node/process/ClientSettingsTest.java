@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.starling.node.client.server.ConfigurationParameters;
 import io.starling.node.cluster.ClusterFacts;
 import io.starling.node.room.NodeRoom;
+import io.starling.node.routing.Levels;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.settings.Setting;
 import io.starling.node.settings.SettingSources;
@@ -37,7 +38,12 @@ class ClientSettingsTest {
                           "10.0.0.1:7946,[::1]:7"),
                       Map.of(),
                       SettingsFile.empty())),
-              new ClusterFacts(new ClusterId(1, 2), new SegmentLayout(16), Duration.ofSeconds(1)),
+              new ClusterFacts(
+                  new ClusterId(1, 2),
+                  new SegmentLayout(16),
+                  Duration.ofSeconds(1),
+                  3,
+                  Levels.DEFAULT),
               NodeRoom.unlimited(1))
           .parameters();
 

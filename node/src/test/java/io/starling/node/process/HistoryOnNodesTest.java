@@ -3,12 +3,14 @@ package io.starling.node.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.forecast.calendar.KnownEvent;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.HistoryReport;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.history.LoggedLoad;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -38,6 +40,16 @@ class HistoryOnNodesTest {
     }
   }
 
+  /** A read a second of segment 0, as it is imported. */
+  private static String hundredHours() {
+    long now = System.currentTimeMillis();
+    LoggedLoad log = new LoggedLoad(now);
+    for (int hoursAgo = 0; hoursAgo < 100; hoursAgo++) {
+      assertTrue(log.add(0, now - hoursAgo * 3_600_000L, 3_600));
+    }
+    return Base64.getEncoder().encodeToString(log.history(0));
+  }
+
   @Test
   void whoBecomesAMemberKnowsWhatWasBefore() throws Exception {
     try (RealNode first = RealNode.found(data.resolve("1"), Map.of())) {
@@ -60,18 +72,28 @@ class HistoryOnNodesTest {
 
   @Test
   void aLogIsTakenForWhatWasNotSeen() throws Exception {
-    long now = System.currentTimeMillis();
-    LoggedLoad log = new LoggedLoad(now);
-    for (int hoursAgo = 0; hoursAgo < 100; hoursAgo++) {
-      assertTrue(log.add(0, now - hoursAgo * 3_600_000L, 3_600));
-    }
-    String history = Base64.getEncoder().encodeToString(log.history(0));
     try (RealNode node = RealNode.found(data, Map.of())) {
       AdminClient client = new AdminClient(node.admin());
-      client.act("history-import", Map.of("segment", "0", "history", history), null);
+      client.act("history-import", Map.of("segment", "0", "history", hundredHours()), null);
       HistoryReport told = HistoryReport.read(client.act("history", HOURS, null));
       assertEquals("reads/s", told.series().get(0).name());
       assertEquals(1, Objects.requireNonNull(told.series().get(0).values().get(10)), 0.01);
+    }
+  }
+
+  @Test
+  void whatWasAnnouncedForASegmentIsToldWithItsHistory() throws Exception {
+    long now = System.currentTimeMillis();
+    KnownEvent sale = new KnownEvent("sale", now + 60_000, now + 120_000, KnownEvent.UNKNOWN);
+    try (RealNode node = RealNode.found(data, Map.of())) {
+      AdminClient client = new AdminClient(node.admin());
+      client.act("history-import", Map.of("segment", "0", "history", hundredHours()), null);
+      client.act(
+          "event-add",
+          Map.of("name", "sale", "from", "" + sale.fromMillis(), "to", "" + sale.toMillis()),
+          null);
+      HistoryReport told = HistoryReport.read(client.act("history", HOURS, null));
+      assertEquals(List.of(sale), told.events().stream().map(HistoryReport.Event::known).toList());
     }
   }
 }

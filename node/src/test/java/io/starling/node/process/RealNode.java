@@ -45,6 +45,7 @@ final class RealNode implements AutoCloseable {
 
   private final NodeSettings settings;
   private final Node node;
+  private boolean stopped;
 
   private RealNode(NodeSettings settings, Node node) {
     this.settings = settings;
@@ -179,9 +180,21 @@ final class RealNode implements AutoCloseable {
                 && report.totals().underReplicated() == 0);
   }
 
+  /** Stops it as SIGTERM does. */
+  void stop() {
+    stop(PATIENCE);
+  }
+
   /** Stops it, without a hand-over. */
   @Override
   public void close() {
-    node.stop(Duration.ofMillis(3));
+    stop(Duration.ofMillis(3));
+  }
+
+  private synchronized void stop(Duration limit) {
+    if (!stopped) {
+      stopped = true;
+      node.stop(limit);
+    }
   }
 }
