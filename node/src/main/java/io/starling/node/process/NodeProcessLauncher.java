@@ -9,7 +9,9 @@ import io.starling.node.settings.NodeSettings;
 public final class NodeProcessLauncher implements NodeLauncher {
   @Override
   public RunningNode start(NodeSettings settings) throws StartRefusedException {
-    QuietCompiler.lower();
-    return Node.start(settings);
+    Scheduling.lowerCompiler();
+    Node node = Node.start(settings);
+    Scheduling.batchLoops();
+    return node;
   }
 }
