@@ -217,6 +217,9 @@ public final class Machine implements SimulatedDisk.Observer {
     }
     suspect = false;
     torn.clear();
+    if (surroundings.character().syncsEachWrite()) {
+      disk.syncAtOnce(); // As a real start does: what is replayed is acknowledged without a wait.
+    }
     NodeProcess started = new NodeProcess(this, surroundings, incarnations++, everRan, random);
     process = started;
     startedNanos = queue().nowNanos();
