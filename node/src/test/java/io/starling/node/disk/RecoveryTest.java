@@ -16,7 +16,10 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.metadata.FileMetadataStore;
+import io.starling.storage.segment.DiskSpace;
+import io.starling.storage.segment.StoreCatalogue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +57,32 @@ final class RecoveryTest {
     DataDisk again = open("left", MORE_THAN_THERE_IS);
     assertEquals(root, again.openCopy(0, Version.ZERO).root());
     again.close();
+  }
+
+  /** A write that comes again is found to be held, and acknowledged without another record. */
+  @Test
+  void whoSyncsBeforeAcknowledgingSyncsWhatADeadProcessLeftInTheJournal() throws IOException {
+    DataDisk disk = open("live", 0);
+    fill(disk.openCopy(0, Version.ZERO), "a", 1);
+    copyFiles("live", "left");
+    disk.close();
+    DiskSettings settings = DiskSettings.of(directory.resolve("left"), true, 0);
+    DiskSpace space = bytes -> true;
+    try (DataDirectory data = DataDirectory.open(settings.directory(), SELF, Optional::empty);
+        FileMetadataStore records = FileMetadataStore.open(data.metadata());
+        MappedJournal journal = MappedJournal.open(data.journal(), settings.journal(), space);
+        StoreCatalogue stores =
+            StoreCatalogue.open(
+                data.segments(), data.previousStop(), space, (segment, key) -> {})) {
+      FailureMark failure = new FailureMark(settings.directory(), SELF);
+      new Recovery(data, records, new RecordedSegments(records), settings, failure)
+          .replay(
+              journal,
+              stores,
+              new Recovery.Notes(new FloorRecords(journal, records), new LoadRecords(records)));
+      assertTrue(journal.position() > 0);
+      assertEquals(journal.position(), journal.syncedPosition());
+    }
   }
 
   private static void fill(SegmentCopy copy, String stem, int sequence) {
