@@ -28,13 +28,16 @@ import redis.clients.jedis.exceptions.JedisRedirectionException;
 
 /** A segment moves to a new node while it is read on both ports: each read sees the last write. */
 class RampOnNodesTest {
-  private static final Map<Setting, String> SLOWLY = Map.of(Setting.RAMP, "3s");
+  /** With a lease so long that no role passes because four nodes share a process. */
+  private static final Map<Setting, String> SLOWLY =
+      Map.of(Setting.RAMP, "3s", Setting.LEASE, "3s");
 
   /**
    * The turn in which the segment begins to move: it is being read then, or its reads would not.
    */
   private static final int MOVES_AT = 20;
 
+  private static final int MOVING = 0;
   private static final int KEYS = 30;
   private static final int LOOK_EVERY = 10;
 
@@ -63,6 +66,21 @@ class RampOnNodesTest {
         .filter(each -> each.segment() == segment)
         .findFirst()
         .orElseThrow();
+  }
+
+  /**
+   * Who serves a segment by its own account. Ask when moves are paused: until then roles spread
+   * among new members, and others hear of it later.
+   */
+  private static RealNode primaryOf(int segment, List<RealNode> members)
+      throws InterruptedException {
+    for (RealNode node : members) {
+      StatusReport own = node.await(StatusReport::ready);
+      if (segment(own, segment).primary().equals(own.nodeId())) {
+        return node;
+      }
+    }
+    throw new AssertionError("nobody is the primary of segment " + segment);
   }
 
   private static List<String> keysOf(SegmentReport segment) {
@@ -114,18 +132,15 @@ class RampOnNodesTest {
     try (RealNode first = RealNode.found(data.resolve("1"), SLOWLY);
         RealNode second = first.join(data.resolve("2"), SLOWLY);
         RealNode third = first.join(data.resolve("3"), SLOWLY)) {
-      StatusReport before = third.awaitReady(3);
+      StatusReport unused = third.awaitReady(3);
       List<RealNode> members = List.of(first, second, third);
       for (RealNode node : members) {
         act(node, "pause-moves", Map.of());
       }
       try (RealNode newcomer = first.join(data.resolve("4"), SLOWLY)) {
         String target = idOf(newcomer, newcomer.awaitReady(4));
-        String leader = before.segments().get(0).primary();
-        RealNode source =
-            members.stream().filter(node -> idOf(node, before).equals(leader)).findAny().get();
-        int moving = before.segments().get(0).segment();
-        readUntilMoved(List.of(first, second, third, newcomer), source, moving, target);
+        RealNode source = primaryOf(MOVING, members);
+        readUntilMoved(List.of(first, second, third, newcomer), source, target);
       } finally {
         byAddress.values().forEach(Jedis::close);
       }
@@ -133,14 +148,14 @@ class RampOnNodesTest {
     assertTrue(asked > 0, "no read was sent on");
   }
 
-  private void readUntilMoved(List<RealNode> nodes, RealNode source, int moving, String target)
+  private void readUntilMoved(List<RealNode> nodes, RealNode source, String target)
       throws Exception {
     List<Jedis> plain = nodes.stream().map(RealNode::client).toList();
     StatusReport status = nodes.get(0).await(seen -> true);
-    List<String> keys = keysOf(segment(status, moving));
-    for (int turn = 0; !segment(status, moving).primary().equals(target); turn++) {
+    List<String> keys = keysOf(segment(status, MOVING));
+    for (int turn = 0; !segment(status, MOVING).primary().equals(target); turn++) {
       if (turn == MOVES_AT) {
-        act(source, "move", Map.of("segment", Integer.toString(moving), "to", target));
+        act(source, "move", Map.of("segment", Integer.toString(MOVING), "to", target));
       }
       String key = keys.get(turn % keys.size());
       plain.get(turn % plain.size()).set(key, "value-" + turn);
