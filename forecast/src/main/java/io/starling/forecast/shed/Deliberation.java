@@ -56,6 +56,11 @@ final class Deliberation<N extends Comparable<N>> {
     return standing.own() > policy.nodeThreshold();
   }
 
+  /** Whether all nodes would be so if load were even. */
+  boolean isCrowded() {
+    return standing.mean() > policy.nodeThreshold();
+  }
+
   /** Whether it is busier than it should be beside the others, or one of its segments is. */
   boolean isOver() {
     return pressure.isOver() || hasLarge();

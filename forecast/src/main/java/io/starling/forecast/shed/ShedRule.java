@@ -42,7 +42,9 @@ public final class ShedRule<N extends Comparable<N>> {
    * <p>A node has reason to shed if it is too busy now, or would come over its threshold. What goes
    * where is then judged by all moments at once, so that nothing is moved now that would have to go
    * back later. If nothing is good for all of them, and the node is over its threshold now, the
-   * present alone decides: forecasts never keep a node from helping itself.
+   * present alone decides: forecasts never keep a node from helping itself. So it does at once if
+   * the mean of all nodes is over the threshold too: there is no room to keep for later, and nodes
+   * that went by the one and by the other in turn would undo each other's moves.
    */
   public Decision<N> decide(View<N> view) {
     return judge(view).decision();
@@ -51,7 +53,7 @@ public final class ShedRule<N extends Comparable<N>> {
   private Judgement<N> judge(View<N> view) {
     View<N> present = view.ofThePresent();
     Deliberation<N> now = new Deliberation<>(policy, hash, present);
-    if (!view.looksAhead()) {
+    if (!view.looksAhead() || (now.isBeyondThreshold() && now.isCrowded())) {
       return new Judgement<>(present, now.decide());
     }
     View<N> whole = now.isOver() ? view : view.withoutWaiting(policy);

@@ -65,6 +65,14 @@ final class Course<N extends Comparable<N>> {
     return before - after;
   }
 
+  /** Whether a target stays within its threshold when what goes to it arrives. */
+  boolean bears(N target, List<Move<N>> moves) {
+    NodeView<N> to = node(target);
+    List<Trip> trips = trips(to, moves);
+    return trips.stream()
+        .allMatch(trip -> utilisation(to, trips, 1, trip.second()) <= policy.nodeThreshold());
+  }
+
   /** These moves will be made. */
   void take(N target, List<Move<N>> moves) {
     gone.addAll(trips(node(target), moves));
@@ -75,6 +83,11 @@ final class Course<N extends Comparable<N>> {
     return trips(node(target), moves).stream()
         .map(trip -> new Timing(trip.start(), trip.second(), due))
         .toList();
+  }
+
+  /** Whether this node is asked for more than its threshold now. */
+  boolean beginsBeyondThreshold() {
+    return utilisation(self, 0) > policy.nodeThreshold();
   }
 
   /** When this node comes over its threshold if nothing moves; the last moment if it never does. */

@@ -24,9 +24,12 @@ import java.util.stream.IntStream;
  *
  * <p>What counts is the <i>excess</i>: what nodes are asked for beyond their threshold, added up
  * over time. A plan for the present must not add to it; one for what is foreseen must take some of
- * it away, or it was not worth a move.
+ * it away, or it was not worth a move. Neither may take its target beyond the threshold as it
+ * arrives: the target would shed in its turn.
  *
- * <p>Law: where nothing is foreseen to change, all that the rule has decided passes.
+ * <p>Laws: where nothing is foreseen to change, all that the rule has decided passes. So it does of
+ * a node that is beyond its threshold now: where others are so too, evening out leaves the sum of
+ * the excess as it is, and the least that is foreseen against it would leave the node overloaded.
  *
  * @param <N> the name of a node
  */
@@ -53,6 +56,9 @@ public final class WhatIf<N extends Comparable<N>> {
       return decision;
     }
     Course<N> course = new Course<>(policy, distances, view);
+    if (course.beginsBeyondThreshold()) {
+      return decision;
+    }
     double nothing = NOTHING * course.capacity();
     List<Explanation<N>> helpful = new ArrayList<>();
     batches(decision)
@@ -60,7 +66,7 @@ public final class WhatIf<N extends Comparable<N>> {
             (target, batch) -> {
               List<Move<N>> moves = moves(batch);
               double relief = course.relief(target, moves);
-              if (relief > (decision.over() ? -nothing : nothing)) {
+              if (relief > (decision.over() ? -nothing : nothing) && course.bears(target, moves)) {
                 course.take(target, moves);
                 helpful.addAll(batch);
               }

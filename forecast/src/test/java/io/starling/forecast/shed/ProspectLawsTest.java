@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.function.DoubleBinaryOperator;
+import net.jqwik.api.Assume;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -15,6 +16,9 @@ class ProspectLawsTest {
 
   /** Nodes are used to a third or so: there is room for all at any time, as a rule. */
   private static final double MILD = 2;
+
+  /** Nodes are asked for more than they should ever do. */
+  private static final double CROWDED = 10;
 
   /** So many that none of them is too large for a node. */
   private static final int SMALL = 240;
@@ -50,6 +54,14 @@ class ProspectLawsTest {
   @Property(tries = 50)
   void aDecreaseThatIsForeseenMovesNothing(@ForAll long seed) {
     decidesAsIfItDidNotLookAhead(new Model(seed, 6, 48, 2, WARM), Math::min);
+  }
+
+  @Property(tries = 50)
+  void whereAllAreBeyondTheThresholdThePresentAloneDecides(@ForAll long seed) {
+    Model model = new Model(seed, 6, SMALL, 2, CROWDED);
+    double threshold = Policy.of(Strategy.BALANCED).nodeThreshold();
+    Assume.that(model.names.stream().allMatch(node -> model.utilisation(node) > threshold));
+    decidesAsIfItDidNotLookAhead(model, (now, ahead) -> ahead);
   }
 
   private static void decidesAsIfItDidNotLookAhead(Model model, DoubleBinaryOperator ahead) {

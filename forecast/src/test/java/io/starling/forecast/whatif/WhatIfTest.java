@@ -42,14 +42,23 @@ class WhatIfTest {
    * @param size beside that of ten cores
    */
   private static View<String> peak(double bytes, double size) {
-    ResourceVector segment = cores(1, 5, 0).times(size);
+    return view(
+        bytes,
+        cores(1, 5, 0).times(size),
+        node("a", cores(5, 9, 2), size),
+        node("b", cores(2, 2, 2), size),
+        node("c", cores(5, 7, 9), size));
+  }
+
+  /** Of node "a", which leads one segment of which "c" has a copy. */
+  @SafeVarargs
+  @SuppressWarnings("varargs") // only read
+  private static View<String> view(
+      double bytes, ResourceVector segment, NodeView<String>... nodes) {
     return new View<>(
         "a",
         0,
-        List.of(
-            node("a", cores(5, 9, 2), size),
-            node("b", cores(2, 2, 2), size),
-            node("c", cores(5, 7, 9), size)),
+        List.of(nodes),
         List.of(
             new SegmentView<>(
                 7,
@@ -110,6 +119,28 @@ class WhatIfTest {
   @Test
   void aRoleStaysWhereItWouldBeInTheWayLater() {
     assertEquals(List.of(), tried(peakInAnHour(1e9), decided(true, new Move.PassRole<>(7, "c"))));
+  }
+
+  /** Over the two hours it adds to the excess; but it can go back, and "a" is in need now. */
+  @Test
+  void aNodeThatIsBeyondItsThresholdNowHelpsItselfWhateverComesLater() {
+    View<String> view =
+        view(
+            0,
+            cores(0.4, 0.4, 0.4),
+            node("a", cores(8.3, 6, 6), 1),
+            node("c", cores(7.6, 8, 8), 1));
+    Decision<String> plan = decided(true, new Move.PassRole<>(7, "c"));
+    assertEquals(plan.moves(), tried(view, plan));
+  }
+
+  @Test
+  void whatIsForeseenTakesNoTargetBeyondItsThresholdNow() {
+    Decision<String> plan = decided(false, new Move.PassRole<>(7, "c"));
+    NodeView<String> source = node("a", cores(5, 9, 9), 1);
+    ResourceVector segment = cores(1, 2, 2);
+    assertEquals(plan.moves(), tried(view(0, segment, source, node("c", cores(6, 2, 2), 1)), plan));
+    assertEquals(List.of(), tried(view(0, segment, source, node("c", cores(7, 2, 2), 1)), plan));
   }
 
   @Test
