@@ -43,6 +43,7 @@ final class DayCluster implements AutoCloseable {
   private final IsolatedNetwork network;
   private final Attendance attendance;
   private final ToldDecisions decisions;
+  private final Placements placements;
   private final Recorder latency = new Recorder(2);
   private final AtomicLong failures = new AtomicLong();
   private final List<DayCaller> callers = new ArrayList<>();
@@ -61,6 +62,9 @@ final class DayCluster implements AutoCloseable {
     this.attendance =
         new Attendance(network::bytesToClients, nodes.size(), pace.lineBytesPerSecond(), latency);
     this.decisions = decisions(operator, nodes);
+    this.placements =
+        new Placements(
+            load, (double) pace.rate() * DayCaller.BYTES_OF_A_CALL / pace.lineBytesPerSecond());
   }
 
   private static Staging staging(DayPolicy policy, PlayedLoad load, Pace pace) {
@@ -147,6 +151,19 @@ final class DayCluster implements AutoCloseable {
     Thread unused = Thread.startVirtualThread(decisions::ask);
   }
 
+  /** Likewise; what a node says counts for the time at which it has said it. */
+  void askForPrimaries(Schedule schedule) {
+    Thread unused =
+        Thread.startVirtualThread(
+            () -> {
+              List<String> primaries =
+                  operator.segments().stream().map(SegmentReport::primary).toList();
+              if (primaries.size() == load.segments()) {
+                placements.add(schedule.played(System.nanoTime()), primaries);
+              }
+            });
+  }
+
   /** What the day was like that began then. Data and logs are kept unless it comes to this. */
   PolicyDay day(long beganMillis) throws IOException {
     DayMoves moves = DayMoves.of(decisions.all(), beganMillis, load, pace.speed());
@@ -161,6 +178,7 @@ final class DayCluster implements AutoCloseable {
         failures.get(),
         attendance.violations(),
         moves,
+        DayReport.preparation(placements),
         attendance.moments());
   }
 

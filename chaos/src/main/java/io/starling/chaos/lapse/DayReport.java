@@ -2,6 +2,7 @@ package io.starling.chaos.lapse;
 
 import io.starling.chaos.arena.Verdict;
 import io.starling.node.settings.Setting;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,6 +17,9 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
     implements Verdict {
   private static final int HOUR_SECONDS = 3_600;
 
+  /** Played minutes before the peak at which it is asked whether a cluster is prepared for it. */
+  private static final List<Integer> MINUTES_BEFORE = List.of(120, 60, 30, 15, 0);
+
   DayReport {
     days = List.copyOf(days);
   }
@@ -25,6 +29,7 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
    *
    * @param violationSeconds in which one node took more than 80 % of what it had, times such nodes
    * @param moves what the nodes decided
+   * @param preparation for the peak, the earliest first; none if that was not played
    */
   record PolicyDay(
       String policy,
@@ -35,8 +40,10 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
       long failures,
       int violationSeconds,
       DayMoves moves,
+      List<Prepared> preparation,
       List<Moment> moments) {
     PolicyDay {
+      preparation = List.copyOf(preparation);
       moments = List.copyOf(moments);
     }
   }
@@ -48,6 +55,21 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
    * @param busiest use of the busiest node, as a fraction of what it had
    */
   record Moment(double hour, double busiest, double p99Millis) {}
+
+  /**
+   * What the peak of the day would have been like had nothing moved from some time before it on.
+   *
+   * @param busiest use of the busiest node then, as a fraction of what it has
+   */
+  record Prepared(int minutesBefore, double busiest) {}
+
+  static List<Prepared> preparation(Placements placements) {
+    List<Prepared> all = new ArrayList<>();
+    for (int minutes : MINUTES_BEFORE) {
+      placements.atPeakAsPlaced(minutes).ifPresent(it -> all.add(new Prepared(minutes, it)));
+    }
+    return all;
+  }
 
   /** Whether looking ahead has helped, where both were played. */
   @Override
@@ -88,6 +110,7 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
               day.moves().copies(),
               day.moves().early()));
     }
+    out.append(preparationText());
     if (days.stream().anyMatch(day -> day.policy().equals("predictive"))) {
       out.append(
           "%npredictive foresees its load every %d s instead of every %s"
@@ -96,5 +119,22 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
                   Setting.FORECAST_INTERVAL.defaultText()));
     }
     return out.toString().stripTrailing();
+  }
+
+  private String preparationText() {
+    StringBuilder out = new StringBuilder();
+    for (PolicyDay day : days) {
+      if (!day.preparation().isEmpty()) {
+        out.append("%-10s".formatted(day.policy()));
+        for (Prepared then : day.preparation()) {
+          out.append("  %3d min: %3.0f %%".formatted(then.minutesBefore(), 100 * then.busiest()));
+        }
+        out.append(System.lineSeparator());
+      }
+    }
+    return out.isEmpty()
+        ? ""
+        : "%nthe busiest node at the peak of the day, had nothing moved from so long before it on:%n%s"
+            .formatted(out);
   }
 }

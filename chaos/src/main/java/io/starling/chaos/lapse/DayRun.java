@@ -18,6 +18,7 @@ final class DayRun {
 
   private static final int HOUR_SECONDS = 3_600;
   private static final int SECONDS_TO_A_LINE = 30;
+  private static final int SECONDS_TO_A_PLACEMENT = 5;
 
   private final ClusterOptions options;
   private final PlayedLoad load;
@@ -97,6 +98,9 @@ final class DayRun {
       List<String> seen = new ArrayList<>();
       for (DayCluster cluster : clusters) {
         seen.add(cluster.look(hour));
+      }
+      if (second % SECONDS_TO_A_PLACEMENT == 0) {
+        clusters.forEach(cluster -> cluster.askForPrimaries(schedule));
       }
       if (second % SECONDS_TO_A_LINE == 0) {
         clusters.forEach(DayCluster::askForDecisions);

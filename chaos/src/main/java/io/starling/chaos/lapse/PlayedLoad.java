@@ -18,6 +18,7 @@ final class PlayedLoad {
   private final Curve service;
   private final int segments;
   private final int fromSecond;
+  private final int peakSecond;
   private final double peak;
 
   /**
@@ -28,11 +29,17 @@ final class PlayedLoad {
     this.service = service;
     this.segments = segments;
     this.fromSecond = fromSecond;
-    double highest = 0;
-    for (int second = playedDay(); second < service.seconds(); second += 60) {
-      highest = Math.max(highest, service.at(second));
+    int highest = playedDay();
+    for (int second = highest; second < playedDay() + DAY_SECONDS; second += 60) {
+      highest = service.at(second) > service.at(highest) ? second : highest;
     }
-    this.peak = highest;
+    this.peakSecond = highest;
+    this.peak = service.at(highest);
+  }
+
+  /** When most is asked on the day that is played. */
+  int peakSecond() {
+    return peakSecond;
   }
 
   /** When the day begins that is played. */

@@ -49,7 +49,8 @@ import picocli.CommandLine.Spec;
     defaultValueProvider = TimeLapseCommand.Defaults.class,
     footer = {
       "%nThe table: a violation-second is a second in which one node filled more than 80 %% of its"
-          + " line. early: moves of segments that were cold then, and hot an hour later.",
+          + " line. early: moves of segments that were cold then, and hot an hour later. Below it:"
+          + " how early each cluster was prepared for the peak of the day.",
       "%nExamples:",
       "    starling time-lapse requests-per-minute.csv.gz --step 1m --svg day.svg",
       "    starling time-lapse requests.csv --policy reactive,predictive --hours 8",
