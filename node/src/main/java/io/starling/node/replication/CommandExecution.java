@@ -100,7 +100,8 @@ final class CommandExecution {
   Outcome carryOut(SegmentRequest request, ReplyReceiver receiver) {
     boolean mayWrite = Evaluator.isWrite(request);
     CommandView view =
-        new CommandView(replica.ownCopy(), context.now().wallMillis(), mayRemoveExpired(mayWrite));
+        new CommandView(
+            replica.ownCopy(), context.now().wallMillis(), () -> mayRemoveExpired(mayWrite));
     Optional<Reply> reply = replica.repair().soundly(() -> evaluate(view, request));
     if (reply.isEmpty()) {
       return Outcome.DAMAGED;

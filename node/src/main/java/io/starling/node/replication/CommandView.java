@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class CommandView implements SegmentView {
 
   private final SegmentCopy copy;
   private final long wallMillis;
-  private final boolean mayWrite;
+  private final BooleanSupplier mayRemove;
   private final List<Key> touched = new ArrayList<>(1);
   private final Map<Key, Change> changes = new LinkedHashMap<>(2);
   private boolean flushed;
@@ -38,12 +39,12 @@ final class CommandView implements SegmentView {
   private boolean carriesMore;
 
   /**
-   * @param mayWrite false for a copy that is only read: expired entries are then just hidden
+   * @param mayRemove asked of an entry that has expired; if not, it is just hidden
    */
-  CommandView(SegmentCopy copy, long wallMillis, boolean mayWrite) {
+  CommandView(SegmentCopy copy, long wallMillis, BooleanSupplier mayRemove) {
     this.copy = copy;
     this.wallMillis = wallMillis;
-    this.mayWrite = mayWrite;
+    this.mayRemove = mayRemove;
   }
 
   @Override
@@ -79,7 +80,7 @@ final class CommandView implements SegmentView {
     if (header.isVisibleAt(wallMillis)) {
       return true;
     }
-    if (!header.isTombstone() && mayWrite) {
+    if (!header.isTombstone() && mayRemove.getAsBoolean()) {
       changes.put(key, new Change(null, EntryHeader.NEVER));
     }
     return false;

@@ -134,7 +134,7 @@ final class Confirmations {
   /** The versions that clients see now; none if a key has expired and there is no tombstone yet. */
   private Optional<List<Version>> versions(List<Key> keys) {
     long wallMillis = context.now().wallMillis();
-    CommandView view = new CommandView(replica.ownCopy(), wallMillis, /* mayWrite= */ true);
+    CommandView view = new CommandView(replica.ownCopy(), wallMillis, /* mayRemove= */ () -> true);
     List<Version> versions = new ArrayList<>(keys.size());
     for (Key key : keys) {
       EntryHeader header = view.header(key);

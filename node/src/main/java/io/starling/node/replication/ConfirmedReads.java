@@ -180,7 +180,7 @@ final class ConfirmedReads {
         return Optional.empty();
       }
     }
-    CommandView view = new CommandView(copy, wallMillis, /* mayWrite= */ false);
+    CommandView view = new CommandView(copy, wallMillis, /* mayRemove= */ () -> false);
     Reply reply = CommandTable.evaluate(view, request.arguments());
     boolean sawMore = view.sawWhole() || !keys.containsAll(view.touched());
     return sawMore ? Optional.empty() : Optional.of(reply);

@@ -35,7 +35,7 @@ final class Evaluator {
 
   /** Answers from a copy as it is, stale or not. */
   static Reply readLocally(SegmentCopy copy, SegmentRequest request, Now now) {
-    CommandView view = new CommandView(copy, now.wallMillis(), false);
+    CommandView view = new CommandView(copy, now.wallMillis(), /* mayRemove= */ () -> false);
     return CommandTable.evaluate(view, request.arguments());
   }
 }

@@ -26,7 +26,7 @@ class CommandViewTest {
 
   private final SegmentCopy copy =
       SegmentCopy.open(1, new HeapSegmentStore(), new MemoryLog(), Version.ZERO);
-  private final CommandView view = new CommandView(copy, NOW, true);
+  private final CommandView view = new CommandView(copy, NOW, () -> true);
   private long sequence;
 
   private void hold(Key key, long expireAtMillis) {
@@ -66,7 +66,7 @@ class CommandViewTest {
   @Test
   void whoMayNotWriteOnlyHidesWhatHasExpired() {
     hold(KEY, NOW);
-    CommandView reader = new CommandView(copy, NOW, false);
+    CommandView reader = new CommandView(copy, NOW, () -> false);
     assertNull(reader.get(KEY));
     assertFalse(reader.hasChanges());
   }
