@@ -1,6 +1,5 @@
 package io.starling.gossip.transport;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -64,9 +63,7 @@ final class PeerAcceptor {
    */
   Channel bind(IoEventLoopGroup loops, InetSocketAddress address) throws IOException {
     ChannelFuture bound =
-        new ServerBootstrap()
-            .group(loops)
-            .channel(EventLoops.listening(loops))
+        EventLoops.listening(loops)
             .option(ChannelOption.SO_REUSEADDR, true)
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)

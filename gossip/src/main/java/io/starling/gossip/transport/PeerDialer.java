@@ -7,7 +7,6 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
-import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -55,14 +54,10 @@ final class PeerDialer {
     this.tls = tls;
     this.refusals = refusals;
     this.bootstrap =
-        new Bootstrap()
-            .channel(EventLoops.dialing(loops))
+        EventLoops.dialing(loops, UNACKNOWLEDGED_MAX)
             .option(ChannelOption.TCP_NODELAY, true)
             .option(ChannelOption.WRITE_BUFFER_WATER_MARK, Outbox.BEYOND)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis());
-    if (EventLoops.isEpoll(loops)) {
-      bootstrap.option(EpollChannelOption.TCP_USER_TIMEOUT, (int) UNACKNOWLEDGED_MAX.toMillis());
-    }
   }
 
   /**

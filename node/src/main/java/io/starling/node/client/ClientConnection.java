@@ -214,7 +214,10 @@ final class ClientConnection implements ReplyStream.Listener {
     replies.append(reply);
   }
 
-  /** Rests are copied: an idle connection must not hold on to a large buffer. */
+  /**
+   * Rests are copied: an idle connection must not hold on to a large buffer, and what has arrived
+   * may be a slice that nothing can be added to.
+   */
   private void keepRest() {
     ByteBuf bytes = input;
     if (bytes == null) {
@@ -222,11 +225,12 @@ final class ClientConnection implements ReplyStream.Listener {
     }
     if (ending || !bytes.isReadable()) {
       releaseInput();
-    } else if (bytes.readerIndex() > 0 && bytes.readableBytes() > COPIED_BYTES_MAX) {
-      bytes.discardSomeReadBytes();
-    } else if (bytes.readerIndex() > 0) {
+    } else if (bytes.maxCapacity() < Integer.MAX_VALUE
+        || (bytes.readerIndex() > 0 && bytes.readableBytes() <= COPIED_BYTES_MAX)) {
       input = context.alloc().buffer(bytes.readableBytes()).writeBytes(bytes);
       bytes.release();
+    } else {
+      bytes.discardSomeReadBytes();
     }
   }
 

@@ -7,14 +7,10 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.epoll.EpollIoHandler;
-import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.socket.ServerSocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.Future;
+import io.starling.gossip.transport.EventLoops;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.client.keys.KeyRouting;
@@ -56,7 +52,7 @@ public final class ClientPorts implements AutoCloseable {
   private static final WriteBufferWaterMark UNSENT_BYTES =
       new WriteBufferWaterMark(64 * 1024, ReplyStream.PAUSE_BYTES);
 
-  private final EventLoopGroup loops;
+  private final IoEventLoopGroup loops;
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
   private final ClientDirectory directory = new ClientDirectory();
   private final MemoryBudget memory = MemoryBudget.ofThisProcess();
@@ -67,13 +63,13 @@ public final class ClientPorts implements AutoCloseable {
   /**
    * Ports that are not bound yet.
    *
-   * @param loops of epoll where the system has it; not closed by this class
+   * @param loops as {@link EventLoops} opens them; not closed by this class
    * @param settings in force at each moment
    * @param random for RANDOMKEY; any thread
    */
   public ClientPorts(
       ServedNode node,
-      EventLoopGroup loops,
+      IoEventLoopGroup loops,
       Supplier<ConnectionSettings> settings,
       RandomGenerator random) {
     this.loops = loops;
@@ -131,9 +127,7 @@ public final class ClientPorts implements AutoCloseable {
   }
 
   private ServerBootstrap bootstrap(ClientListener listener) {
-    return new ServerBootstrap()
-        .group(loops)
-        .channel(channelType())
+    return EventLoops.listening(loops)
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
         .childOption(ChannelOption.TCP_NODELAY, true)
@@ -149,11 +143,6 @@ public final class ClientPorts implements AutoCloseable {
       throw new IllegalStateException("no port speaks " + mode);
     }
     return port;
-  }
-
-  private Class<? extends ServerSocketChannel> channelType() {
-    boolean epoll = loops instanceof IoEventLoopGroup group && group.isIoType(EpollIoHandler.class);
-    return epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
   }
 
   private void watchTimeouts() {

@@ -9,7 +9,6 @@ import io.starling.gossip.membership.Member;
 import io.starling.gossip.membership.OwnHostName;
 import io.starling.gossip.membership.ScaleCubeMembership;
 import io.starling.gossip.status.Leave;
-import io.starling.gossip.transport.EventLoops;
 import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.gossip.transport.PeerIdentity;
@@ -122,7 +121,7 @@ public final class Node implements RunningNode {
             given.process().loops(),
             new MemoryLimit(given.memory().maxmemoryBytes(), given.memory().policy()));
     this.disk = openDisk(given);
-    this.eventLoops = EventLoops.open("starling-loop", given.process().loops());
+    this.eventLoops = Threads.loops(given.process());
     this.metrics = new NodeMetrics(eventLoops);
     Founding founding = new Founding(disk.metadata());
     Optional<ClusterFacts> remembered = founding.remembered(disk);

@@ -20,8 +20,6 @@ final class Scheduling {
   /** The first 15 letters of a thread's name are what the kernel has of it. */
   private static final String COMPILER = "C2 CompilerThre";
 
-  private static final String LOOP = "starling-loop";
-
   /** A tenth of the weight of other threads. */
   private static final int NICE = 10;
 
@@ -63,7 +61,7 @@ final class Scheduling {
    */
   static void batchLoops() {
     forThreads(
-        LOOP,
+        Threads.LOOP,
         (libc, thread) -> {
           if (libc.sched_getscheduler(thread) == SCHED_OTHER) {
             int unused = libc.sched_setscheduler(thread, SCHED_BATCH, new int[1]);

@@ -6,9 +6,10 @@ import java.time.Duration;
  * How the process runs and ends.
  *
  * @param loops event loops
+ * @param ioUring whether they use io_uring
  * @param stopTimeout time to hand primaries over when asked to stop, before stopping anyway
  */
-public record ProcessSettings(int loops, Duration stopTimeout) {
+public record ProcessSettings(int loops, IoUringUse ioUring, Duration stopTimeout) {
   private static final int LOOPS_MAX = 256;
   private static final Duration STOP_TIMEOUT_MIN = Duration.ofSeconds(1);
   private static final Duration STOP_TIMEOUT_MAX = Duration.ofHours(1);
@@ -16,5 +17,13 @@ public record ProcessSettings(int loops, Duration stopTimeout) {
   public ProcessSettings {
     Range.check(Setting.LOOPS, loops, 1, LOOPS_MAX);
     Range.check(Setting.STOP_TIMEOUT, stopTimeout, STOP_TIMEOUT_MIN, STOP_TIMEOUT_MAX);
+  }
+
+  /** Whether event loops use io_uring. */
+  public enum IoUringUse {
+    /** Where the system has it and allows it. */
+    AUTO,
+    /** They use epoll, or what the system has in its place. */
+    NEVER
   }
 }

@@ -274,6 +274,12 @@ public enum Setting {
       "Silence after which a connection is closed, 0 for never."),
 
   LOOPS(Group.PROCESS, "loops", "COUNT", "0", "Event loops, 0 for one per two processors."),
+  IO_URING(
+      Group.PROCESS,
+      "io-uring",
+      "WHEN",
+      "auto",
+      "Whether sockets use io_uring: auto (from Linux 6.15 on, where it is allowed) or never."),
   STOP_TIMEOUT(
       Group.PROCESS,
       "stop-timeout",

@@ -6,6 +6,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.settings.DurabilitySettings.Durability;
+import io.starling.node.settings.ProcessSettings.IoUringUse;
 import io.starling.storage.eviction.EvictionPolicy;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -139,7 +140,9 @@ final class SettingsReader {
   private ProcessSettings process() {
     int said = count(Setting.LOOPS);
     int loops = said == 0 ? Math.max(1, Runtime.getRuntime().availableProcessors() / 2) : said;
-    return new ProcessSettings(loops, time(Setting.STOP_TIMEOUT));
+    IoUringUse ioUring =
+        parsed(Setting.IO_URING, text -> SettingText.choice(text, IoUringUse.class));
+    return new ProcessSettings(loops, ioUring, time(Setting.STOP_TIMEOUT));
   }
 
   private int count(Setting setting) {

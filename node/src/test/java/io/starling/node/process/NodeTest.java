@@ -35,6 +35,21 @@ class NodeTest {
     }
   }
 
+  /** All other tests run on the best that the machine offers. */
+  @Test
+  void aNodeWithoutIoUringWorksWithOneThatMayHaveIt() throws Exception {
+    String value = "0123456789".repeat(100_000);
+    try (RealNode first = RealNode.found(data.resolve("1"), Map.of(Setting.IO_URING, "never"));
+        RealNode second = first.join(data.resolve("2"), Map.of());
+        Jedis direct = first.client();
+        Jedis forwarded = second.client()) {
+      second.await(StatusReport::ready);
+      forwarded.set("key", value);
+      assertEquals(value, direct.get("key"));
+      assertEquals(value, forwarded.get("key"));
+    }
+  }
+
   @Test
   void aNodeIsNotReadyWhileItStops() throws Exception {
     try (RealNode node = RealNode.found(data, Map.of());
