@@ -23,16 +23,17 @@ final class Contest {
    * What a contestant came to.
    *
    * @param tool that put the load on it
-   * @param median of its rounds
+   * @param rounds in their order
    */
-  record Standing(String contestant, String tool, Measurement median) {}
+  record Standing(String contestant, String tool, List<Measurement> rounds) {}
 
   /** How it was measured, for the reader of a table. */
   String terms() {
     return String.format(
         Locale.ROOT,
         "Medians of %d rounds of %d s, taken in turn, after %d s of the same load. CPU is that of the"
-            + " server processes; ratios above 1 mean that Starling is ahead.",
+            + " server processes. Ratios are taken within each round, with the middle half of them in"
+            + " brackets; above 1 Starling is ahead.",
         pace.rounds(),
         pace.round().toSeconds(),
         pace.warmUp().toSeconds());
@@ -53,8 +54,7 @@ final class Contest {
       int index = i;
       List<Measurement> own = rounds.stream().map(round -> round.get(index)).toList();
       Contestant contestant = contestants.get(i);
-      standings.add(
-          new Standing(contestant.name(), contestant.tool().name(), Measurement.median(own)));
+      standings.add(new Standing(contestant.name(), contestant.tool().name(), own));
     }
     return standings;
   }
