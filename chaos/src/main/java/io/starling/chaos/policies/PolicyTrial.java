@@ -95,7 +95,8 @@ record PolicyTrial(
               rhythmic
                   ? "predictive has 72 % fewer violation-seconds than reactive"
                   : "predictive has no more violation-seconds than reactive",
-              "%,d beside %,d".formatted(found, most),
+              "%,d beside %,d%s"
+                  .formatted(found, most, most == 0 ? ", so there was nothing to save" : ""),
               found <= (rhythmic ? (1 - FEWER) * most : most)));
     }
     if (predictive != null && oracle != null && rhythmic) {
