@@ -40,6 +40,9 @@ public final class EventLoops {
   /** Without it a loop that has nothing to do counts as waiting for a disk. Needs Linux 6.15. */
   private static final String NO_IO_WAIT = "io.netty.iouring.enterNoIoWaitEnabled";
 
+  /** An accept that goes on for ever would keep the limit of open files with which it began. */
+  private static final String ACCEPT_MULTISHOT = "io.netty.iouring.acceptMultiShotEnabled";
+
   private static final int SUBMISSIONS = 512;
   private static final int COMPLETIONS = 4096;
   private static final short BUFFER_GROUP = 0;
@@ -74,6 +77,7 @@ public final class EventLoops {
 
   private static boolean hasIoUring() {
     System.getProperties().putIfAbsent(NO_IO_WAIT, "true");
+    System.getProperties().putIfAbsent(ACCEPT_MULTISHOT, "false");
     return IoUring.isAvailable()
         && IoUring.isIoringEnterNoIoWaitEnabled()
         && IoUring.isRegisterBufferRingIncSupported();
