@@ -44,7 +44,8 @@ record Sign(
           new Sign("unusual metrics", 0.5, 1, 2, (health, past) -> health.unusual()),
           new Sign("failed today", 0, 2, 2, (health, past) -> past.ofDay()),
           new Sign("failed this month", 0, 8, 4, (health, past) -> past.ofMonth()),
-          ofHealth("memory wait", 0.1, 0.6, DECISIVE, health -> health.waits().memory()),
+          // At 0.6 for half a minute systemd-oomd kills by default (oomd.conf(5)): be gone by then.
+          ofHealth("memory wait", 0.1, 0.4, DECISIVE, health -> health.waits().memory()),
           ofHealth("disk wait", 0.5, 0.95, SUPPORTING, health -> health.waits().disk()));
 
   private static Sign ofHealth(

@@ -30,6 +30,17 @@ class FailureModelTest {
   }
 
   @Test
+  void fearsForANodeThatWaitsForMemoryWellBeforeItWouldBeKilledForIt() {
+    assertTrue(riskOfWaitingForMemory(0.2) < 0.1, "a gust");
+    assertTrue(riskOfWaitingForMemory(0.4) > 0.5, "two thirds of what systemd-oomd puts up with");
+  }
+
+  private static double riskOfWaitingForMemory(double share) {
+    NodeHealth health = new NodeHealth(new Waits(0, share, 0), 0, 0.3, 0, 5, 0, 0.4, 0, 0);
+    return FailureModel.UNTAUGHT.risk(Severities.of(health, PastFailures.NONE));
+  }
+
+  @Test
   void saysTheSameOfANodeThatMeasuresNothingAsOfASoundOne() {
     Severities unknown = Severities.of(NodeHealth.UNKNOWN, PastFailures.NONE);
     assertEquals(Severities.NONE, unknown);
