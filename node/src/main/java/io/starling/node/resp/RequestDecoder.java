@@ -138,11 +138,14 @@ public final class RequestDecoder {
    * Reads "*count": false if the line is incomplete. A count of zero or less is an empty request.
    */
   private boolean beginArray(ByteBuf in, RequestLimits limits) throws ProtocolException {
-    int end = lineEnd(in, "too big mbulk count string");
-    if (end < 0) {
-      return false;
+    long count = takeShortLine(in, '*');
+    if (count == NO_LENGTH) {
+      int end = lineEnd(in, "too big mbulk count string");
+      if (end < 0) {
+        return false;
+      }
+      count = takeLine(in, end);
     }
-    long count = DecimalNumber.parse(in, in.readerIndex() + 1, end);
     if (count == DecimalNumber.INVALID || count > Integer.MAX_VALUE) {
       throw new ProtocolException("invalid multibulk length");
     }
@@ -150,7 +153,6 @@ public final class RequestDecoder {
       throw new ProtocolException(
           limits.authenticated() ? "invalid multibulk length" : "unauthenticated multibulk length");
     }
-    in.readerIndex(end + CRLF_LENGTH);
     announcedCount = (int) Math.max(0, count);
     if (announcedCount > 0) {
       arguments = new byte[Math.min(announcedCount, ARGUMENTS_AT_FIRST)][];
@@ -177,17 +179,19 @@ public final class RequestDecoder {
 
   /** Reads "$length": false if the line is incomplete. */
   private boolean beginArgument(ByteBuf in, RequestLimits limits) throws ProtocolException {
-    int end = lineEnd(in, "too big bulk count string");
-    if (end < 0) {
-      return false;
+    long length = takeShortLine(in, '$');
+    if (length == NO_LENGTH) {
+      int end = lineEnd(in, "too big bulk count string");
+      if (end < 0) {
+        return false;
+      }
+      char mark = (char) in.getUnsignedByte(in.readerIndex());
+      if (mark != '$') {
+        throw new ProtocolException("expected '$', got '" + mark + "'");
+      }
+      length = takeLine(in, end);
     }
-    int start = in.readerIndex();
-    if (in.getByte(start) != '$') {
-      throw new ProtocolException("expected '$', got '" + (char) in.getUnsignedByte(start) + "'");
-    }
-    long length = DecimalNumber.parse(in, start + 1, end);
     checkLength(length, limits);
-    in.readerIndex(end + CRLF_LENGTH);
     if (length > limits.argumentLengthMax()) {
       tooLong = (int) length;
       skipped = tooLong + CRLF_LENGTH;
@@ -196,6 +200,41 @@ public final class RequestDecoder {
       announcedLength = (int) length;
     }
     return true;
+  }
+
+  /** The number behind the first byte of a line that ends at {@code end}. */
+  private static long takeLine(ByteBuf in, int end) {
+    long number = DecimalNumber.parse(in, in.readerIndex() + 1, end);
+    in.readerIndex(end + CRLF_LENGTH);
+    return number;
+  }
+
+  /**
+   * Takes a line as nearly all are, a mark and a number from 1 to 99,999, with one look at the
+   * buffer, which checks each. Of any other nothing is taken: {@link #NO_LENGTH}.
+   */
+  private int takeShortLine(ByteBuf in, char mark) {
+    if (searched != 0 || in.readableBytes() < Long.BYTES) {
+      return NO_LENGTH;
+    }
+    int start = in.readerIndex();
+    long bytes = in.getLongLE(start);
+    if ((byte) bytes != mark) {
+      return NO_LENGTH;
+    }
+    int number = 0;
+    for (int at = 1; at + CRLF_LENGTH <= Long.BYTES; at++) {
+      byte next = (byte) (bytes >>> (at * Byte.SIZE));
+      if (next == '\r' && number > 0) {
+        in.readerIndex(start + at + CRLF_LENGTH);
+        return number;
+      }
+      if (next < (number == 0 ? '1' : '0') || next > '9') {
+        break;
+      }
+      number = number * 10 + next - '0';
+    }
+    return NO_LENGTH;
   }
 
   private boolean skip(ByteBuf in) {
