@@ -159,6 +159,7 @@ public final class SegmentCopy {
   private void applyPut(Write.Put put) {
     if (put.entries().size() == 1) {
       KeyedEntry only = put.entries().get(0);
+      entries.tree().prefetch(only.key());
       EntryHeader held = header(only.key());
       if (isNews(only.entry(), held)) {
         putOne(put, only, held);

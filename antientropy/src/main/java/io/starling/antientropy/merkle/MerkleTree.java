@@ -27,6 +27,18 @@ public final class MerkleTree {
 
   private long root;
 
+  /** Keeps the compiler from leaving out what {@link #prefetch} reads. */
+  @SuppressWarnings("UnusedVariable")
+  private long prefetched;
+
+  /**
+   * Has the processor fetch the leaf of a key that is about to change, while it waits for the store
+   * anyway. The leaves of hundreds of copies are in no cache, and Java has no other way to ask.
+   */
+  public void prefetch(Key key) {
+    prefetched = leaves[ScanOrder.leafOf(key.placementHash())];
+  }
+
   /**
    * Follows a change of one key.
    *

@@ -37,6 +37,7 @@ public final class ConfigurationChain {
   private final RandomGenerator random;
 
   private ChainState state;
+  private boolean member;
   private @Nullable Proposal proposal;
   private int attempts;
 
@@ -60,6 +61,7 @@ public final class ConfigurationChain {
       RandomGenerator random) {
     this.self = self;
     this.state = state;
+    this.member = state.known().hasMember(self);
     this.settings = settings;
     this.output = output;
     this.random = random;
@@ -68,6 +70,11 @@ public final class ConfigurationChain {
   /** The highest decided configuration that this node has learned. */
   public Configuration known() {
     return state.known();
+  }
+
+  /** Whether this node is a member of the known configuration. */
+  public boolean isMember() {
+    return member;
   }
 
   /** See {@link ChainState#isWedged}. */
@@ -88,7 +95,7 @@ public final class ConfigurationChain {
    * <p>The caller answers for the rule of who may propose what (ARCHITECTURE.md 3.2).
    */
   public void propose(Configuration next, long nowNanos) {
-    if (proposal == null && state.known().hasMember(self)) {
+    if (proposal == null && member) {
       attempts = 0;
       startAttempt(next, nowNanos);
     }
@@ -139,6 +146,7 @@ public final class ConfigurationChain {
     Configuration previous = state.known();
     handedOver = isProposalOfPrimary(decided);
     state = ChainState.of(decided);
+    member = decided.hasMember(self);
     proposal = null;
     deadlineSet = false;
     highestRoundSeen = 0;
@@ -169,7 +177,7 @@ public final class ConfigurationChain {
     Proposal stalled = proposal;
     if (stalled != null) {
       retry(stalled, nowNanos);
-    } else if (state.isWedged() && state.known().hasMember(self)) {
+    } else if (state.isWedged() && member) {
       attempts = 0;
       NodeId next = output.isFitToLead() ? self : state.known().primary();
       startAttempt(state.known().withPrimary(next), nowNanos);
@@ -366,7 +374,7 @@ public final class ConfigurationChain {
       output.send(from, new Decided(state.known()));
       return false;
     }
-    return state.known().hasMember(self)
+    return member
         && state.known().hasMember(from)
         && ballot.proposer().equals(from)
         && (ballot.round() > 0 || (ballot.round() == 0 && from.equals(state.known().primary())))

@@ -1,6 +1,6 @@
 package io.starling.node.lease;
 
-import java.util.TreeMap;
+import java.util.Arrays;
 
 /**
  * The member's side: until when this node has lent its segments to their primaries.
@@ -11,7 +11,9 @@ import java.util.TreeMap;
 public final class GrantedLeases {
   private final long grantedNanos;
   private final long forgottenUntilNanos;
-  private final TreeMap<Integer, Long> untilNanos = new TreeMap<>();
+
+  /** By segment; it is asked for each of them at each tick. */
+  private long[] untilNanos = {};
 
   /**
    * @param mayHaveGranted whether an earlier process on the same data may have lent something that
@@ -24,7 +26,12 @@ public final class GrantedLeases {
 
   /** Lends a segment to its primary, from now on. */
   public void grant(int segment, long nowNanos) {
-    untilNanos.put(segment, nowNanos + grantedNanos);
+    int known = untilNanos.length;
+    if (segment >= known) {
+      untilNanos = Arrays.copyOf(untilNanos, Math.max(segment + 1, 2 * known));
+      Arrays.fill(untilNanos, known, untilNanos.length, forgottenUntilNanos);
+    }
+    untilNanos[segment] = nowNanos + grantedNanos;
   }
 
   /** Whether somebody may still rely on this member for a segment. */
@@ -34,7 +41,7 @@ public final class GrantedLeases {
 
   /** When the last lease of a segment ends or ended, as far as this node can know. */
   public long lentUntilNanos(int segment) {
-    Long until = untilNanos.get(segment);
-    return until == null || until - forgottenUntilNanos < 0 ? forgottenUntilNanos : until;
+    long until = segment < untilNanos.length ? untilNanos[segment] : forgottenUntilNanos;
+    return until - forgottenUntilNanos < 0 ? forgottenUntilNanos : until;
   }
 }

@@ -440,8 +440,8 @@ final class Leader implements Role {
       stream.resend();
       stream.endSlowness();
       giveUpOnSilent();
+      giveUpOnFull();
     }
-    giveUpOnFull();
     sync.tick();
     openIfReady();
     if (open) {

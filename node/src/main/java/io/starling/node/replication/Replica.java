@@ -117,12 +117,13 @@ public final class Replica {
       chain.learn(departing.configuration());
     }
     long known = configuration().epoch();
-    if (message instanceof ConfigurationWanted || message.epoch() < known) {
-      if (message.epoch() <= known) {
+    long theirs = message.epoch();
+    if (message instanceof ConfigurationWanted || theirs < known) {
+      if (theirs <= known) {
         context.output().send(from, new AgreementMessage.Decided(configuration()));
       }
-    } else if (message.epoch() > known) {
-      context.output().send(from, new ConfigurationWanted(segment, message.epoch()));
+    } else if (theirs > known) {
+      context.output().send(from, new ConfigurationWanted(segment, theirs));
     } else if (message instanceof Departing) {
       if (record.isDurable(known)) {
         context.output().send(from, new DepartureNoted(segment, known));
@@ -308,7 +309,7 @@ public final class Replica {
 
   /** Whether this node is a member in the known configuration. */
   public boolean isMember() {
-    return configuration().hasMember(context.self());
+    return chain.isMember();
   }
 
   /** Whether the cluster may yet need this node: its copy, or its word of who follows. */
