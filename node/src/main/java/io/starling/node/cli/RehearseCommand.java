@@ -37,6 +37,7 @@ import picocli.CommandLine.Command;
 final class RehearseCommand implements Callable<Integer> {
   private static final String HOST = "127.0.0.1";
   private static final int NODES = 3;
+  private static final int PORTS_OF_A_NODE = 4;
   private static final Duration READY_MAX = Duration.ofSeconds(60);
   private static final Duration STOP_MAX = Duration.ofSeconds(5);
   private static final long LOOK_MILLIS = 50;
@@ -53,8 +54,10 @@ final class RehearseCommand implements Callable<Integer> {
     Path directory = Files.createTempDirectory("starling-rehearsal");
     List<Stage> stages = new ArrayList<>();
     try {
+      List<Integer> ports = freePorts(NODES * PORTS_OF_A_NODE);
       for (int number = 1; number <= NODES; number++) {
-        stages.add(new Stage(directory.resolve("node-" + number)));
+        List<Integer> own = ports.subList((number - 1) * PORTS_OF_A_NODE, number * PORTS_OF_A_NODE);
+        stages.add(new Stage(directory.resolve("node-" + number), own));
       }
       perform(stages);
       return 0;
@@ -111,8 +114,8 @@ final class RehearseCommand implements Callable<Integer> {
     private final List<Integer> ports;
     private @Nullable RunningNode node;
 
-    Stage(Path directory) throws IOException {
-      this.ports = freePorts();
+    Stage(Path directory, List<Integer> ports) {
+      this.ports = ports;
       flags.put(Setting.DATA, directory.toString());
       flags.put(Setting.BIND, HOST);
       flags.put(Setting.PORT, String.valueOf(ports.get(0)));
@@ -143,11 +146,12 @@ final class RehearseCommand implements Callable<Integer> {
     }
   }
 
-  private static List<Integer> freePorts() throws IOException {
+  /** All are held until the last is found: one that was let go may be handed out again. */
+  private static List<Integer> freePorts(int count) throws IOException {
     List<ServerSocket> sockets = new ArrayList<>();
     List<Integer> ports = new ArrayList<>();
     try {
-      for (int i = 0; i < 4; i++) {
+      for (int i = 0; i < count; i++) {
         ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         sockets.add(socket);
         ports.add(socket.getLocalPort());
