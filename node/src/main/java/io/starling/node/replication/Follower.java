@@ -31,6 +31,7 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.StoreFullException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * from member to member (ARCHITECTURE.md 3.6).
  */
 final class Follower implements Role {
+  /** Writes that wait for the epoch to be on disk; further ones are sent again. */
+  private static final int EARLY_MAX = 256;
+
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
@@ -50,6 +54,13 @@ final class Follower implements Role {
   private final LearnerCopy learner;
   private final long takeOverDelayNanos;
   private final long newPrimaryUntilNanos;
+
+  /**
+   * A primary that has kept its leases writes at once in a new epoch. If no member took that, its
+   * clients would wait until it sends again: many times as long as a sync takes.
+   */
+  private final List<Append> early = new ArrayList<>();
+
   private boolean takingOver;
   private long tookOverAtNanos;
   private long tellAtNanos;
@@ -157,7 +168,13 @@ final class Follower implements Role {
   }
 
   private void append(NodeId primary, Append append) {
-    if (replica.isWedged() || !replica.isEpochDurable()) {
+    if (replica.isWedged()) {
+      return;
+    }
+    if (!replica.isEpochDurable()) {
+      if (early.size() < EARLY_MAX) {
+        early.add(append);
+      }
       return;
     }
     if (!replica.isMember() && replica.copy() == null) {
@@ -254,11 +271,16 @@ final class Follower implements Role {
                 copy == null ? 0 : copy.root()));
   }
 
-  /** What was held back until then can be said. */
+  /** What was held back until then can be said, and taken. */
   @Override
   public void epochBecameDurable() {
     if (owesSummary) {
       summarise();
+    }
+    List<Append> waited = List.copyOf(early);
+    early.clear();
+    for (Append append : waited) {
+      replica.repair().watch(() -> append(configuration.primary(), append));
     }
   }
 

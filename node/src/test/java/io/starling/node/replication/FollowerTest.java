@@ -195,8 +195,9 @@ class FollowerTest {
     ensemble.forge('c', 'b', append);
     assertEquals(0, ensemble.onTheWay("b>c", Appended.class).size());
     assertFalse(ensemble.replica('b').lend(Ensemble.id('c'), next));
+    assertEquals(Version.ZERO, ensemble.replica('b').ownCopy().floor());
     ensemble.actor('b').releaseDisk();
-    ensemble.forge('c', 'b', append);
+    assertEquals(append.write().version(), ensemble.replica('b').ownCopy().floor());
     assertEquals(1, ensemble.onTheWay("b>c", Appended.class).size());
     assertTrue(ensemble.replica('b').lend(Ensemble.id('c'), next));
   }
