@@ -61,6 +61,7 @@ import io.starling.node.replication.Shortage;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.wire.AppendCodec;
 import io.starling.node.wire.EventCodec;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.HistoryMessageCodec;
@@ -176,7 +177,15 @@ public final class PeerMessageSeeds {
             new ReplicaMessage.EntryWanted(5, 3, Key.of("key")),
             new ReplicaMessage.EntryTold(5, 3, value.key(), value.entry()),
             new ReplicaMessage.ConfigurationWanted(5, 3))
-        .forEach(message -> add(PeerDecoder.REPLICA, ReplicaCodec.toProto(message).toByteArray()));
+        .forEach(this::replicaMessage);
+  }
+
+  private void replicaMessage(ReplicaMessage message) {
+    add(PeerDecoder.REPLICA, ReplicaCodec.toProto(message).toByteArray());
+    byte[] shortCut = AppendCodec.encode(message);
+    if (shortCut != null) {
+      add(PeerDecoder.REPLICA, shortCut);
+    }
   }
 
   private void lease() {

@@ -32,7 +32,7 @@ final class Batch {
   static final int LAST_PART = 1 << 29;
 
   private static final int COPIED_BYTES_MAX = 8 << 10;
-  private static final int FIRST_PART_BYTES = 1 << 10;
+  private static final int FIRST_PART_BYTES = 4 << 10;
 
   private final ByteBufAllocator allocator;
   private final List<ByteBuf> parts = new ArrayList<>(1);

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.replication.ReplicaMessage;
+import io.starling.node.wire.AppendCodec;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
@@ -28,15 +29,15 @@ final class PeerSender {
     this.transport = transport;
   }
 
-  /** A small message that goes to one peer after the other, as a write does, is encoded once. */
+  /** A small write, which goes to one peer after the other, is encoded once. */
   @SuppressWarnings("ReferenceEquality") // To compare two would take as long as to encode one.
   boolean send(NodeId to, ReplicaMessage message) {
     if (message != last) {
-      MessageLite proto = ReplicaCodec.toProto(message);
-      if (proto.getSerializedSize() > SMALL_BYTES_MAX) {
-        return send(to, PeerKind.REPLICA, proto);
+      byte[] encoded = AppendCodec.encode(message);
+      if (encoded == null) {
+        return send(to, PeerKind.REPLICA, ReplicaCodec.toProto(message));
       }
-      lastEncoded = proto.toByteArray();
+      lastEncoded = encoded;
       last = message;
     }
     return send(to, PeerKind.REPLICA, lastEncoded);

@@ -122,6 +122,12 @@ public final class ReplicaCodec {
    * @throws IllegalArgumentException if there is none
    */
   public static ReplicaMessage decode(ByteBuffer bytes) {
+    ReplicaMessage usual = AppendCodec.decode(bytes);
+    return usual != null ? usual : parse(bytes);
+  }
+
+  /** The same without the short cut. */
+  static ReplicaMessage parse(ByteBuffer bytes) {
     try {
       return fromProto(ReplicaMessageProto.parseFrom(bytes));
     } catch (InvalidProtocolBufferException | MalformedSyncMessageException malformed) {

@@ -44,10 +44,15 @@ final class WriteCodec {
   }
 
   static Version fromProto(VersionProto proto) {
-    if (proto.getEpoch() < 0 || proto.getSequence() < 0) {
-      throw new IllegalArgumentException("version " + proto.getEpoch() + '.' + proto.getSequence());
+    return version(proto.getEpoch(), proto.getSequence());
+  }
+
+  /** The version that these fields of a {@link VersionProto} make. */
+  static Version version(long epoch, long sequence) {
+    if (epoch < 0 || sequence < 0) {
+      throw new IllegalArgumentException("version " + epoch + '.' + sequence);
     }
-    return new Version(proto.getEpoch(), proto.getSequence());
+    return new Version(epoch, sequence);
   }
 
   static WriteProto toProto(Write write) {
@@ -86,21 +91,29 @@ final class WriteCodec {
   }
 
   private static KeyedEntry fromProto(Version version, EntryProto proto) {
-    ByteString key = proto.getKey();
-    ByteString value = proto.getValue();
-    int flags = proto.getFlags();
-    if (key.size() > Key.LENGTH_MAX || value.size() > Entry.VALUE_LENGTH_MAX) {
+    return entry(
+        version,
+        proto.getKey().toByteArray(),
+        proto.getValue().toByteArray(),
+        proto.getExpireAtMillis(),
+        proto.getFlags());
+  }
+
+  /** The entry that these fields of an {@link EntryProto} make. */
+  static KeyedEntry entry(
+      Version version, byte[] key, byte[] value, long expireAtMillis, int flags) {
+    if (key.length > Key.LENGTH_MAX || value.length > Entry.VALUE_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a key of " + key.size() + " with a value of " + value.size() + " bytes");
+          "a key of " + key.length + " with a value of " + value.length + " bytes");
     }
     boolean tombstone = (flags & EntryHeader.TOMBSTONE) != 0;
-    if ((flags & ~KNOWN_FLAGS) != 0 || (tombstone && !value.isEmpty())) {
-      throw new IllegalArgumentException("flags " + flags + " with " + value.size() + " bytes");
+    if ((flags & ~KNOWN_FLAGS) != 0 || (tombstone && value.length > 0)) {
+      throw new IllegalArgumentException("flags " + flags + " with " + value.length + " bytes");
     }
     Entry entry =
         tombstone
             ? Entry.tombstone(version, flags)
-            : Entry.of(version, proto.getExpireAtMillis(), flags, value.toByteArray());
-    return new KeyedEntry(Key.of(key.toByteArray()), entry);
+            : Entry.of(version, expireAtMillis, flags, value);
+    return new KeyedEntry(Key.of(key), entry);
   }
 }

@@ -75,11 +75,16 @@ import net.jqwik.api.Combinators;
 final class WireSamples {
   private WireSamples() {}
 
-  static Arbitrary<ReplicaMessage> replicaMessages() {
+  static Arbitrary<ReplicaMessage> appendsAndAnswers() {
     return Arbitraries.oneOf(
         Combinators.combine(segments(), epochs(), writes()).as(Append::new),
         Combinators.combine(segments(), epochs(), epochs(), Arbitraries.of(true, false))
-            .as(Appended::new),
+            .as(Appended::new));
+  }
+
+  static Arbitrary<ReplicaMessage> replicaMessages() {
+    return Arbitraries.oneOf(
+        appendsAndAnswers(),
         Combinators.combine(segments(), epochs(), epochs(), Arbitraries.of(Shortage.values()))
             .as(AppendRefused::new),
         configurations().map(Gather::new),
