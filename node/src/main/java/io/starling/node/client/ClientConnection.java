@@ -6,6 +6,7 @@ import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.ErrorThrottle;
 import io.starling.node.client.limits.MemoryBudget;
+import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.command.Command;
@@ -31,8 +32,9 @@ import org.slf4j.LoggerFactory;
  * replies in order, once for all requests that arrived together.
  *
  * <p>Reading stops, and the client with it, while too many replies are to come, while the client
- * does not read its replies, while a command that must not be overtaken is on its way, and for a
- * while after too many errors. What had been received by then waits; it is a packet or two.
+ * does not read its replies, while a command that must not be overtaken is on its way, while it
+ * waits for its turn, and for a while after too many errors. What had been received by then waits;
+ * it is a packet or two.
  *
  * <p>Once it is ending (QUIT, broken protocol) no more requests are taken; when the last reply was
  * given, it takes its {@link Farewell}.
@@ -55,6 +57,7 @@ final class ClientConnection implements ReplyStream.Listener {
   private final LoopMetrics metrics;
   private final Farewell farewell;
   private final MemoryBudget.Share memory;
+  private final TurnBudget turns;
   private final Runnable sendAsScheduled = this::sendAsScheduled;
 
   private @Nullable ByteBuf input;
@@ -67,6 +70,7 @@ final class ClientConnection implements ReplyStream.Listener {
   private boolean tookAll;
 
   private boolean throttled;
+  private boolean awaitsTurn;
   private boolean sendScheduled;
   private boolean inputEnded;
   private boolean ending;
@@ -86,6 +90,7 @@ final class ClientConnection implements ReplyStream.Listener {
     this.session =
         new Session(id, settings.levels(), !settings.credentials().required(), metrics.coAccess());
     this.farewell = new Farewell(context);
+    this.turns = port.turns().apply(context.channel().eventLoop());
     this.memory = port.memory().new Share();
   }
 
@@ -153,6 +158,7 @@ final class ClientConnection implements ReplyStream.Listener {
           tookAll = true;
         } else {
           answer(request);
+          spendTurn(bytes);
         }
       }
     } catch (ProtocolException broken) {
@@ -166,8 +172,22 @@ final class ClientConnection implements ReplyStream.Listener {
     keepRest();
   }
 
+  private void spendTurn(ByteBuf rest) {
+    turns.spend();
+    if (turns.isSpent() && !ending && rest.isReadable()) {
+      awaitsTurn = true;
+      turns.await(this::takeTurn);
+    }
+  }
+
+  private void takeTurn() {
+    awaitsTurn = false;
+    decode();
+    sendSoon();
+  }
+
   private boolean mayTakeRequest() {
-    return !ending && !throttled && heldFor == null && !replies.isFull();
+    return !ending && !throttled && !awaitsTurn && heldFor == null && !replies.isFull();
   }
 
   /**
@@ -176,11 +196,10 @@ final class ClientConnection implements ReplyStream.Listener {
    */
   private boolean mayKeepForLater() {
     ByteBuf rest = input;
-    return !ending
-        && !throttled
-        && session.authenticated()
-        && (rest == null
-            || rest.readableBytes() < port.settings().get().limits().queryBufferBytes());
+    long bytesMax =
+        awaitsTurn ? COPIED_BYTES_MAX : port.settings().get().limits().queryBufferBytes();
+    boolean hasRoom = rest == null || rest.readableBytes() < bytesMax;
+    return !ending && !throttled && session.authenticated() && hasRoom;
   }
 
   private RequestLimits requestLimits() {

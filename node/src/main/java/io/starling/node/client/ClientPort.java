@@ -1,15 +1,19 @@
 package io.starling.node.client;
 
+import io.netty.channel.EventLoop;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.MemoryBudget;
+import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.metrics.NodeMetrics;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
  * What the connections of one port share. Any thread.
  *
+ * @param turns of each event loop, for all ports together
  * @param nanoTime a monotonic clock
  */
 record ClientPort(
@@ -19,4 +23,5 @@ record ClientPort(
     NodeMetrics metrics,
     ClientDirectory directory,
     MemoryBudget memory,
+    Function<EventLoop, TurnBudget> turns,
     LongSupplier nanoTime) {}

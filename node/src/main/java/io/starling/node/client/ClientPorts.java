@@ -7,6 +7,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.Future;
@@ -18,6 +19,7 @@ import io.starling.node.client.keys.RedirectingRouting;
 import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.MemoryBudget;
+import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.InfoReport;
@@ -32,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -56,6 +59,7 @@ public final class ClientPorts implements AutoCloseable {
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
   private final ClientDirectory directory = new ClientDirectory();
   private final MemoryBudget memory = MemoryBudget.ofThisProcess();
+  private final Map<EventLoop, TurnBudget> turns = new ConcurrentHashMap<>();
   private final ClientStatistics statistics;
   private final List<Channel> listening = new ArrayList<>();
   private final Future<?> timeoutWatch;
@@ -80,9 +84,22 @@ public final class ClientPorts implements AutoCloseable {
       ports.put(
           mode,
           new ClientPort(
-              dispatch, settings, statistics, node.metrics(), directory, memory, System::nanoTime));
+              dispatch,
+              settings,
+              statistics,
+              node.metrics(),
+              directory,
+              memory,
+              this::turnsOf,
+              System::nanoTime));
     }
     timeoutWatch = loops.next().scheduleWithFixedDelay(this::watchTimeouts, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /** Unlike one that is executed, a task that is scheduled does not get into tasks under way. */
+  private TurnBudget turnsOf(EventLoop loop) {
+    return turns.computeIfAbsent(
+        loop, unused -> new TurnBudget(task -> loop.schedule(task, 0, TimeUnit.NANOSECONDS)));
   }
 
   private static CommandDispatch dispatch(

@@ -59,9 +59,12 @@ class PipelineTest {
       for (int answered = 0; answered < requestCount; ) {
         port.awaitInLoop(() -> port.node.heldBackCount() > 0);
         int[] held = new int[1];
-        port.inLoop(() -> held[0] = port.node.heldBackCount());
+        port.inLoop(
+            () -> {
+              held[0] = port.node.heldBackCount();
+              port.node.letGo();
+            });
         assertTrue(held[0] <= ReplyStream.WAITING_MAX, "in flight: " + held[0]);
-        port.inLoop(port.node::letGo);
         answered += held[0];
       }
       client.expect(":0\r\n".repeat(requestCount));

@@ -1,6 +1,8 @@
 package io.starling.node.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -10,12 +12,14 @@ import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.Credentials;
 import io.starling.node.client.limits.MemoryBudget;
+import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.command.ErrorCode;
 import io.starling.node.command.Reply;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,6 +33,7 @@ class ThrottledConnectionTest {
 
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final FakeNode node = new FakeNode();
+  private final ArrayDeque<Runnable> laterTurns = new ArrayDeque<>();
   private long nowNanos = -1_000;
 
   ThrottledConnectionTest() {
@@ -46,6 +51,7 @@ class ThrottledConnectionTest {
             metrics,
             new ClientDirectory(),
             new MemoryBudget(Long.MAX_VALUE),
+            loop -> new TurnBudget(laterTurns::add),
             () -> nowNanos);
     channel.pipeline().addLast(new ClientHandler(port));
     channel.pipeline().fireChannelActive();
@@ -57,6 +63,18 @@ class ThrottledConnectionTest {
   }
 
   private void send(String text) {
+    sendInOneTurn(text);
+    letTurnsPass();
+  }
+
+  private void letTurnsPass() {
+    while (!laterTurns.isEmpty()) {
+      laterTurns.remove().run();
+      channel.runPendingTasks();
+    }
+  }
+
+  private void sendInOneTurn(String text) {
     channel.writeInbound(Unpooled.copiedBuffer(text, StandardCharsets.US_ASCII));
   }
 
@@ -77,6 +95,20 @@ class ThrottledConnectionTest {
       out.release();
     }
     return (int) text.toString().lines().filter(line -> line.startsWith(kind)).count();
+  }
+
+  @Test
+  void takesALongPipelineTurnByTurnAndReadsNoFurtherMeanwhile() {
+    int requestCount = 10_000;
+    sendInOneTurn("STRLEN a\r\n".repeat(requestCount));
+    int ofOneTurn = node.requests.size();
+    assertTrue(ofOneTurn < 1_000, ofOneTurn + " were taken at once");
+    assertFalse(channel.config().isAutoRead());
+    laterTurns.remove().run();
+    assertEquals(2 * ofOneTurn, node.requests.size());
+    letTurnsPass();
+    assertEquals(requestCount, node.requests.size());
+    assertTrue(channel.config().isAutoRead());
   }
 
   @Test

@@ -1,0 +1,74 @@
+package io.starling.node.client.limits;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.Executor;
+
+/**
+ * How many pipelined requests one event loop takes before it does anything else.
+ *
+ * <p>Clients that ask faster than they are answered always have more. A loop that took all of it
+ * would need longer with each turn, and send its heartbeats later: leases would run out, and other
+ * nodes take over, which have the same clients. So what is beyond the budget waits with its
+ * connection, and connections go on one after the other when the loop has been round. The first
+ * request that a connection has is taken in any case: who asks little does not wait behind who asks
+ * much.
+ *
+ * <p>Belongs to its loop.
+ */
+public final class TurnBudget {
+  /** Some milliseconds of work. */
+  static final int REQUESTS_MAX = 256;
+
+  private final Executor laterTurn;
+
+  /** Each connection at most once. */
+  private final ArrayDeque<Runnable> line = new ArrayDeque<>();
+
+  private int taken;
+  private boolean renewalDue;
+
+  /**
+   * @param laterTurn runs a task when timers that are due, and sockets, have had their turn
+   */
+  public TurnBudget(Executor laterTurn) {
+    this.laterTurn = laterTurn;
+  }
+
+  /** A request is taken. Renewed half way, the budget holds nobody up in turns that are short. */
+  public void spend() {
+    if (++taken >= REQUESTS_MAX / 2) {
+      renewSoon();
+    }
+  }
+
+  /** Whether a connection that has more has to {@link #await} its turn. */
+  public boolean isSpent() {
+    return taken >= REQUESTS_MAX;
+  }
+
+  /** Has a connection go on after those that wait already; only while the budget is spent. */
+  public void await(Runnable goOn) {
+    line.add(goOn);
+  }
+
+  private void renewSoon() {
+    if (!renewalDue) {
+      renewalDue = true;
+      laterTurn.execute(this::renew);
+    }
+  }
+
+  private void renew() {
+    renewalDue = false;
+    taken = 0;
+    try {
+      while (!isSpent() && !line.isEmpty()) {
+        line.remove().run();
+      }
+    } finally {
+      if (!line.isEmpty()) {
+        renewSoon();
+      }
+    }
+  }
+}
