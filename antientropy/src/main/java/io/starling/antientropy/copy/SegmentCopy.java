@@ -159,7 +159,6 @@ public final class SegmentCopy {
   private void applyPut(Write.Put put) {
     if (put.entries().size() == 1) {
       KeyedEntry only = put.entries().get(0);
-      entries.tree().prefetch(only.key());
       EntryHeader held = header(only.key());
       if (isNews(only.entry(), held)) {
         putOne(put, only, held);
@@ -327,6 +326,17 @@ public final class SegmentCopy {
   /** Like {@link #get}, without reading the value. */
   public @Nullable EntryHeader header(Key key) {
     return entries.store().header(key);
+  }
+
+  /** A key is about to be read or written: see {@link SegmentStore#prefetchIndex}. */
+  public void prefetchIndex(Key key) {
+    entries.tree().prefetch(key);
+    entries.store().prefetchIndex(key);
+  }
+
+  /** See {@link SegmentStore#prefetchEntry}. */
+  public void prefetchEntry(Key key) {
+    entries.store().prefetchEntry(key);
   }
 
   /** Whether the entry of a key cannot be read; false if there is none. */

@@ -32,8 +32,8 @@ public final class MerkleTree {
   private long prefetched;
 
   /**
-   * Has the processor fetch the leaf of a key that is about to change, while it waits for the store
-   * anyway. The leaves of hundreds of copies are in no cache, and Java has no other way to ask.
+   * Has the processor fetch the leaf of a key that may be about to change, and does not wait for
+   * it. The leaves of hundreds of copies are in no cache, and Java has no other way to ask.
    */
   public void prefetch(Key key) {
     prefetched = leaves[ScanOrder.leafOf(key.placementHash())];

@@ -43,15 +43,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One event loop's share of a node: its shard on real clocks, disk and connections, and the
  * requests for it. Everything here runs in the event loop, but for {@link #run}.
  */
 public final class NodeLoop {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
   private static final long TICK_MILLIS = 10;
 
   /** So that no process ever comes to the last number. */
@@ -62,7 +59,6 @@ public final class NodeLoop {
 
   private static final int SNAPSHOT_TICKS = 20;
   private static final int MEASURE_TICKS = 100;
-  private static final long BUGS_PER_LINE = 100;
 
   private final EventLoop eventLoop;
   private final LoopSurroundings surroundings;
@@ -70,6 +66,8 @@ public final class NodeLoop {
   private final PeerSender peers;
   private final Shard shard;
   private final RequestDesk desk;
+  private final BugGuard bugs;
+  private final Inbox inbox;
   private final ShardOutput output = new Output();
   private final TransitionLog log = new TransitionLog();
   private final LoopMeter meter;
@@ -80,7 +78,6 @@ public final class NodeLoop {
   private volatile List<SegmentSnapshot> snapshot = List.of();
   private boolean triesAgain;
   private int ticks;
-  private long bugs;
 
   /**
    * @param place which of the node's loops this is
@@ -107,6 +104,8 @@ public final class NodeLoop {
             place.loop() + place.loopCount() * (random.nextLong() >>> FIRST_ID_SHIFT),
             place.loopCount(),
             surroundings.metrics().of(eventLoop).forwards());
+    this.bugs = new BugGuard(place.loop());
+    this.inbox = new Inbox(eventLoop, surroundings.clock()::now, shard::copy, bugs::met);
     this.seals = new SealMeter(surroundings.metrics().of(eventLoop).seals());
     this.meter =
         new LoopMeter(
@@ -158,35 +157,47 @@ public final class NodeLoop {
 
   /** Serves a request; the reply comes in this loop. */
   void serve(SegmentRequest request, ReplyReceiver reply) {
-    desk.serve(request, reply, now());
+    inbox.add(request, now -> desk.serve(request, reply, now));
   }
 
   void receive(NodeId from, AgreementMessage message) {
-    shard.receive(from, message, now());
+    shard.receive(from, message, nextInTurn());
   }
 
   void receive(NodeId from, ReplicaMessage message) {
-    Now now = now();
-    shard.receive(from, message, now);
-    desk.goOn(now);
+    if (message instanceof ReplicaMessage.Append append) {
+      inbox.add(append, now -> shard.receive(from, append, now));
+    } else if (message instanceof ReplicaMessage.Appended) {
+      inbox.add(now -> shard.receive(from, message, now));
+    } else {
+      Now now = nextInTurn();
+      shard.receive(from, message, now);
+      desk.goOn(now);
+    }
   }
 
   void receive(NodeId from, LeaseMessage message) {
-    shard.receive(from, message, now());
+    shard.receive(from, message, nextInTurn());
   }
 
   void receive(NodeId from, ForwardMessage message) {
     if (message instanceof ForwardMessage.Forward forward) {
-      desk.serveForwarded(from, forward, now());
+      inbox.add(forward.request(), now -> desk.serveForwarded(from, forward, now));
     } else {
-      desk.answered(message, now());
+      inbox.add(now -> desk.answered(message, now));
     }
   }
 
   void disconnected(NodeId peer) {
-    Now now = now();
+    Now now = nextInTurn();
     shard.disconnected(peer, now);
     desk.disconnected(peer, now);
+  }
+
+  /** The time of a step that waits for no others, and overtakes none. */
+  private Now nextInTurn() {
+    inbox.takeAll();
+    return now();
   }
 
   /** An operator gives up a node, for one segment or for all. */
@@ -245,14 +256,14 @@ public final class NodeLoop {
     Now now = now();
     meter.ticked(now.monotonicNanos());
     if (ticks % SHARD_TICKS == 0) {
-      part(() -> shard.tick(now));
+      bugs.run(() -> shard.tick(now));
     }
-    part(() -> desk.tick(now));
+    bugs.run(() -> desk.tick(now));
     if (ticks % SNAPSHOT_TICKS == 0) {
-      part(this::tell);
+      bugs.run(this::tell);
     }
     if (ticks % MEASURE_TICKS == 0) {
-      part(() -> meter.take(shard, desk, now));
+      bugs.run(() -> meter.take(shard, desk, now));
     }
     ticks++;
   }
@@ -282,17 +293,6 @@ public final class NodeLoop {
     return helpers;
   }
 
-  /** A bug in one part must not keep the others from theirs, nor fill the disk with its traces. */
-  private void part(Runnable part) {
-    try {
-      part.run();
-    } catch (RuntimeException bug) {
-      if (bugs++ % BUGS_PER_LINE == 0) {
-        LOG.error("a tick of loop {} ended early, the {}. time", place.loop(), bugs, bug);
-      }
-    }
-  }
-
   /** The segments of this loop as they were a moment ago; for any thread. */
   public List<SegmentSnapshot> snapshot() {
     return snapshot;
@@ -310,7 +310,7 @@ public final class NodeLoop {
       eventLoop.execute(
           () -> {
             triesAgain = false;
-            part(() -> desk.tryAgain(now()));
+            bugs.run(() -> desk.tryAgain(now()));
           });
     }
   }

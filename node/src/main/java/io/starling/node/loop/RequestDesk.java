@@ -131,7 +131,13 @@ public final class RequestDesk {
   /** Serves a request of a client of this node. */
   public void serve(SegmentRequest request, ReplyReceiver receiver, Now now) {
     long deadline = now.monotonicNanos() + settings.patience().toNanos();
-    takeUp(new Attempt(request, receiver, deadline, nextTurn++), now);
+    Attempt attempt = new Attempt(request, receiver, deadline, nextTurn++);
+    try {
+      takeUp(attempt, now);
+    } catch (RuntimeException bug) {
+      attempt.receive(Reply.failure(ErrorCode.UNKNOWN, "an internal error: see the node's log"));
+      throw bug;
+    }
   }
 
   /** Attempts it, unless it has to wait for others. */

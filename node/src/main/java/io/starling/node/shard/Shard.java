@@ -1,5 +1,6 @@
 package io.starling.node.shard;
 
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.lease.GrantedLeases;
@@ -360,6 +361,12 @@ public final class Shard {
   /** How long the other nodes take to answer a heartbeat. */
   public SortedMap<NodeId, Long> roundTripNanos() {
     return roundTrips.nanos();
+  }
+
+  /** The copy of a segment; null if there is none here. */
+  public @Nullable SegmentCopy copy(int segment) {
+    Replica replica = replicas.get(segment);
+    return replica == null ? null : replica.copy();
   }
 
   /** The replica of a segment; null if nothing is known of the segment. */

@@ -25,6 +25,11 @@ public final class EntryFinder implements StoredValue {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
+  private static final int CACHE_LINE = 64;
+
+  /** Of an entry: all of a small one. On a longer one the processor goes ahead by itself. */
+  private static final int PREFETCHED_BYTES = 3 * CACHE_LINE;
+
   private final MapGeometry geometry;
   private final SliceRoom room;
   private final long slicesAddress;
@@ -36,6 +41,10 @@ public final class EntryFinder implements StoredValue {
 
   private long slotKey;
   private int slot;
+
+  /** Keeps the compiler from leaving out what is read only to have it in the cache. */
+  @SuppressWarnings("UnusedVariable")
+  private long prefetched;
 
   private EntryFinder(MapGeometry geometry, SliceRoom room, long slicesAddress) {
     this.geometry = geometry;
@@ -58,7 +67,7 @@ public final class EntryFinder implements StoredValue {
    * @param keyHash XXH64 of the key with seed 0, by which Chronicle Map places it
    */
   public boolean find(byte[] key, long keyHash) {
-    slice = slicesAddress + geometry.sliceOf(keyHash) * geometry.sliceLength();
+    slice = sliceAddress(keyHash);
     slotKey = geometry.slotKey(keyHash);
     slot = geometry.firstSlot(slotKey);
     for (int i = 0; i < geometry.slots(); i++) {
@@ -72,6 +81,41 @@ public final class EntryFinder implements StoredValue {
       slot = geometry.nextSlot(slot);
     }
     return false;
+  }
+
+  /**
+   * Reads the slot at which the search for a key begins. Nothing depends on what it holds, so the
+   * processor goes on while it comes; Java has no other way to ask for that.
+   */
+  public void prefetchSlot(long keyHash) {
+    prefetched =
+        geometry.slotAt(sliceAddress(keyHash), geometry.firstSlot(geometry.slotKey(keyHash)));
+  }
+
+  /** Reads in the same way the entry that is most likely that of a key, if there is one. */
+  public void prefetchEntry(long keyHash) {
+    long address = sliceAddress(keyHash);
+    long wanted = geometry.slotKey(keyHash);
+    int next = geometry.firstSlot(wanted);
+    long at = geometry.slotAt(address, next);
+    for (int i = 1; i < geometry.slots() && at != 0 && geometry.keyOf(at) != wanted; i++) {
+      next = geometry.nextSlot(next);
+      at = geometry.slotAt(address, next);
+    }
+    int chunk = geometry.chunkOf(at);
+    if (at != 0 && chunk >= 0 && chunk < geometry.chunks()) {
+      long entry = address + geometry.chunkOffset(chunk);
+      long last = address + geometry.chunkOffset(geometry.chunks()) - 1;
+      long sum = 0;
+      for (int offset = 0; offset < PREFETCHED_BYTES; offset += CACHE_LINE) {
+        sum += MEMORY.readByte(Math.min(entry + offset, last));
+      }
+      prefetched = sum;
+    }
+  }
+
+  private long sliceAddress(long keyHash) {
+    return slicesAddress + geometry.sliceOf(keyHash) * geometry.sliceLength();
   }
 
   private boolean isAt(int chunk, byte[] key) {

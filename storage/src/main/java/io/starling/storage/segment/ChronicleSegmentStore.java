@@ -82,6 +82,28 @@ public final class ChronicleSegmentStore implements SegmentStore {
     }
   }
 
+  @Override
+  public void prefetchIndex(Key key) {
+    try {
+      if (isUsable()) {
+        entries.finder().prefetchSlot(key.placementHash());
+      }
+    } catch (InternalError e) {
+      failure = e;
+    }
+  }
+
+  @Override
+  public void prefetchEntry(Key key) {
+    try {
+      if (isUsable()) {
+        entries.finder().prefetchEntry(key.placementHash());
+      }
+    } catch (InternalError e) {
+      failure = e;
+    }
+  }
+
   /** Finds the record of a key and reads its head. */
   private @Nullable StoredValue lookUp(Key key) {
     StoredValue found = entries.find(key.bytes(), key.placementHash());
@@ -282,6 +304,10 @@ public final class ChronicleSegmentStore implements SegmentStore {
       throw new DamagedEntryException(key);
     }
     return value;
+  }
+
+  private boolean isUsable() {
+    return failure == null && !closed;
   }
 
   private void checkUsable() {

@@ -1,5 +1,6 @@
 package io.starling.storage.segment;
 
+import io.starling.storage.mapfile.EntryFinder;
 import io.starling.storage.mapfile.Findings;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
@@ -89,6 +90,11 @@ final class ChronicleTable {
   void retain(Predicate<MapEntry<byte[], byte[]>> wanted) {
     giveGrowthUp();
     table.retain(wanted);
+  }
+
+  /** What looks keys up, until the table changes. */
+  EntryFinder finder() {
+    return table.finder();
   }
 
   /** The entry of a key, until the table changes; null if there is none. */

@@ -93,6 +93,10 @@ final class FixedTable {
     return chunks;
   }
 
+  EntryFinder finder() {
+    return finder;
+  }
+
   /** The entry of a key, until the table changes; null if there is none. */
   @Nullable StoredValue find(byte[] key, long keyHash) {
     return finder.find(key, keyHash) ? finder : null;

@@ -21,6 +21,15 @@ public interface SegmentStore extends AutoCloseable {
   @Nullable EntryHeader header(Key key);
 
   /**
+   * Has the processor fetch the place in the index where a key is about to be looked for, and does
+   * not wait for it. A hint: nothing is found, changed or thrown.
+   */
+  default void prefetchIndex(Key key) {}
+
+  /** The same for the entry of the key, best when its place in the index has come. */
+  default void prefetchEntry(Key key) {}
+
+  /**
    * Makes {@code key} map to {@code entry}, whatever was there. On an exception the old entry is
    * still there.
    *

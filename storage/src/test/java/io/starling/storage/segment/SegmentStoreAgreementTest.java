@@ -80,6 +80,7 @@ final class SegmentStoreAgreementTest {
       }
       case Reopen() -> {
         catalogue.close();
+        prefetch(key(0, 0)); // Its memory is gone: to touch it would end the process.
         catalogue = open();
         assertEquals(new Intact(), catalogue.openings().get(SEGMENT));
         store = catalogue.find(SEGMENT).orElseThrow();
@@ -96,9 +97,15 @@ final class SegmentStoreAgreementTest {
         valueLength == 0
             ? Entry.tombstone(version, EntryHeader.BATCH)
             : Entry.of(version, expires ? sequence : EntryHeader.NEVER, 0, value);
+    prefetch(key);
     store.put(key, entry);
     model.put(key, entry);
     assertEquals(entry, store.get(key));
+  }
+
+  private void prefetch(Key key) {
+    store.prefetchIndex(key);
+    store.prefetchEntry(key);
   }
 
   private void assertSameEntries() {

@@ -1,0 +1,158 @@
+package io.starling.node.loop;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.replication.Now;
+import io.starling.node.replication.ReplicaMessage.Append;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Write;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests and writes that come to a loop in one turn are taken together, in the order in which
+ * they came.
+ *
+ * <p>An entry is in no cache as a rule, and neither is its place in the index: a step that looks it
+ * up waits for memory twice, for longer than all else takes. So the places of all keys are asked
+ * for first, then their entries, and the processor waits for all of them at the same time (group
+ * prefetching: Chen, Ailamaki, Gibbons, Mowry, "Improving hash join performance through
+ * prefetching", ICDE 2004, section 4).
+ *
+ * <p>They share one reading of the clock. It is taken when all have come and none is answered, so a
+ * lease that holds then holds at a moment of each request.
+ */
+final class Inbox {
+  /** With so many nothing more is waited for. */
+  static final int INPUTS_MAX = 32;
+
+  /**
+   * Nor with so many reads of one connection. Its replies may be large, and only when it has got
+   * them does it see that it must stop asking.
+   */
+  static final int READS_IN_A_ROW_MAX = 4;
+
+  private static final int NO_SEGMENT = -1;
+  private static final Key NO_KEY = Key.of("");
+
+  private final Executor loop;
+  private final Supplier<Now> clock;
+  private final Copies copies;
+  private final Consumer<RuntimeException> bugs;
+  private final Runnable takeAsScheduled = this::takeAsScheduled;
+
+  private List<Input> waiting = new ArrayList<>();
+  private long lastConnection;
+  private int readsInARow;
+  private boolean scheduled;
+  private boolean taking;
+
+  /** The copies of a loop. */
+  interface Copies {
+    /** Null if there is none of this segment, or no such segment. */
+    @Nullable SegmentCopy of(int segment);
+  }
+
+  /** A step, and the key that it is likely to look up. */
+  private record Input(int segment, Key key, Consumer<Now> step) {}
+
+  /**
+   * @param loop runs a task when all that has arrived was read
+   * @param bugs told of what a step throws; the next one is taken all the same
+   */
+  Inbox(Executor loop, Supplier<Now> clock, Copies copies, Consumer<RuntimeException> bugs) {
+    this.loop = loop;
+    this.clock = clock;
+    this.copies = copies;
+    this.bugs = bugs;
+  }
+
+  /** A step that serves a request. Nearly all commands name their key first. */
+  void add(SegmentRequest request, Consumer<Now> step) {
+    List<byte[]> arguments = request.arguments();
+    if (request.connection() != lastConnection) {
+      lastConnection = request.connection();
+      readsInARow = 0;
+    }
+    readsInARow += Attempt.mayWrite(request) ? 0 : 1;
+    add(
+        new Input(
+            request.segment(), arguments.size() > 1 ? Key.of(arguments.get(1)) : NO_KEY, step));
+  }
+
+  /** A step that applies a write of a primary. */
+  void add(Append append, Consumer<Now> step) {
+    Key key = append.write() instanceof Write.Put put ? put.entries().getFirst().key() : NO_KEY;
+    add(new Input(append.segment(), key, step));
+  }
+
+  /** A short step that looks nothing up. */
+  void add(Consumer<Now> step) {
+    add(new Input(NO_SEGMENT, NO_KEY, step));
+  }
+
+  private void add(Input input) {
+    waiting.add(input);
+    if (!scheduled) {
+      scheduled = true;
+      loop.execute(takeAsScheduled);
+    }
+    if (waiting.size() >= INPUTS_MAX || readsInARow >= READS_IN_A_ROW_MAX) {
+      takeAll();
+    }
+  }
+
+  private void takeAsScheduled() {
+    scheduled = false;
+    takeAll();
+  }
+
+  /**
+   * Takes what waits now, so that nothing overtakes it. What a step adds waits for a later time.
+   */
+  void takeAll() {
+    if (taking || waiting.isEmpty()) {
+      return;
+    }
+    List<Input> inputs = waiting;
+    waiting = new ArrayList<>(INPUTS_MAX);
+    readsInARow = 0;
+    taking = true;
+    try {
+      prefetch(inputs);
+      Now now = clock.get();
+      for (Input input : inputs) {
+        take(input, now);
+      }
+    } finally {
+      taking = false;
+    }
+  }
+
+  private void prefetch(List<Input> inputs) {
+    for (Input input : inputs) {
+      SegmentCopy copy = copies.of(input.segment);
+      if (copy != null) {
+        copy.prefetchIndex(input.key);
+      }
+    }
+    for (Input input : inputs) {
+      SegmentCopy copy = copies.of(input.segment);
+      if (copy != null) {
+        copy.prefetchEntry(input.key);
+      }
+    }
+  }
+
+  private void take(Input input, Now now) {
+    try {
+      input.step.accept(now);
+    } catch (RuntimeException bug) {
+      bugs.accept(bug);
+    }
+  }
+}
