@@ -329,8 +329,10 @@ public final class SegmentCopy {
   }
 
   /** A key is about to be read or written: see {@link SegmentStore#prefetchIndex}. */
-  public void prefetchIndex(Key key) {
-    entries.tree().prefetch(key);
+  public void prefetchIndex(Key key, boolean toWrite) {
+    if (toWrite) {
+      entries.tree().prefetch(key);
+    }
     entries.store().prefetchIndex(key);
   }
 

@@ -21,11 +21,11 @@ public record DiskSettings(
     long reserveBytes,
     JournalSettings journal,
     long checkpointBytes) {
-  private static final long CHECKPOINT_BYTES_DEFAULT = 48L << 20;
+  private static final long CHECKPOINT_BYTES_DEFAULT = 96L << 20;
   private static final int STORED_TO_JOURNALLED = 2;
 
   /** What the journal holds is replayed after a kill. */
-  private static final int CHECKPOINT_GROWTH_MAX = 4;
+  private static final int CHECKPOINT_GROWTH_MAX = 2;
 
   public DiskSettings {
     if (reserveBytes < 0 || checkpointBytes < 1 || syncInterval.toMillis() < 1) {

@@ -58,7 +58,7 @@ final class Inbox {
   }
 
   /** A step, and the key that it is likely to look up. */
-  private record Input(int segment, Key key, Consumer<Now> step) {}
+  private record Input(int segment, Key key, boolean mayWrite, Consumer<Now> step) {}
 
   /**
    * @param loop runs a task when all that has arrived was read
@@ -78,21 +78,21 @@ final class Inbox {
       lastConnection = request.connection();
       readsInARow = 0;
     }
-    readsInARow += Attempt.mayWrite(request) ? 0 : 1;
-    add(
-        new Input(
-            request.segment(), arguments.size() > 1 ? Key.of(arguments.get(1)) : NO_KEY, step));
+    boolean mayWrite = Attempt.mayWrite(request);
+    readsInARow += mayWrite ? 0 : 1;
+    Key key = arguments.size() > 1 ? Key.of(arguments.get(1)) : NO_KEY;
+    add(new Input(request.segment(), key, mayWrite, step));
   }
 
   /** A step that applies a write of a primary. */
   void add(Append append, Consumer<Now> step) {
     Key key = append.write() instanceof Write.Put put ? put.entries().getFirst().key() : NO_KEY;
-    add(new Input(append.segment(), key, step));
+    add(new Input(append.segment(), key, /* mayWrite= */ true, step));
   }
 
   /** A short step that looks nothing up. */
   void add(Consumer<Now> step) {
-    add(new Input(NO_SEGMENT, NO_KEY, step));
+    add(new Input(NO_SEGMENT, NO_KEY, /* mayWrite= */ false, step));
   }
 
   private void add(Input input) {
@@ -137,7 +137,7 @@ final class Inbox {
     for (Input input : inputs) {
       SegmentCopy copy = copies.of(input.segment);
       if (copy != null) {
-        copy.prefetchIndex(input.key);
+        copy.prefetchIndex(input.key, input.mayWrite);
       }
     }
     for (Input input : inputs) {

@@ -4,7 +4,7 @@ import io.starling.storage.id.NodeId;
 import java.util.List;
 
 /**
- * Who holds a segment.
+ * Who holds a segment. Made for each command, from a configuration that was checked before.
  *
  * @param epoch of the configuration, 1 or more
  * @param members including the primary; at least one
@@ -12,8 +12,5 @@ import java.util.List;
 public record SegmentPlacement(long epoch, NodeId primary, List<NodeId> members) {
   public SegmentPlacement {
     members = List.copyOf(members);
-    if (!members.contains(primary)) {
-      throw new IllegalArgumentException("primary " + primary + " is not among " + members);
-    }
   }
 }
