@@ -1,7 +1,9 @@
 package io.starling.node.loop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.starling.node.command.ErrorCode;
 import io.starling.node.command.Reply;
 import io.starling.node.metrics.LoopCounter;
 import io.starling.node.replication.Now;
@@ -130,5 +132,13 @@ class RequestDeskPipelineTest {
     desk.serveForwarded(OTHER, new Forward(9, set, /* resumes= */ true), now());
     desk.serveForwarded(OTHER, new Forward(10, set), now());
     assertEquals(2, surroundings.taken.size());
+  }
+
+  @Test
+  void aRequestThatRunsIntoABugLeavesNoHoleInTheReplies() {
+    List<Reply> told = new ArrayList<>();
+    SegmentRequest nameless = new SegmentRequest(7, List.of(), Levels.DEFAULT, 1);
+    assertThrows(IndexOutOfBoundsException.class, () -> desk.serve(nameless, told::add, now()));
+    assertEquals(ErrorCode.UNKNOWN, ((Reply.Failure) told.getFirst()).code());
   }
 }

@@ -2,7 +2,6 @@ package io.starling.node.loop;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.Reply;
@@ -69,16 +68,6 @@ class RequestDeskTest {
   private void pass(Duration time) {
     nowNanos += time.toNanos();
     desk.tick(now());
-  }
-
-  @Test
-  void answersThatTheOutcomeIsUnknownIfItRunsIntoABug() {
-    List<String> told = new ArrayList<>();
-    SegmentRequest withoutName = new SegmentRequest(7, List.of(), Levels.DEFAULT);
-    assertThrows(
-        IndexOutOfBoundsException.class,
-        () -> desk.serve(withoutName, reply -> told.add(text(reply)), now()));
-    assertEquals(List.of("UNKNOWN"), told);
   }
 
   @Test
