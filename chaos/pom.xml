@@ -58,7 +58,7 @@
             </goals>
             <phase>package</phase>
             <configuration>
-              <outputFile>${project.build.directory}/starling.jar</outputFile>
+              <outputFile>${project.basedir}/target/starling.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
