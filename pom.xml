@@ -466,7 +466,7 @@
 
   <profiles>
     <profile>
-      <!-- For who wants to run it: the same jar in half the time. Classes that have not passed the gate are kept apart. -->
+      <!-- For who wants to run it: the same jar in a third of the time. Classes that have not passed the gate are kept apart. -->
       <id>launcher</id>
       <build>
         <directory>${project.basedir}/target/unchecked</directory>
