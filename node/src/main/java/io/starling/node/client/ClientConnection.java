@@ -152,13 +152,14 @@ final class ClientConnection implements ReplyStream.Listener {
     decoding = true;
     try {
       tookAll = false;
-      while (!tookAll && mayTakeRequest()) {
+      for (int taken = 0; !tookAll && mayTakeRequest(); taken++) {
         List<byte[]> request = decoder.next(bytes, requestLimits());
         if (request == null) {
           tookAll = true;
-        } else {
+        } else if (turns.spend(taken, bytes.isReadable())) {
           answer(request);
-          spendTurn(bytes);
+        } else {
+          awaitTurn(request);
         }
       }
     } catch (ProtocolException broken) {
@@ -172,12 +173,10 @@ final class ClientConnection implements ReplyStream.Listener {
     keepRest();
   }
 
-  private void spendTurn(ByteBuf rest) {
-    turns.spend();
-    if (turns.isSpent() && !ending && rest.isReadable()) {
-      awaitsTurn = true;
-      turns.await(this::takeTurn);
-    }
+  private void awaitTurn(List<byte[]> request) {
+    decoder.putBack(request);
+    awaitsTurn = true;
+    turns.await(this::takeTurn);
   }
 
   private void takeTurn() {

@@ -59,6 +59,7 @@ public final class RequestDecoder {
 
   private long requestBytes;
   private long completedBytes;
+  private @Nullable List<byte[]> putBack;
 
   /**
    * The next request, or null if it is not complete. The caller may keep the list and its arrays;
@@ -69,6 +70,11 @@ public final class RequestDecoder {
    *     announced
    */
   public @Nullable List<byte[]> next(ByteBuf in, RequestLimits limits) throws ProtocolException {
+    List<byte[]> again = putBack;
+    if (again != null) {
+      putBack = null;
+      return again;
+    }
     while (announcedCount == 0) {
       if (!in.isReadable()) {
         return null;
@@ -92,6 +98,11 @@ public final class RequestDecoder {
     return complete();
   }
 
+  /** The latest request is the next one again. */
+  public void putBack(List<byte[]> latest) {
+    putBack = latest;
+  }
+
   /**
    * Length of an argument of the latest request that was too long, in bytes, once; 0: none was. In
    * the request it is empty.
@@ -107,8 +118,11 @@ public final class RequestDecoder {
     return announcedCount != 0 || searched != 0;
   }
 
-  /** Memory held for the request begun, in bytes; about what was received for it. */
+  /** Memory held for the request begun or put back, in bytes; about what was received for it. */
   public long heldBytes() {
+    if (putBack != null) {
+      return completedBytes;
+    }
     return requestBytes == 0 ? 0 : requestBytes - outstandingBytes();
   }
 

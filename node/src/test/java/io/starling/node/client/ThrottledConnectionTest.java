@@ -112,6 +112,20 @@ class ThrottledConnectionTest {
   }
 
   @Test
+  void answersEachShortPipelineWithOnePacketHoweverBusyTheTurn() {
+    String pipeline = "STRLEN a\r\n".repeat(15);
+    int sent = 0;
+    while (node.requests.size() == 15 * sent && sent < 100) {
+      sendInOneTurn(pipeline);
+      sent++;
+    }
+    assertEquals(15 * (sent - 1), node.requests.size(), "the last one waits, all of it");
+    letTurnsPass();
+    assertEquals(15 * sent, node.requests.size());
+    assertEquals(sent, channel.outboundMessages().size());
+  }
+
+  @Test
   void readsAClientThatProducesOnlyErrorsAsSlowlyAsAHundredASecond() {
     send("EVALSHA x 0\r\n".repeat(250));
     assertEquals(ERRORS_AT_ONCE, takeErrors());

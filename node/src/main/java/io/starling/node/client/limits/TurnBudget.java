@@ -9,15 +9,19 @@ import java.util.concurrent.Executor;
  * <p>Clients that ask faster than they are answered always have more. A loop that took all of it
  * would need longer with each turn, and send its heartbeats later: leases would run out, and other
  * nodes take over, which have the same clients. So what is beyond the budget waits with its
- * connection, and connections go on one after the other when the loop has been round. The first
- * request that a connection has is taken in any case: who asks little does not wait behind who asks
- * much.
+ * connection, and connections go on one after the other when the loop has been round. A request
+ * that comes alone is taken in any case: who asks little does not wait behind who asks much. And a
+ * short pipeline is taken whole or not at all: cut in two, it would be answered with two packets,
+ * and a packet costs as much as eight reads.
  *
  * <p>Belongs to its loop.
  */
 public final class TurnBudget {
   /** Some milliseconds of work. */
   static final int REQUESTS_MAX = 256;
+
+  /** A pipeline is interrupted only after so many requests, or a multiple of them. */
+  static final int REQUESTS_IN_A_ROW = 64;
 
   private final Executor laterTurn;
 
@@ -34,19 +38,29 @@ public final class TurnBudget {
     this.laterTurn = laterTurn;
   }
 
-  /** A request is taken. Renewed half way, the budget holds nobody up in turns that are short. */
-  public void spend() {
+  /**
+   * Counts a request, if it may be taken. Renewed half way, the budget holds nobody up in turns
+   * that are short.
+   *
+   * @param before requests that its connection has taken just now
+   * @param moreFollows whether the connection has more
+   * @return false if the connection has to {@link #await} its turn
+   */
+  public boolean spend(int before, boolean moreFollows) {
+    if (isSpent() && moreFollows && before % REQUESTS_IN_A_ROW == 0) {
+      return false;
+    }
     if (++taken >= REQUESTS_MAX / 2) {
       renewSoon();
     }
+    return true;
   }
 
-  /** Whether a connection that has more has to {@link #await} its turn. */
-  public boolean isSpent() {
+  private boolean isSpent() {
     return taken >= REQUESTS_MAX;
   }
 
-  /** Has a connection go on after those that wait already; only while the budget is spent. */
+  /** Has a connection go on after those that wait already; only after a refusal. */
   public void await(Runnable goOn) {
     line.add(goOn);
   }

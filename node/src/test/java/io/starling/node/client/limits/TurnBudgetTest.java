@@ -17,8 +17,12 @@ class TurnBudgetTest {
 
   private void spend(int requests) {
     for (int i = 0; i < requests; i++) {
-      budget.spend();
+      assertTrue(budget.spend(0, /* moreFollows= */ false));
     }
+  }
+
+  private boolean beginsPipeline() {
+    return budget.spend(0, /* moreFollows= */ true);
   }
 
   private void await(String name, int requests) {
@@ -32,17 +36,25 @@ class TurnBudgetTest {
   @Test
   void isSpentByItsLastRequest() {
     spend(TurnBudget.REQUESTS_MAX - 1);
-    assertFalse(budget.isSpent());
-    spend(1);
-    assertTrue(budget.isSpent());
+    assertTrue(beginsPipeline());
+    assertFalse(beginsPipeline());
     assertEquals(1, turns.size());
+  }
+
+  @Test
+  void interruptsAPipelineThatHasBegunOnlyAfterARun() {
+    spend(TurnBudget.REQUESTS_MAX);
+    for (int before = 1; before < TurnBudget.REQUESTS_IN_A_ROW; before++) {
+      assertTrue(budget.spend(before, /* moreFollows= */ true));
+    }
+    assertFalse(budget.spend(TurnBudget.REQUESTS_IN_A_ROW, /* moreFollows= */ true));
   }
 
   @Test
   void isNeverSpentInShortTurns() {
     for (int turn = 0; turn < 10; turn++) {
       spend(TurnBudget.REQUESTS_MAX / 2 - 1);
-      assertFalse(budget.isSpent());
+      assertTrue(beginsPipeline());
       while (!turns.isEmpty()) {
         turns.remove().run();
       }
