@@ -182,7 +182,7 @@ public final class CommandTable {
    * @param arguments the command's name first, and then that of its subcommand
    */
   public static @Nullable Command forSegment(List<byte[]> arguments) {
-    Command command = BY_SEGMENT_NAME.find(arguments.get(0));
+    Command command = arguments.isEmpty() ? null : BY_SEGMENT_NAME.find(arguments.get(0));
     if (command == null || !command.isContainer()) {
       return command;
     }
@@ -196,7 +196,12 @@ public final class CommandTable {
    * @param arguments the command's name first, in any case
    */
   public static Reply evaluate(SegmentView view, List<byte[]> arguments) {
-    Command command = forSegment(arguments);
+    return evaluate(forSegment(arguments), view, arguments);
+  }
+
+  /** The same, with what {@link #forSegment} has found. */
+  public static Reply evaluate(
+      @Nullable Command command, SegmentView view, List<byte[]> arguments) {
     if (command != null && command.evaluation() instanceof BySegment bySegment) {
       return command.evaluate(bySegment, view, arguments);
     }

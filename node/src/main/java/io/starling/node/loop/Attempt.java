@@ -1,8 +1,5 @@
 package io.starling.node.loop;
 
-import io.starling.node.command.Command;
-import io.starling.node.command.CommandFlag;
-import io.starling.node.command.CommandTable;
 import io.starling.node.command.Reply;
 import io.starling.node.loop.PipelineOrder.Line;
 import io.starling.node.routing.Levels.Detour;
@@ -124,13 +121,7 @@ final class Attempt implements ReplyReceiver {
 
   /** Whether the command may change something: if its fate is unknown it must not be sent again. */
   boolean mayWrite() {
-    return mayWrite(request);
-  }
-
-  /** Whether a command may change something. */
-  static boolean mayWrite(SegmentRequest request) {
-    Command command = CommandTable.forSegment(request.arguments());
-    return command == null || !command.is(CommandFlag.READONLY);
+    return request.mayWrite();
   }
 
   /** The reply; a second one, of an attempt that was given up for unknown, is dropped. */

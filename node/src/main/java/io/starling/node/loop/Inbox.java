@@ -46,6 +46,7 @@ final class Inbox {
   private final Runnable takeAsScheduled = this::takeAsScheduled;
 
   private List<Input> waiting = new ArrayList<>();
+  private List<Input> spare = new ArrayList<>();
   private long lastConnection;
   private int readsInARow;
   private boolean scheduled;
@@ -78,7 +79,7 @@ final class Inbox {
       lastConnection = request.connection();
       readsInARow = 0;
     }
-    boolean mayWrite = Attempt.mayWrite(request);
+    boolean mayWrite = request.mayWrite();
     readsInARow += mayWrite ? 0 : 1;
     Key key = arguments.size() > 1 ? Key.of(arguments.get(1)) : NO_KEY;
     add(new Input(request.segment(), key, mayWrite, step));
@@ -119,7 +120,7 @@ final class Inbox {
       return;
     }
     List<Input> inputs = waiting;
-    waiting = new ArrayList<>(INPUTS_MAX);
+    waiting = spare;
     readsInARow = 0;
     taking = true;
     try {
@@ -129,6 +130,8 @@ final class Inbox {
         take(input, now);
       }
     } finally {
+      inputs.clear();
+      spare = inputs;
       taking = false;
     }
   }

@@ -278,7 +278,7 @@ public final class RequestDesk {
   /** A request that another node forwarded; it is served here or refused at once. */
   public void serveForwarded(NodeId from, Forward message, Now now) {
     ReplyReceiver sendBack =
-        reply -> answers.answer(from, message.id(), reply, Attempt.mayWrite(message.request()));
+        reply -> answers.answer(from, message.id(), reply, message.request().mayWrite());
     Attempt attempt =
         new Attempt(
             message.request(),

@@ -2,7 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.antientropy.copy.BatchTooLargeException;
 import io.starling.antientropy.copy.OutcomeUnknownException;
-import io.starling.node.command.CommandTable;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ErrorCode;
 import io.starling.node.command.Reply;
 import io.starling.node.routing.Levels.WriteLevel;
@@ -67,7 +67,7 @@ final class CommandExecution {
 
   /** Refuses what could not be carried out, for certain; null if it can. */
   @Nullable Reply denial(SegmentRequest request) {
-    if (!Evaluator.isWrite(request)) {
+    if (!request.is(CommandFlag.WRITE)) {
       return null;
     }
     ReplicaSettings settings = context.settings();
@@ -84,7 +84,7 @@ final class CommandExecution {
 
   /** What only removes needs no memory; every write needs some room on disk. */
   private @Nullable Reply refusalForWantOfRoom(SegmentRequest request) {
-    boolean needsMemory = Evaluator.isDeniedWhenFull(request);
+    boolean needsMemory = request.is(CommandFlag.DENYOOM);
     int spare = request.levels().write() == WriteLevel.ALL ? 0 : recipients.spareMembers();
     int disksFull = recipients.membersShortOf(Shortage.DISK);
     if (disksFull > spare) {
@@ -98,7 +98,7 @@ final class CommandExecution {
 
   /** Carries a command out. */
   Outcome carryOut(SegmentRequest request, ReplyReceiver receiver) {
-    boolean mayWrite = Evaluator.isWrite(request);
+    boolean mayWrite = request.is(CommandFlag.WRITE);
     CommandView view =
         new CommandView(
             replica.ownCopy(), context.now().wallMillis(), () -> mayRemoveExpired(mayWrite));
@@ -147,7 +147,7 @@ final class CommandExecution {
   }
 
   private Reply evaluate(CommandView view, SegmentRequest request) {
-    Reply reply = CommandTable.evaluate(view, request.arguments());
+    Reply reply = request.evaluate(view);
     if (view.changedBytes() <= BATCH_BYTES_MAX) {
       carryBatches(view);
     }
@@ -210,7 +210,8 @@ final class CommandExecution {
       PendingWrite added = stream.send(view.toWrite(stream.nextVersion()), view.changedBytes());
       replica.demand().written(view.changedBytes());
       // Of a read that removes what has expired nobody has asked how many are to hold that.
-      WriteLevel level = Evaluator.isWrite(request) ? request.levels().write() : WriteLevel.QUORUM;
+      WriteLevel level =
+          request.is(CommandFlag.WRITE) ? request.levels().write() : WriteLevel.QUORUM;
       switch (level) {
         case ONE -> {}
         case QUORUM -> added.awaitCommit(waiter);
@@ -248,7 +249,7 @@ final class CommandExecution {
   /** All that a read had to write was the removal of what has expired, and that can wait. */
   private static void answerFull(
       ErrorCode code, RuntimeException full, SegmentRequest request, Waiter waiter) {
-    if (Evaluator.isWrite(request)) {
+    if (request.is(CommandFlag.WRITE)) {
       waiter.answerInstead(Reply.failure(code, "no room: " + full.getMessage()));
     }
   }

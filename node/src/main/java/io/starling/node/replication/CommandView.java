@@ -10,6 +10,7 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,10 @@ final class CommandView implements SegmentView {
   private final long wallMillis;
   private final BooleanSupplier mayRemove;
   private final List<Key> touched = new ArrayList<>(1);
-  private final Map<Key, Change> changes = new LinkedHashMap<>(2);
+
+  /** Most commands make none. */
+  private Map<Key, Change> changes = Collections.emptyMap();
+
   private boolean flushed;
   private boolean sawWhole;
   private boolean carriesMore;
@@ -45,6 +49,11 @@ final class CommandView implements SegmentView {
     this.copy = copy;
     this.wallMillis = wallMillis;
     this.mayRemove = mayRemove;
+  }
+
+  /** For a command that changes nothing, of a copy as it is. */
+  static CommandView toRead(SegmentCopy copy, long wallMillis) {
+    return new CommandView(copy, wallMillis, /* mayRemove= */ () -> false);
   }
 
   @Override
@@ -81,20 +90,20 @@ final class CommandView implements SegmentView {
       return true;
     }
     if (!header.isTombstone() && mayRemove.getAsBoolean()) {
-      changes.put(key, new Change(null, EntryHeader.NEVER));
+      change(key, new Change(null, EntryHeader.NEVER));
     }
     return false;
   }
 
   @Override
   public void set(Key key, byte[] value, long expireAtMillis) {
-    changes.put(key, new Change(value, expireAtMillis));
+    change(key, new Change(value, expireAtMillis));
   }
 
   @Override
   public void delete(Key key) {
     if (header(key) != null) {
-      changes.put(key, new Change(null, EntryHeader.NEVER));
+      change(key, new Change(null, EntryHeader.NEVER));
     }
   }
 
@@ -122,11 +131,18 @@ final class CommandView implements SegmentView {
   /** Writes a key again as it is, unless the command has changed it. */
   void carry(Key key) {
     Entry entry = copy.get(key);
-    if (entry != null) {
+    if (entry != null && !changes.containsKey(key)) {
       byte @Nullable [] value = entry.isTombstone() ? null : entry.value();
-      Change present = new Change(value, entry.header().expireAtMillis());
-      carriesMore |= changes.putIfAbsent(key, present) == null;
+      change(key, new Change(value, entry.header().expireAtMillis()));
+      carriesMore = true;
     }
+  }
+
+  private void change(Key key, Change change) {
+    if (changes.isEmpty()) {
+      changes = new LinkedHashMap<>(2);
+    }
+    changes.put(key, change);
   }
 
   /** Whether there is more to write than what the command changed. */
@@ -180,6 +196,9 @@ final class CommandView implements SegmentView {
 
   /** Bytes of keys and values that the command sets. */
   long changedBytes() {
+    if (changes.isEmpty()) {
+      return 0;
+    }
     long bytes = 0;
     for (Map.Entry<Key, Change> change : changes.entrySet()) {
       byte[] value = change.getValue().value;

@@ -3,7 +3,6 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.CommandTable;
 import io.starling.node.command.Reply;
 import io.starling.node.replication.ReplicaMessage.VersionsTold;
 import io.starling.node.replication.ReplicaMessage.VersionsTold.Word;
@@ -77,7 +76,7 @@ final class ConfirmedReads {
    * @return false if it cannot be answered here; the receiver then hears nothing
    */
   boolean take(SegmentRequest request, ReadReceiver receiver) {
-    Command command = CommandTable.forSegment(request.arguments());
+    Command command = request.command();
     if (reads >= READS_MAX
         || command == null
         || !command.is(CommandFlag.READONLY)
@@ -180,8 +179,8 @@ final class ConfirmedReads {
         return Optional.empty();
       }
     }
-    CommandView view = new CommandView(copy, wallMillis, /* mayRemove= */ () -> false);
-    Reply reply = CommandTable.evaluate(view, request.arguments());
+    CommandView view = CommandView.toRead(copy, wallMillis);
+    Reply reply = request.evaluate(view);
     boolean sawMore = view.sawWhole() || !keys.containsAll(view.touched());
     return sawMore ? Optional.empty() : Optional.of(reply);
   }

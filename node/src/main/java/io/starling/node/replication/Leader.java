@@ -3,6 +3,7 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage.Decided;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.Reply;
 import io.starling.node.lease.HeldLease;
 import io.starling.node.replication.Evaluation.NotServed;
@@ -220,7 +221,7 @@ final class Leader implements Role {
   private boolean isTooEarly(SegmentRequest request) {
     return succeeds
         && request.levels().write() == WriteLevel.ALL
-        && Evaluator.isWrite(request)
+        && request.is(CommandFlag.WRITE)
         && !recipients.allMembersInSync()
         && context.nanos() - closedSinceNanos < context.settings().resendAfter().toNanos();
   }

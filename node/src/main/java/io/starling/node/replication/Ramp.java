@@ -1,7 +1,6 @@
 package io.starling.node.replication;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.CommandTable;
 import io.starling.node.routing.Levels.Detour;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.SegmentRequest;
@@ -90,7 +89,7 @@ final class Ramp {
       returned++;
       return false;
     }
-    Command command = CommandTable.forSegment(request.arguments());
+    Command command = request.command();
     boolean sends = command != null && share.covers(command, request.arguments(), request.levels());
     sent += sends ? 1 : 0;
     return sends;

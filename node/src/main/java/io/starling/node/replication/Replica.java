@@ -178,9 +178,9 @@ public final class Replica {
     heat.used(context.nanos());
     boolean fromAnyCopy = request.levels().read() == ReadLevel.ONE;
     SegmentCopy own = copy;
-    if (fromAnyCopy && !isServing() && own != null && isMember() && Evaluator.isRead(request)) {
-      Optional<Reply> answer =
-          repair.soundly(() -> Evaluator.readLocally(own, request, context.now()));
+    if (fromAnyCopy && !isServing() && own != null && isMember() && !request.mayWrite()) {
+      CommandView view = CommandView.toRead(own, context.now().wallMillis());
+      Optional<Reply> answer = repair.soundly(() -> request.evaluate(view));
       if (answer.isPresent()) {
         demand.served(request.arguments(), answer.get(), false);
         reply.receive(answer.get());

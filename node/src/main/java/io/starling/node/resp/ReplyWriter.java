@@ -13,7 +13,7 @@ public final class ReplyWriter {
   private static final byte[] NIL_RESP3 = ascii("_\r\n");
   private static final int CRLF = '\r' << 8 | '\n';
   private static final int LENGTH_LINE_MAX = 23;
-  private static final int DIGITS_MAX = 20;
+  private static final int SHORT_NUMBER_MAX = 99_999;
 
   private ReplyWriter() {}
 
@@ -91,28 +91,25 @@ public final class ReplyWriter {
   }
 
   private static void writeNumber(char type, long value, ByteBuf out) {
-    out.writeByte(type);
-    if (value >= 0 && value < 10) {
-      out.writeByte('0' + (int) value);
+    if (value >= 0 && value <= SHORT_NUMBER_MAX) {
+      writeShortNumber(type, (int) value, out);
     } else {
-      writeDigits(value, out);
+      out.writeByte(type).writeBytes(ascii(Long.toString(value))).writeShort(CRLF);
     }
-    out.writeShort(CRLF);
   }
 
-  private static void writeDigits(long value, ByteBuf out) {
-    byte[] digits = new byte[DIGITS_MAX];
-    int first = DIGITS_MAX;
-    // Counts down from the negative, whose range is the larger one.
-    long rest = value < 0 ? value : -value;
+  /** Nearly all lines fit into a long, and go into the buffer with one call: it checks each. */
+  private static void writeShortNumber(char type, int value, ByteBuf out) {
+    long line = Short.reverseBytes((short) CRLF);
+    int length = 3;
+    int rest = value;
     do {
-      digits[--first] = (byte) ('0' - rest % 10);
+      line = line << Byte.SIZE | ('0' + rest % 10);
+      length++;
       rest /= 10;
     } while (rest != 0);
-    if (value < 0) {
-      digits[--first] = '-';
-    }
-    out.writeBytes(digits, first, DIGITS_MAX - first);
+    int end = out.writerIndex() + length;
+    out.writeLongLE(line << Byte.SIZE | type).writerIndex(end);
   }
 
   private static byte[] ascii(String text) {

@@ -1,7 +1,13 @@
 package io.starling.node.routing;
 
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandTable;
+import io.starling.node.command.Reply;
+import io.starling.node.command.SegmentView;
 import io.starling.node.routing.Levels.Detour;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One command for one segment.
@@ -12,10 +18,22 @@ import java.util.List;
  * @param levels how many copies must hold what it writes, and which copy it may read
  * @param connection number of the client's connection: requests of one connection for one segment
  *     are evaluated in the order in which they were submitted; or {@link #UNORDERED}
+ * @param command what the arguments name, looked up once for all who ask on its way; null if
+ *     nothing
  */
-public record SegmentRequest(int segment, List<byte[]> arguments, Levels levels, long connection) {
+public record SegmentRequest(
+    int segment,
+    List<byte[]> arguments,
+    Levels levels,
+    long connection,
+    @Nullable Command command) {
   /** The request may be evaluated before earlier ones, and after later ones. */
   public static final long UNORDERED = 0;
+
+  /** A request of a connection. */
+  public SegmentRequest(int segment, List<byte[]> arguments, Levels levels, long connection) {
+    this(segment, arguments, levels, connection, CommandTable.forSegment(arguments));
+  }
 
   /** A request whose place among others does not matter. */
   public SegmentRequest(int segment, List<byte[]> arguments, Levels levels) {
@@ -24,6 +42,21 @@ public record SegmentRequest(int segment, List<byte[]> arguments, Levels levels,
 
   /** The same request, further on its way to an answer. */
   public SegmentRequest with(Detour detour) {
-    return new SegmentRequest(segment, arguments, levels.with(detour), connection);
+    return new SegmentRequest(segment, arguments, levels.with(detour), connection, command);
+  }
+
+  /** Evaluates it on a copy of its segment; never throws because of what a client sent. */
+  public Reply evaluate(SegmentView view) {
+    return CommandTable.evaluate(command, view, arguments);
+  }
+
+  /** Whether its command is known, and has this flag. */
+  public boolean is(CommandFlag flag) {
+    return command != null && command.is(flag);
+  }
+
+  /** Unless it is known to change nothing: if its fate is unknown it must not be sent again. */
+  public boolean mayWrite() {
+    return !is(CommandFlag.READONLY);
   }
 }

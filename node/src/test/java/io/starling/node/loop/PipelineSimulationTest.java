@@ -174,7 +174,7 @@ class PipelineSimulationTest {
         return new NotServed(Reason.FLUSHING, null);
       }
       Reply answer;
-      if (Attempt.mayWrite(request)) {
+      if (request.mayWrite()) {
         world.evaluate(request);
         answer = Reply.OK;
       } else {

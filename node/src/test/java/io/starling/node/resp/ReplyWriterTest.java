@@ -53,6 +53,14 @@ class ReplyWriterTest {
     assertEquals(":" + value + "\r\n", written(Reply.number(value), RespVersion.RESP2));
   }
 
+  @Test
+  void writesShortNumbersLikeLongOnesAndNothingBehindThem() {
+    for (long value : new long[] {0, 9, 10, 9_999, 10_000, 99_999, 100_000}) {
+      Reply two = new Reply.Array(List.of(Reply.number(value), Reply.number(1)));
+      assertEquals("*2\r\n:" + value + "\r\n:1\r\n", written(two, RespVersion.RESP2));
+    }
+  }
+
   @Property
   void neverWritesMoreThanItsEstimate(@ForAll byte[] bytes, @ForAll long value) {
     Reply reply = array(new Reply.Bulk(bytes), Reply.number(value), array(Reply.NIL, Reply.OK));

@@ -11,20 +11,23 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.SegmentLayout;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /** The plain port: any node answers for any key. */
 public final class AnyKeyRouting implements KeyRouting {
   private final SegmentRouter router;
   private final SegmentLayout layout;
+  private final IntUnaryOperator segmentOfSlot;
 
   public AnyKeyRouting(SegmentRouter router, SegmentLayout layout) {
     this.router = router;
     this.layout = layout;
+    this.segmentOfSlot = layout::segmentOfSlot;
   }
 
   @Override
   public void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    int segment = KeySlots.common(command.keys(), arguments, layout::segmentOfSlot);
+    int segment = KeySlots.common(command.keys(), arguments, segmentOfSlot);
     if (segment != KeySlots.APART) {
       Reply refusal = Limits.refusal(arguments);
       if (refusal != null) {
