@@ -51,10 +51,11 @@ final class Stage implements AutoCloseable {
   }
 
   /** A Redis Cluster of three masters with two replicas each, which takes nine processes. */
-  ClusterUnderTest redisCluster() throws IOException, InterruptedException {
+  ClusterUnderTest redisCluster(boolean withFiles) throws IOException, InterruptedException {
+    Keeping keeping = withFiles ? Keeping.THREE_FILES : Keeping.THREE_MEMORIES;
     return start(
-        RedisClusterMember.servers(Keeping.THREE_FILES, onLoopback(9), room()),
-        servers -> RedisClusterMember.form(Keeping.THREE_FILES, servers));
+        RedisClusterMember.servers(keeping, onLoopback(9), room()),
+        servers -> RedisClusterMember.form(keeping, servers));
   }
 
   private static List<String> onLoopback(int servers) {

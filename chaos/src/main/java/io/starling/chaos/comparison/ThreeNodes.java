@@ -60,13 +60,18 @@ final class ThreeNodes implements Part {
     ClusterUnderTest starling = stage.starling(3);
     ClusterUnderTest redis = stage.redis(2, true);
     ClusterUnderTest forgetful = stage.redis(2, false);
-    ClusterUnderTest spread = stage.redisCluster();
+    ClusterUnderTest spread = stage.redisCluster(true);
+    ClusterUnderTest spreadForgetful = stage.redisCluster(false);
     return List.of(
         contestant("Starling", starling, Endpoints.primaries(starling)),
         contestant("Starling, any node asked", starling, Endpoints.any(starling)),
         contestant("Redis, AOF, `WAIT 2`", redis, Endpoints.first(redis, 2)),
         contestant("Redis, memory only, `WAIT 2`", forgetful, Endpoints.first(forgetful, 2)),
-        contestant("Redis Cluster, AOF, `WAIT 2`", spread, Endpoints.primaries(spread, 2)));
+        contestant("Redis Cluster, AOF, `WAIT 2`", spread, Endpoints.primaries(spread, 2)),
+        contestant(
+            "Redis Cluster, memory only, `WAIT 2`",
+            spreadForgetful,
+            Endpoints.primaries(spreadForgetful, 2)));
   }
 
   private static Contestant contestant(String name, ClusterUnderTest servers, Target target)

@@ -31,6 +31,8 @@ public final class RedisClusterMember extends RedisServer {
     FILE(0, "always"),
     /** In the memory of a master without a replica, and nowhere else: for measurements. */
     MEMORY(0, "no"),
+    /** In the memory of a master and its two replicas: for measurements. */
+    THREE_MEMORIES(2, "no"),
     /** In files, synced each second, of a master and its two replicas: for measurements. */
     THREE_FILES(2, "everysec");
 
