@@ -1,6 +1,7 @@
 package io.starling.gossip.transport;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,9 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
   static final int MESSAGES_BYTES_MAX =
       PeerTransport.MESSAGE_BYTES_MAX + Batch.MESSAGE_HEADER_BYTES + Batch.FULL_BYTES;
 
+  /** Of the largest message. More, and so smaller ones than any node sends, are copied into one. */
+  private static final int PARTS_MAX = MESSAGES_BYTES_MAX / Batch.FULL_BYTES + 1;
+
   private final Inbound inbound;
   private final FrameSeal seal;
   private final MessageHandlers handlers;
@@ -38,8 +42,8 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
   private @Nullable ByteBuf gathered;
   private int missing;
 
-  /** The parts of a large message, as far as they have arrived. */
-  private @Nullable ByteBuf joined;
+  /** The parts of a large message, as far as they have arrived; each in the buffer of its frame. */
+  private @Nullable CompositeByteBuf joined;
 
   FrameReader(
       Inbound inbound, FrameSeal seal, MessageHandlers handlers, TransportCounters counters) {
@@ -131,16 +135,17 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
 
   /** Keeps a part; with the last one all are there. */
   private boolean join(ByteBuf frame) {
-    ByteBuf all = joined;
+    CompositeByteBuf all = joined;
     if (all == null) {
-      all = frame.alloc().ioBuffer(2 * Batch.FULL_BYTES);
+      all = frame.alloc().compositeBuffer(PARTS_MAX);
       joined = all;
     }
     if (all.readableBytes() + length > MESSAGES_BYTES_MAX) {
       LOG.warn("{} sent a message that does not end: connection closed", inbound);
       return false;
     }
-    all.writeBytes(frame, frame.readerIndex(), length);
+    all.addComponent(
+        /* increaseWriterIndex= */ true, frame.retainedSlice(frame.readerIndex(), length));
     if ((flags & Batch.LAST_PART) == 0) {
       return true;
     }

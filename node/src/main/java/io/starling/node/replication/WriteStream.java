@@ -23,6 +23,12 @@ final class WriteStream {
   /** Of the writes that may be pending: as large a part for learners alone slows the writers. */
   private static final int SLOWED_FROM = 16;
 
+  /**
+   * What each byte of a write adds to the time that its answer may take: 10 MB/s. A large value
+   * that is sent again while it is on its way delays its own answer, and is sent once more.
+   */
+  private static final long NANOS_PER_BYTE = 100;
+
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
@@ -174,7 +180,7 @@ final class WriteStream {
     long after = context.settings().resendAfter().toNanos();
     pending.forEach(
         write -> {
-          if (context.nanos() - write.sentAtNanos() > after) {
+          if (context.nanos() - write.sentAtNanos() > after + write.bytes() * NANOS_PER_BYTE) {
             write.sentAgain(context.nanos());
             for (Recipient recipient : recipients.all()) {
               boolean needed = !write.isCommitted() || recipient.isTracked();

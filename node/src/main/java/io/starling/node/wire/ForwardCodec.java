@@ -86,7 +86,7 @@ public final class ForwardCodec {
    */
   public static ForwardMessage decode(ByteBuffer bytes) {
     try {
-      ForwardMessageProto proto = ForwardMessageProto.parseFrom(bytes);
+      ForwardMessageProto proto = InPlace.parse(ForwardMessageProto.parser(), bytes);
       return switch (proto.getBodyCase()) {
         case FORWARD ->
             new Forward(

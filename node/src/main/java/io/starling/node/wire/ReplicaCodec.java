@@ -129,7 +129,7 @@ public final class ReplicaCodec {
   /** The same without the short cut. */
   static ReplicaMessage parse(ByteBuffer bytes) {
     try {
-      return fromProto(ReplicaMessageProto.parseFrom(bytes));
+      return fromProto(InPlace.parse(ReplicaMessageProto.parser(), bytes));
     } catch (InvalidProtocolBufferException | MalformedSyncMessageException malformed) {
       throw new IllegalArgumentException("no message of a replica", malformed);
     }

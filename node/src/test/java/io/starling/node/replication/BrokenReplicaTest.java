@@ -20,7 +20,7 @@ class BrokenReplicaTest {
     loseAWrite(BROKEN);
     loseAWrite(SOUND);
     primary.brokenSegment = BROKEN;
-    group.nanos += ReplicaSettings.DEFAULT.resendAfter().toNanos() + 1;
+    group.nanos += ReplicaSettings.DEFAULT.resendAfter().plusMillis(1).toNanos();
     assertThrows(IllegalStateException.class, () -> primary.shard.tick(group.now()));
     group.deliver();
     group.nodes.forEach(node -> assertEquals(1, node.copy(SOUND).keyCount()));
