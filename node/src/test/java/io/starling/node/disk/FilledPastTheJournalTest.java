@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -176,6 +178,10 @@ final class FilledPastTheJournalTest {
 
   /** The files as a process leaves them that is killed now, opened by the next one. */
   private DataDisk killed(DataDisk disk) throws IOException {
+    // What was dropped is deleted in another thread, and must not be while it is copied.
+    CompletableFuture.runAsync(() -> {}, disk.fileThread()::execute)
+        .orTimeout(30, TimeUnit.SECONDS)
+        .join();
     Path live = directory.resolve("live");
     Path left = directory.resolve("left");
     try (Stream<Path> paths = Files.walk(live)) {
