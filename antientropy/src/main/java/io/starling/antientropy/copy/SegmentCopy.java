@@ -8,6 +8,7 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.journal.WriteAheadLog;
+import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreExtent;
@@ -328,17 +329,17 @@ public final class SegmentCopy {
     return entries.store().header(key);
   }
 
-  /** A key is about to be read or written: see {@link SegmentStore#prefetchIndex}. */
-  public void prefetchIndex(Key key, boolean toWrite) {
+  /** A key is about to be read or written: see {@link SegmentStore#prefetch}. */
+  public void prefetch(Key key, boolean toWrite, Prefetch group) {
     if (toWrite) {
       entries.tree().prefetch(key);
     }
-    entries.store().prefetchIndex(key);
+    entries.store().prefetch(key, group);
   }
 
-  /** See {@link SegmentStore#prefetchEntry}. */
-  public void prefetchEntry(Key key) {
-    entries.store().prefetchEntry(key);
+  /** See {@link SegmentStore#holdsOnlySmallValues}. */
+  public boolean holdsOnlySmallValues() {
+    return entries.store().holdsOnlySmallValues();
   }
 
   /** Whether the entry of a key cannot be read; false if there is none. */

@@ -6,6 +6,7 @@ import io.starling.node.replication.ReplicaMessage.Append;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
+import io.starling.storage.mapfile.Prefetch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -17,11 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Requests and writes that come to a loop in one turn are taken together, in the order in which
  * they came.
  *
- * <p>An entry is in no cache as a rule, and neither is its place in the index: a step that looks it
- * up waits for memory twice, for longer than all else takes. So the places of all keys are asked
- * for first, then their entries, and the processor waits for all of them at the same time (group
- * prefetching: Chen, Ailamaki, Gibbons, Mowry, "Improving hash join performance through
- * prefetching", ICDE 2004, section 4).
+ * <p>The memory that they will look at is fetched for all of them at once ({@link Prefetch}).
  *
  * <p>They share one reading of the clock. It is taken when all have come and none is answered, so a
  * lease that holds then holds at a moment of each request.
@@ -31,8 +28,8 @@ final class Inbox {
   static final int INPUTS_MAX = 32;
 
   /**
-   * Nor with so many reads of one connection. Its replies may be large, and only when it has got
-   * them does it see that it must stop asking.
+   * Nor with so many reads of one connection whose replies may be large: only when it has got them
+   * does it see that it must stop asking.
    */
   static final int READS_IN_A_ROW_MAX = 4;
 
@@ -43,12 +40,14 @@ final class Inbox {
   private final Supplier<Now> clock;
   private final Copies copies;
   private final Consumer<RuntimeException> bugs;
+  private final Prefetch prefetch = new Prefetch(INPUTS_MAX);
   private final Runnable takeAsScheduled = this::takeAsScheduled;
 
   private List<Input> waiting = new ArrayList<>();
   private List<Input> spare = new ArrayList<>();
   private long lastConnection;
   private int readsInARow;
+  private boolean writeWaits;
   private boolean scheduled;
   private boolean taking;
 
@@ -80,9 +79,18 @@ final class Inbox {
       readsInARow = 0;
     }
     boolean mayWrite = request.mayWrite();
-    readsInARow += mayWrite ? 0 : 1;
+    readsInARow += mayWrite || (readsInARow > 0 && hasSmallReply(request)) ? 0 : 1;
     Key key = arguments.size() > 1 ? Key.of(arguments.get(1)) : NO_KEY;
     add(new Input(request.segment(), key, mayWrite, step));
+  }
+
+  /** Of one key, whose value is small, and stays so until the read is taken. */
+  private boolean hasSmallReply(SegmentRequest read) {
+    SegmentCopy copy = copies.of(read.segment());
+    return read.arguments().size() == 2
+        && !writeWaits
+        && copy != null
+        && copy.holdsOnlySmallValues();
   }
 
   /** A step that applies a write of a primary. */
@@ -98,6 +106,7 @@ final class Inbox {
 
   private void add(Input input) {
     waiting.add(input);
+    writeWaits |= input.mayWrite;
     if (!scheduled) {
       scheduled = true;
       loop.execute(takeAsScheduled);
@@ -122,10 +131,11 @@ final class Inbox {
     List<Input> inputs = waiting;
     waiting = spare;
     readsInARow = 0;
+    writeWaits = false;
     taking = true;
     try {
-      prefetch(inputs);
       Now now = clock.get();
+      prefetch(inputs);
       for (Input input : inputs) {
         take(input, now);
       }
@@ -140,15 +150,10 @@ final class Inbox {
     for (Input input : inputs) {
       SegmentCopy copy = copies.of(input.segment);
       if (copy != null) {
-        copy.prefetchIndex(input.key, input.mayWrite);
+        copy.prefetch(input.key, input.mayWrite, prefetch);
       }
     }
-    for (Input input : inputs) {
-      SegmentCopy copy = copies.of(input.segment);
-      if (copy != null) {
-        copy.prefetchEntry(input.key);
-      }
-    }
+    prefetch.run();
   }
 
   private void take(Input input, Now now) {

@@ -25,10 +25,8 @@ public final class EntryFinder implements StoredValue {
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
-  private static final int CACHE_LINE = 64;
-
-  /** Of an entry: all of a small one. On a longer one the processor goes ahead by itself. */
-  private static final int PREFETCHED_BYTES = 3 * CACHE_LINE;
+  /** No address. */
+  static final long NOWHERE = 0;
 
   private final MapGeometry geometry;
   private final SliceRoom room;
@@ -41,10 +39,6 @@ public final class EntryFinder implements StoredValue {
 
   private long slotKey;
   private int slot;
-
-  /** Keeps the compiler from leaving out what is read only to have it in the cache. */
-  @SuppressWarnings("UnusedVariable")
-  private long prefetched;
 
   private EntryFinder(MapGeometry geometry, SliceRoom room, long slicesAddress) {
     this.geometry = geometry;
@@ -83,17 +77,17 @@ public final class EntryFinder implements StoredValue {
     return false;
   }
 
-  /**
-   * Reads the slot at which the search for a key begins. Nothing depends on what it holds, so the
-   * processor goes on while it comes; Java has no other way to ask for that.
-   */
-  public void prefetchSlot(long keyHash) {
-    prefetched =
-        geometry.slotAt(sliceAddress(keyHash), geometry.firstSlot(geometry.slotKey(keyHash)));
+  /** Where the search for a key begins. */
+  long slotAddress(long keyHash) {
+    long first = geometry.firstSlot(geometry.slotKey(keyHash));
+    return sliceAddress(keyHash) + first * geometry.slotLength();
   }
 
-  /** Reads in the same way the entry that is most likely that of a key, if there is one. */
-  public void prefetchEntry(long keyHash) {
+  /**
+   * Where the entry lies that is most likely that of a key; {@link #NOWHERE} if there is none, or
+   * if not so many bytes may be read from there on.
+   */
+  long likelyEntryAddress(long keyHash, int bytes) {
     long address = sliceAddress(keyHash);
     long wanted = geometry.slotKey(keyHash);
     int next = geometry.firstSlot(wanted);
@@ -103,15 +97,11 @@ public final class EntryFinder implements StoredValue {
       at = geometry.slotAt(address, next);
     }
     int chunk = geometry.chunkOf(at);
-    if (at != 0 && chunk >= 0 && chunk < geometry.chunks()) {
-      long entry = address + geometry.chunkOffset(chunk);
-      long last = address + geometry.chunkOffset(geometry.chunks()) - 1;
-      long sum = 0;
-      for (int offset = 0; offset < PREFETCHED_BYTES; offset += CACHE_LINE) {
-        sum += MEMORY.readByte(Math.min(entry + offset, last));
-      }
-      prefetched = sum;
-    }
+    boolean inside =
+        chunk >= 0
+            && chunk < geometry.chunks()
+            && (long) (geometry.chunks() - chunk) * geometry.chunkLength() >= bytes;
+    return at != 0 && inside ? address + geometry.chunkOffset(chunk) : NOWHERE;
   }
 
   private long sliceAddress(long keyHash) {

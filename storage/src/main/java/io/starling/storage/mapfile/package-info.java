@@ -14,7 +14,7 @@
  *
  * <p>What is done most is done without Chronicle Map: {@link
  * io.starling.storage.mapfile.EntryFinder} and {@link io.starling.storage.mapfile.SliceCursor}
- * follow the index themselves.
+ * follow the index themselves, and {@link io.starling.storage.mapfile.Prefetch} runs ahead of them.
  *
  * <p>Thread rule: an audit runs in whoever opens a file; nobody else has it then.
  */

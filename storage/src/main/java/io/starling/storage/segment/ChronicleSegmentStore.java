@@ -3,6 +3,7 @@ package io.starling.storage.segment;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
 import java.util.concurrent.Executor;
@@ -83,25 +84,15 @@ public final class ChronicleSegmentStore implements SegmentStore {
   }
 
   @Override
-  public void prefetchIndex(Key key) {
-    try {
-      if (isUsable()) {
-        entries.finder().prefetchSlot(key.placementHash());
-      }
-    } catch (InternalError e) {
-      failure = e;
+  public void prefetch(Key key, Prefetch group) {
+    if (isUsable()) {
+      group.add(entries.finder(), key.placementHash());
     }
   }
 
   @Override
-  public void prefetchEntry(Key key) {
-    try {
-      if (isUsable()) {
-        entries.finder().prefetchEntry(key.placementHash());
-      }
-    } catch (InternalError e) {
-      failure = e;
-    }
+  public boolean holdsOnlySmallValues() {
+    return parts == null;
   }
 
   /** Finds the record of a key and reads its head. */

@@ -3,6 +3,7 @@ package io.starling.storage.segment;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.mapfile.Prefetch;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,13 @@ public interface SegmentStore extends AutoCloseable {
   /** The header of what a key maps to, without reading the value; null if nothing. */
   @Nullable EntryHeader header(Key key);
 
-  /**
-   * Has the processor fetch the place in the index where a key is about to be looked for, and does
-   * not wait for it. A hint: nothing is found, changed or thrown.
-   */
-  default void prefetchIndex(Key key) {}
+  /** Has a group fetch what a look-up of this key will need; a hint, and changes nothing. */
+  default void prefetch(Key key, Prefetch group) {}
 
-  /** The same for the entry of the key, best when its place in the index has come. */
-  default void prefetchEntry(Key key) {}
+  /** Whether it is certain that no value is larger than 16 KiB. */
+  default boolean holdsOnlySmallValues() {
+    return false;
+  }
 
   /**
    * Makes {@code key} map to {@code entry}, whatever was there. On an exception the old entry is

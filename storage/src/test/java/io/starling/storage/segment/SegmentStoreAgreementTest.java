@@ -9,6 +9,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
+import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.segment.StoreOpening.Intact;
 import java.nio.file.Path;
 import java.util.List;
@@ -104,8 +105,10 @@ final class SegmentStoreAgreementTest {
   }
 
   private void prefetch(Key key) {
-    store.prefetchIndex(key);
-    store.prefetchEntry(key);
+    Prefetch group = new Prefetch(1);
+    store.prefetch(key, group);
+    store.prefetch(key, group); // One too many.
+    group.run();
   }
 
   private void assertSameEntries() {

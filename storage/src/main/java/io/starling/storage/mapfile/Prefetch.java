@@ -1,0 +1,97 @@
+package io.starling.storage.mapfile;
+
+import java.util.Arrays;
+import net.openhft.chronicle.core.Memory;
+import net.openhft.chronicle.core.OS;
+
+/**
+ * Fetches the memory that some look-ups are going to need, for all of them at the same time.
+ *
+ * <p>An entry is in no cache as a rule, and neither is its place in the index: a look-up waits for
+ * memory twice, for longer than all else takes. So the places of all keys are read first, then
+ * their entries (group prefetching: Chen, Ailamaki, Gibbons, Mowry, "Improving hash join
+ * performance through prefetching", ICDE 2004, section 4). Java has no instruction for that but to
+ * read, and a processor goes only some hundred instructions past a read that is not done: so
+ * addresses are worked out beforehand, and read in a loop that does nothing else.
+ *
+ * <p>Thread rule: the owner of the maps, who closes none between {@link #add} and {@link #run}.
+ */
+public final class Prefetch {
+  private static final Memory MEMORY = OS.memory();
+  private static final int CACHE_LINE = 64;
+
+  /** Of an entry: all of a small one. On a longer one the processor goes ahead by itself. */
+  private static final int ENTRY_BYTES = 3 * CACHE_LINE;
+
+  private final EntryFinder[] finders;
+  private final long[] keyHashes;
+  private final long[] addresses;
+  private int count;
+
+  /** Keeps the compiler from leaving out what is read only to have it in the cache. */
+  @SuppressWarnings("UnusedVariable")
+  private int read;
+
+  /**
+   * @param keysMax of one run; further ones are passed over
+   */
+  public Prefetch(int keysMax) {
+    finders = new EntryFinder[keysMax];
+    keyHashes = new long[keysMax];
+    addresses = new long[keysMax];
+  }
+
+  /** A key is going to be looked for. */
+  public void add(EntryFinder finder, long keyHash) {
+    if (count < finders.length) {
+      finders[count] = finder;
+      keyHashes[count] = keyHash;
+      addresses[count++] = finder.slotAddress(keyHash);
+    }
+  }
+
+  /** Fetches for the keys that were added, and forgets them. Changes nothing, and never fails. */
+  public void run() {
+    try {
+      readSlots();
+      readEntries(findEntries());
+    } catch (InternalError fileFailed) {
+      // The look-up meets that again, and knows of which store it is.
+    } finally {
+      Arrays.fill(finders, 0, count, null);
+      count = 0;
+    }
+  }
+
+  private void readSlots() {
+    int sum = 0;
+    for (int i = 0; i < count; i++) {
+      sum += MEMORY.readByte(addresses[i]);
+    }
+    read = sum;
+  }
+
+  private int findEntries() {
+    int found = 0;
+    for (int i = 0; i < count; i++) {
+      long address = finders[i].likelyEntryAddress(keyHashes[i], ENTRY_BYTES);
+      if (address != EntryFinder.NOWHERE) {
+        addresses[found++] = address;
+      }
+    }
+    return found;
+  }
+
+  private void readEntries(int entries) {
+    int sum = 0;
+    for (int i = 0; i < entries; i++) {
+      long entry = addresses[i];
+      sum +=
+          MEMORY.readByte(entry)
+              + MEMORY.readByte(entry + CACHE_LINE)
+              + MEMORY.readByte(entry + 2 * CACHE_LINE)
+              + MEMORY.readByte(entry + ENTRY_BYTES - 1);
+    }
+    read = sum;
+  }
+}
