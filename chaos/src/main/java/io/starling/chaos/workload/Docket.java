@@ -34,9 +34,19 @@ final class Docket {
     bulk = new Bulk(run);
   }
 
-  /** Reads the keys of a generation that is over, and judges it, if they can be read just now. */
+  /**
+   * Reads the keys of a generation that is over, and judges it, if they can be read just now. A
+   * worker waits for one read in vain, and not for all of them.
+   */
   void close(Generation generation, StoreClient client) {
-    List<Operation> read = readAll(generation.keys(), client, 1);
+    List<Operation> read = new ArrayList<>();
+    for (Call reading : generation.keys().readings()) {
+      Optional<Operation> found = insist(reading, client, 1);
+      if (found.isEmpty()) {
+        break;
+      }
+      read.add(found.get());
+    }
     Case open = open(generation);
     boolean complete = read.size() == open.keys().readings().size();
     if (complete) {

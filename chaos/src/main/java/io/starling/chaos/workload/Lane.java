@@ -31,9 +31,6 @@ final class Lane {
 
   /** Announces a call; to be followed by {@link #leave}. */
   synchronized Generation enter() {
-    if (current.size() >= operationsMax || current.unknown() >= UNKNOWN_MAX) {
-      renew();
-    }
     current.begin();
     return current;
   }
@@ -45,12 +42,17 @@ final class Lane {
   }
 
   /**
-   * Records a call that was announced.
+   * Records a call that was announced. A generation that has seen enough ends here, and not when
+   * the next call begins: then nobody might be left to find it over, and all its calls would be
+   * kept.
    *
    * @return whether the generation is over: nothing is under way, and nothing will be
    */
   synchronized boolean leave(Generation generation, Operation operation) {
     generation.end(operation);
+    if (current.size() >= operationsMax || current.unknown() >= UNKNOWN_MAX) {
+      renew();
+    }
     return generation.isIdle() && retiring.remove(generation);
   }
 
