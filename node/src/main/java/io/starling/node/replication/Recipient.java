@@ -69,6 +69,15 @@ final class Recipient {
     return state != State.BEHIND;
   }
 
+  /**
+   * Whether writes go to it. Those of a member count in the majority whatever it lacks; a learner
+   * that waits for its turn has no copy to put them into, and finds them in the one that it is
+   * sent.
+   */
+  boolean takesWrites() {
+    return !learner || isTracked();
+  }
+
   void become(State next) {
     state = next;
     if (next == State.IN_SYNC) {

@@ -119,10 +119,12 @@ final class WriteStream {
     for (long sequence = first; sequence <= sentThrough; sequence++) {
       PendingWrite write = pending.find(sequence);
       if (write != null) {
-        replica.demand().sent(write.bytes() * recipients.all().size());
         Append append = append(write);
         for (Recipient recipient : recipients.all()) {
-          context.output().send(recipient.node(), append);
+          if (recipient.takesWrites()) {
+            replica.demand().sent(write.bytes());
+            context.output().send(recipient.node(), append);
+          }
         }
       }
     }
@@ -183,7 +185,8 @@ final class WriteStream {
           if (context.nanos() - write.sentAtNanos() > after + write.bytes() * NANOS_PER_BYTE) {
             write.sentAgain(context.nanos());
             for (Recipient recipient : recipients.all()) {
-              boolean needed = !write.isCommitted() || recipient.isTracked();
+              boolean needed =
+                  write.isCommitted() ? recipient.isTracked() : recipient.takesWrites();
               boolean underWay = recipient.isStillTaking(write.sequence(), context.nanos() - after);
               if (needed && !underWay && !write.isHeldBy(recipient.slot())) {
                 context.output().send(recipient.node(), append(write));

@@ -83,6 +83,24 @@ class MovingCopyTest {
   }
 
   @Test
+  void aNewcomerThatWaitsForItsTurnIsSentNoWritesAndLacksNoneInTheEnd() {
+    ensemble.hold("d>a");
+    aim('a', "abd");
+    ensemble.pass(50);
+    ensemble.hold("a>d");
+    ensemble.hold("b>a");
+    ensemble.hold("c>a");
+    Told uncommitted = ensemble.submit('a', "SET early v");
+    ensemble.pass(300);
+    assertEquals(List.of(), ensemble.onTheWay("a>d", ReplicaMessage.Append.class));
+
+    List.of("b>a", "c>a", "a>d", "d>a").forEach(ensemble::release);
+    ensemble.passUntil(() -> ensemble.replica('a').configuration().hasMember(Ensemble.id('d')));
+    assertEquals("OK", uncommitted.toString());
+    assertEquals(1, keysAtD());
+  }
+
+  @Test
   void aStreamThatIsHeldBackGoesNoFasterThanItMay() {
     write(60);
     ReplicaContext context = ensemble.actor('a').context();
