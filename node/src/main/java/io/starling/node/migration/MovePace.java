@@ -14,34 +14,33 @@ import java.time.Duration;
  *                   floor, so that what was begun ends
  * </pre>
  *
- * If it stays worse at the floor, moves are not the reason, and what clients feel now slowly
- * becomes what they felt before.
+ * If it stays worse at the floor, moves are not the reason, and what clients feel now becomes what
+ * they felt before.
  */
 public final class MovePace {
   /** Commands a second below which nobody is disturbed. */
   private static final double COMMANDS_MIN = 20;
 
-  private static final double FLOOR = 2e6;
-  private static final double START = 8e6;
-  private static final double INCREASE_PER_SECOND = 4e6;
+  private static final double FLOOR = 1e6;
+  private static final double START = 2e6;
+  private static final double INCREASE_PER_SECOND = 2e6;
   private static final double DECREASE = 0.6;
   private static final double WORSE = 1.3;
   private static final double WORSE_MILLIS = 0.25;
   private static final double LAG_WORSE_MILLIS = 10;
   private static final Duration EFFECT = Duration.ofMillis(500);
   private static final Duration CALM = Duration.ofSeconds(2);
-  private static final Duration HOPELESS = Duration.ofSeconds(10);
 
-  /** In which what clients feel becomes what they felt before. */
-  private static final double BASELINE_SECONDS = 5;
+  /** Longer than the nodes compile anew what a move has made them do for the first time. */
+  private static final Duration HOPELESS = Duration.ofSeconds(30);
 
-  private static final double RISE_SECONDS = 20;
+  /** Half a minute, at four a second. */
+  private static final int BASELINE_SAMPLES = 120;
 
   private final double cap;
+  private final Baseline p99Before = new Baseline(BASELINE_SAMPLES);
+  private final Baseline lagBefore = new Baseline(BASELINE_SAMPLES);
   private double rate;
-  private double p99Before;
-  private double lagBefore;
-  private boolean learned;
   private boolean wasWorse;
   private boolean limited;
   private long lastNanos;
@@ -71,7 +70,7 @@ public final class MovePace {
     this.aboveFloorAtNanos = nowNanos;
   }
 
-  /** Bytes a second that may be shipped until the next call; some times a second. */
+  /** Bytes a second that may be shipped until the next call; four times a second. */
   public double next(Felt felt, long nowNanos) {
     double seconds = Math.max(0, (nowNanos - lastNanos) / 1e9);
     lastNanos = nowNanos;
@@ -83,10 +82,11 @@ public final class MovePace {
       begin();
       return cap;
     }
+    boolean learned = !lagBefore.isEmpty();
     if (felt.ships() && learned) {
       adapt(felt, seconds, nowNanos);
     } else if (nowNanos - shippedAtNanos >= CALM.toNanos() || !learned) {
-      learn(felt, seconds, BASELINE_SECONDS);
+      learn(felt);
       begin();
     }
     return rate;
@@ -97,18 +97,16 @@ public final class MovePace {
     wasWorse = false;
   }
 
-  private void learn(Felt felt, double seconds, double timeConstant) {
-    double share = learned ? Math.min(1, seconds / timeConstant) : 1;
+  private void learn(Felt felt) {
     if (felt.p99Millis() > 0) {
-      double shareOfP99 = p99Before > 0 ? share : 1;
-      p99Before += shareOfP99 * (felt.p99Millis() - p99Before);
+      p99Before.add(felt.p99Millis());
     }
-    lagBefore += share * (felt.lagMillis() - lagBefore);
-    learned = true;
+    lagBefore.add(felt.lagMillis());
   }
 
   private void adapt(Felt felt, double seconds, long nowNanos) {
-    if (!isWorse(felt)) {
+    boolean worse = isWorse(felt);
+    if (!worse) {
       double more = wasWorse ? INCREASE_PER_SECOND * seconds : rate * seconds;
       rate = Math.min(cap, rate + more);
     } else if (nowNanos - decreasedAtNanos >= EFFECT.toNanos()) {
@@ -116,16 +114,16 @@ public final class MovePace {
       decreasedAtNanos = nowNanos;
       rate = Math.max(Math.min(cap, FLOOR), rate * DECREASE);
     }
-    if (rate > FLOOR || !isWorse(felt)) {
+    if (rate > FLOOR || !worse) {
       aboveFloorAtNanos = nowNanos;
     } else if (nowNanos - aboveFloorAtNanos >= HOPELESS.toNanos()) {
-      learn(felt, seconds, RISE_SECONDS);
+      learn(felt);
     }
   }
 
   private boolean isWorse(Felt felt) {
-    return (p99Before > 0 && felt.p99Millis() > WORSE * p99Before + WORSE_MILLIS)
-        || felt.lagMillis() > lagBefore + LAG_WORSE_MILLIS;
+    return felt.p99Millis() > WORSE * p99Before.usual() + WORSE_MILLIS
+        || felt.lagMillis() > lagBefore.usual() + LAG_WORSE_MILLIS;
   }
 
   /** Whether clients hold moves back now. */

@@ -48,7 +48,7 @@ class MovePaceTest {
     steps(20, 1, false);
     double before = steps(12, 1, true);
     assertTrue(steps(1, 2, true) < 0.7 * before);
-    assertEquals(2e6, steps(30, 2, true));
+    assertEquals(1e6, steps(30, 2, true));
   }
 
   @Test
@@ -56,7 +56,7 @@ class MovePaceTest {
     steps(20, 1, false);
     steps(12, 1, true);
     double backed = steps(1, 2, true);
-    assertEquals(backed + 4e6, steps(4, 1, true), 1);
+    assertEquals(backed + 2e6, steps(4, 1, true), 1);
   }
 
   @Test
@@ -69,8 +69,24 @@ class MovePaceTest {
   @Test
   void whatIsNoBetterAtTheFloorIsNotBlamedOnMoves() {
     steps(20, 1, false);
-    assertEquals(2e6, steps(40, 3, true));
+    assertEquals(1e6, steps(100, 3, true));
     assertTrue(steps(600, 3, true) > 10e6);
+  }
+
+  @Test
+  void aDisturbanceJustBeforeAMoveIsNotTakenForUsual() {
+    steps(120, 1, false);
+    steps(16, 50, false);
+    assertEquals(1e6, steps(8, 10, true));
+  }
+
+  @Test
+  void whatComesBackAllTheTimeIsUsual() {
+    for (int round = 0; round < 40; round++) {
+      steps(2, 1, false);
+      steps(1, 50, false);
+    }
+    assertTrue(steps(8, 50, true) > 8e6);
   }
 
   @Test
@@ -78,6 +94,6 @@ class MovePaceTest {
     steps(20, 1, false);
     steps(20, 1, true);
     steps(120, 4, false);
-    assertTrue(steps(8, 4.2, true) > 16e6);
+    assertTrue(steps(8, 4.2, true) > 8e6);
   }
 }
