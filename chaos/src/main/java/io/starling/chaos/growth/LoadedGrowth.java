@@ -18,7 +18,13 @@ public final class LoadedGrowth {
   private static final Duration CEILING = Duration.ofSeconds(10);
   private static final Duration BEFORE = Duration.ofSeconds(15);
   private static final Duration LOAD = Duration.ofSeconds(140);
-  private static final Duration HOLDS = Duration.ofSeconds(50);
+  private static final Duration HOLDS = Duration.ofSeconds(65);
+
+  private static final String PHASES =
+      """
+      | phase | s | requests/s | p50 ms | p99 ms | p99.9 ms | p99 ÷ before | errors |
+      | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+      """;
 
   /** The newcomer's answers take processor time that is measured here. */
   private static final Duration LOOKS = Duration.ofMillis(500);
@@ -108,10 +114,7 @@ public final class LoadedGrowth {
       Span before = series.within(begin, start);
       Span during = series.touching(seen.joinNanos(), end);
       String table =
-          """
-          | phase | s | requests/s | p50 ms | p99 ms | p99.9 ms | p99 ÷ before | errors |
-          | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
-          """
+          PHASES
               + phase("before", before, before)
               + phase("the fourth process starts", series.within(start, seen.joinNanos()), before)
               + phase("it is filled", during, before)
@@ -147,12 +150,20 @@ public final class LoadedGrowth {
     cluster.pauseMoves();
     Thread.sleep(Duration.ofSeconds(2));
     try (Bench bench = load(cluster, rate, HOLDS)) {
+      bench.warmUp(Duration.ofSeconds(3));
       RunningLoad load = RunningLoad.begin(bench);
-      Thread.sleep(Duration.ofSeconds(2));
-      long until = System.nanoTime() + HOLDS.minusSeconds(8).toNanos();
-      List<Held> holds = new Holds(cluster).measure(MOVES, until);
+      long begin = System.nanoTime();
+      Thread.sleep(BEFORE);
+      long start = System.nanoTime();
+      List<Held> holds = new Holds(cluster).measure(MOVES, begin + HOLDS.minusSeconds(6).toNanos());
+      long end = System.nanoTime();
       BenchResult result = load.await();
-      return HoldsTable.of(holds, result.totals().failures(), cluster.seals().since(before));
+      Span calm = load.series().within(begin, start);
+      return HoldsTable.of(holds, result.totals().failures(), cluster.seals().since(before))
+          + "\nWhat the load noticed of these moves, between nodes that have all run for minutes:\n\n"
+          + PHASES
+          + phase("before", calm, calm)
+          + phase("while they move", load.series().touching(start, end), calm);
     }
   }
 
