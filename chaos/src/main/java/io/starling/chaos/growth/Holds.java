@@ -1,11 +1,14 @@
 package io.starling.chaos.growth;
 
 import io.starling.chaos.process.Address;
-import io.starling.chaos.process.RedisProbe;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Moves segments, a few at a time, to the node that has no copy, each under a steady stream of
@@ -22,8 +26,8 @@ final class Holds {
   private static final int AT_A_TIME = 3;
   private static final int STRIDE = 37;
   private static final long SETTLE_MILLIS = 200;
-  private static final long STEP_MILLIS = 10;
-  private static final long MOVE_MILLIS_MAX = 10_000;
+  private static final long STEP_MILLIS = 25;
+  private static final int MOVE_MILLIS_MAX = 10_000;
 
   private final StarlingCluster cluster;
 
@@ -107,16 +111,28 @@ final class Holds {
     return new Address(node.host(), node.port());
   }
 
-  /** Waits for it: only the primary carries out what may change a key; the others name it. */
-  private static boolean isSwitched(NodeReport target, byte[] key) throws InterruptedException {
-    Address port = new Address(target.host(), target.clusterPort());
-    String question = "PERSIST " + new String(key, StandardCharsets.US_ASCII);
-    for (long waited = 0; !RedisProbe.ask(port, question).startsWith(":"); waited += STEP_MILLIS) {
-      if (waited > MOVE_MILLIS_MAX) {
-        return false;
+  /**
+   * Waits for it: only the primary carries out what may change a key; the others name it. Over one
+   * connection, for hundreds of new ones a second would be a load of their own.
+   */
+  private static boolean isSwitched(NodeReport target, byte[] key)
+      throws IOException, InterruptedException {
+    String question = "PERSIST " + new String(key, StandardCharsets.US_ASCII) + "\r\n";
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MOVE_MILLIS_MAX);
+    try (Socket socket = new Socket()) {
+      socket.setSoTimeout(MOVE_MILLIS_MAX);
+      socket.connect(new InetSocketAddress(target.host(), target.clusterPort()), MOVE_MILLIS_MAX);
+      BufferedReader answers =
+          new BufferedReader(
+              new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));
+      while (System.nanoTime() - deadline < 0) {
+        socket.getOutputStream().write(question.getBytes(StandardCharsets.US_ASCII));
+        if (String.valueOf(answers.readLine()).startsWith(":")) {
+          return true;
+        }
+        Thread.sleep(STEP_MILLIS);
       }
-      Thread.sleep(STEP_MILLIS);
+      return false;
     }
-    return true;
   }
 }

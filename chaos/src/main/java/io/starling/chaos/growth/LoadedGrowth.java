@@ -160,7 +160,7 @@ public final class LoadedGrowth {
       BenchResult result = load.await();
       Span calm = load.series().within(begin, start);
       return HoldsTable.of(holds, result.totals().failures(), cluster.seals().since(before))
-          + "\nWhat the load noticed of these moves, between nodes that have all run for minutes:\n\n"
+          + "\nWhat the load noticed of these moves and writes, between nodes that are warm:\n\n"
           + PHASES
           + phase("before", calm, calm)
           + phase("while they move", load.series().touching(start, end), calm);
