@@ -140,7 +140,8 @@ public final class PeerMessageSeeds {
     add(
         PeerDecoder.RECORD,
         ReplicaCodec.encode(
-            new SegmentRecord(chain, new CopyMarks(3, true, VERSION, new CopyMarks.Staged(4, 2)))));
+            new SegmentRecord(
+                chain, new CopyMarks(3, true, VERSION, new CopyMarks.Staged(4, 2), VERSION))));
   }
 
   private static KeyedEntry entry(String key, Entry entry) {

@@ -12,8 +12,10 @@ import io.starling.storage.entry.Version;
  * @param floor of the copy: everything at or below it is gone
  * @param staged the epoch as whose member the copy is about to be proposed, and the term in which
  *     its primary wants it
+ * @param undone the floor that the copy has given up on its way to being equal ({@link
+ *     UndoneFlush}); {@link Version#ZERO} if none
  */
-public record CopyMarks(long base, boolean suspect, Version floor, Staged staged) {
+public record CopyMarks(long base, boolean suspect, Version floor, Staged staged, Version undone) {
   /**
    * That a copy outside of the configuration may become part of it (ARCHITECTURE.md 3.8).
    *
@@ -26,18 +28,23 @@ public record CopyMarks(long base, boolean suspect, Version floor, Staged staged
   }
 
   /** A copy that holds nothing yet. */
-  public static final CopyMarks EMPTY = new CopyMarks(0, false, Version.ZERO, Staged.NEVER);
+  public static final CopyMarks EMPTY =
+      new CopyMarks(0, false, Version.ZERO, Staged.NEVER, Version.ZERO);
 
   CopyMarks equalTo(long epoch) {
-    return new CopyMarks(epoch, false, floor, staged);
+    return new CopyMarks(epoch, false, floor, staged, Version.ZERO);
   }
 
   CopyMarks withFloor(Version higher) {
-    return new CopyMarks(base, suspect, higher, staged);
+    return new CopyMarks(base, suspect, higher, staged, undone);
   }
 
   CopyMarks stagedAs(Staged now) {
-    return new CopyMarks(base, suspect, floor, now);
+    return new CopyMarks(base, suspect, floor, now, undone);
+  }
+
+  CopyMarks undoing(Version flush) {
+    return new CopyMarks(base, suspect, floor, staged, flush.isAfter(undone) ? flush : undone);
   }
 
   /** Whether the copy may become that of a member in this epoch. */
@@ -52,7 +59,7 @@ public record CopyMarks(long base, boolean suspect, Version floor, Staged staged
 
   /** The same copy after something happened that may have lost acknowledged data. */
   public CopyMarks asSuspect() {
-    return new CopyMarks(base, true, floor, staged);
+    return new CopyMarks(base, true, floor, staged, undone);
   }
 
   /**
@@ -60,6 +67,6 @@ public record CopyMarks(long base, boolean suspect, Version floor, Staged staged
    * forgotten others may still hold, though they were not equal to the last primary yet.
    */
   public CopyMarks asDamaged() {
-    return new CopyMarks(0, true, floor, staged);
+    return new CopyMarks(0, true, floor, staged, undone);
   }
 }

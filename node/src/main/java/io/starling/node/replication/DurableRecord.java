@@ -112,6 +112,18 @@ final class DurableRecord {
     write(then);
   }
 
+  /** The copy is about to give up its floor; in force at once, and until it is marked equal. */
+  void markUndoing(Version floor, Runnable then) {
+    marks = marks.undoing(floor);
+    writtenMarks = writtenMarks.undoing(floor);
+    write(then);
+  }
+
+  /** The floor that was given up. None as soon as the disk may say that the copy became equal. */
+  Version undone() {
+    return writtenMarks.undone();
+  }
+
   /** Damaged entries are to be forgotten; in force at once. */
   void markDamaged(Runnable then) {
     marks = marks.asDamaged();

@@ -266,7 +266,7 @@ final class Follower implements Role {
                 configuration.segment(),
                 configuration.epoch(),
                 marks.base(),
-                marks.suspect() || replica.repair().isNeeded(),
+                marks.suspect() || replica.repair().isNeeded() || UndoneFlush.isHalfDone(replica),
                 copy == null ? Version.ZERO : copy.floor(),
                 copy == null ? 0 : copy.root()));
   }

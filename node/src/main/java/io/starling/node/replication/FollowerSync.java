@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  * primary that opens. One session of each kind at a time: the primary's latest.
  */
 final class FollowerSync {
-  /** Within so many lease times a new epoch opens, if it can without this member. */
-  private static final int UNDOING_LEASES = 2;
-
   private final Replica replica;
   private final ReplicaContext context;
   private @Nullable TargetSession target;
@@ -112,21 +109,14 @@ final class FollowerSync {
     return offer.round() == 0 && (target == null || offer.syncId() != targetSyncId);
   }
 
-  /**
-   * Before its epoch is open a primary may undo a flush that nobody committed. The copy then lacks
-   * what was flushed until it has come again, and counts for nothing should that break off. So this
-   * is put off for as long as the epoch may yet open without it: afterwards it does no harm.
-   */
+  /** A primary that opens may undo a flush that nobody committed ({@link UndoneFlush}). */
   private void acceptMarked(NodeId primary, SyncOffer offer, SegmentCopy copy) {
     boolean undoesFlush = offer.unsettled() && copy.floor().isAfter(offer.floor());
-    long patience = UNDOING_LEASES * context.settings().lease().grantedNanos();
     if (!undoesFlush) {
       accept(primary, offer, copy);
-    } else if (context.nanos() - replica.adoptedAtNanos() < patience) {
-      refuse(primary, offer, SyncFailure.NOT_ADMITTED);
     } else if (!offer.equals(undoing)) {
       undoing = offer;
-      replica.record().markSuspect(() -> replica.repair().watch(() -> undo(primary, offer, copy)));
+      UndoneFlush.begin(replica, () -> undo(primary, offer, copy));
     }
   }
 

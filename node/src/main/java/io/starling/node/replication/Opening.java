@@ -149,16 +149,19 @@ final class Opening implements Role {
   }
 
   private void mergeIfEnough() {
-    boolean suspect = replica.marks().suspect();
     long unsuspected =
         summaries.values().stream().filter(summary -> !summary.suspect()).count()
-            + (suspect ? 0 : 1);
+            + (isOwnSuspect() ? 0 : 1);
     boolean all = configuration.othersThan(context.self()).stream().allMatch(this::isKnownOrLost);
     if (unsuspected >= configuration.majority()) {
       merge(/* suspectsCount= */ false);
     } else if (all) {
       merge(/* suspectsCount= */ true);
     }
+  }
+
+  private boolean isOwnSuspect() {
+    return replica.marks().suspect() || UndoneFlush.isHalfDone(replica);
   }
 
   private boolean isKnownOrLost(NodeId member) {
@@ -172,8 +175,7 @@ final class Opening implements Role {
    */
   private void merge(boolean suspectsCount) {
     gathering = false;
-    CopyMarks own = replica.marks();
-    ownBase = own.suspect() && !suspectsCount ? SyncMode.Merge.NOTHING : own.base();
+    ownBase = isOwnSuspect() && !suspectsCount ? SyncMode.Merge.NOTHING : replica.marks().base();
     List<Held> chosen =
         summaries.entrySet().stream()
             .map(entry -> new Held(entry.getKey(), entry.getValue()))
@@ -199,10 +201,7 @@ final class Opening implements Role {
     }
   }
 
-  /**
-   * A copy of a higher base may undo a flush that nobody committed. The own copy then lacks what
-   * was flushed until it has come again, and counts for nothing should that break off.
-   */
+  /** A copy of a higher base may undo a flush that nobody committed ({@link UndoneFlush}). */
   private void pullMarked(Held held) {
     Version floor = replica.ownCopy().floor();
     boolean givesWay =
@@ -213,15 +212,14 @@ final class Opening implements Role {
       return;
     }
     marking = true;
-    replica
-        .record()
-        .markSuspect(
-            () -> {
-              if (marking) {
-                marking = false;
-                replica.repair().watch(() -> pull(held));
-              }
-            });
+    UndoneFlush.begin(
+        replica,
+        () -> {
+          if (marking) {
+            marking = false;
+            pull(held);
+          }
+        });
   }
 
   /** What is known to be damaged is forgotten first, and merged once more. */
@@ -266,12 +264,12 @@ final class Opening implements Role {
     }
   }
 
-  /** The connection to a node broke: what was under way with it is lost. */
   @Override
   public void copyChanged() {
     replica.gatherAgain();
   }
 
+  /** The connection to a node broke: what was under way with it is lost. */
   @Override
   public void disconnected(NodeId peer) {
     TargetSession session = pull;

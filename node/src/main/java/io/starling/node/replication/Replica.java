@@ -91,6 +91,7 @@ public final class Replica {
    * copies that are not a member's only those are kept that were staged.
    */
   public void start() {
+    UndoneFlush.rollBack(this);
     chain.resume(context.nanos());
     if (!isMember() && !isStaged()) {
       repair.watch(this::dropLearnerCopy);
@@ -360,9 +361,8 @@ public final class Replica {
 
   /** Begins the copy of a node that is no member, for a primary that fills it. */
   SegmentCopy beginLoad(PreparedLoad prepared) {
-    SegmentCopy begun = prepared.begin();
-    copy = begun;
-    return begun;
+    copy = prepared.begin();
+    return ownCopy();
   }
 
   /** The copy of a member. */

@@ -68,6 +68,7 @@ final class Succession {
    *     the one that did
    */
   Role begin(Configuration previous, boolean wasEqual) {
+    UndoneFlush.rollBack(replica);
     Configuration known = replica.configuration();
     predecessor = known.epoch() == previous.epoch() + 1 ? previous.primary() : null;
     if (!leads()) {
@@ -86,6 +87,7 @@ final class Succession {
 
   /** The role after something went wrong with the copy. */
   Role beginAgain() {
+    UndoneFlush.rollBack(replica);
     return leads() ? new Opening(replica, context) : new Follower(replica, context, false);
   }
 

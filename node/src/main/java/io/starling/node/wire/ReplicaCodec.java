@@ -194,7 +194,8 @@ public final class ReplicaCodec {
                 .setSuspect(marks.suspect())
                 .setFloor(WriteCodec.toProto(marks.floor()))
                 .setStagedEpoch(marks.staged().epoch())
-                .setStagedTerm(marks.staged().term()))
+                .setStagedTerm(marks.staged().term())
+                .setUndone(WriteCodec.toProto(marks.undone())))
         .build()
         .toByteArray();
   }
@@ -214,7 +215,8 @@ public final class ReplicaCodec {
               marks.getBase(),
               marks.getSuspect(),
               WriteCodec.fromProto(marks.getFloor()),
-              new Staged(marks.getStagedEpoch(), marks.getStagedTerm())));
+              new Staged(marks.getStagedEpoch(), marks.getStagedTerm()),
+              WriteCodec.fromProto(marks.getUndone())));
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException("no record of a segment", malformed);
     }

@@ -196,9 +196,10 @@ class OpeningTest {
     assertEquals("w", ensemble.submit('b', "GET l").toString());
   }
 
-  /** A flush that reached nobody is undone by a primary that dies before the data is back. */
-  @Test
-  void aCopyWhoseFlushIsBeingUndoneDoesNotCountAsOneThatHoldsNothing() {
+  /** A flush that reached nobody is undone by a primary that is lost before the data is back. */
+  private void undoAFlushAtABackupHalfWay() {
+    ensemble.submit('a', "SET l w");
+    ensemble.settle();
     ensemble.hold("a>c");
     assertEquals("OK", ensemble.submit('a', "SET k v").toString());
     ensemble.hold("a>b");
@@ -208,22 +209,67 @@ class OpeningTest {
     elect('b');
     ensemble.pass(20);
     ensemble.release("a>b");
-    ensemble.pass(20);
-    assertFalse(ensemble.replica('a').marks().suspect(), "the epoch may open without it");
-    ensemble.passUntil(() -> ensemble.replica('a').marks().suspect());
-    ensemble.pass(20);
+    ensemble.passUntil(() -> UndoneFlush.isHalfDone(ensemble.replica('a')));
     ensemble.cutOff('b');
     ensemble.release("a>c");
+  }
+
+  private void assertOpensWithoutBAndAllIsFlushed() {
+    ensemble.passUntil(
+        () -> ensemble.replica('a').isServing() || ensemble.replica('c').isServing());
+    char primary = (char) ensemble.replica('c').configuration().primary().low();
+    assertEquals("nil", ensemble.submit(primary, "GET k").toString());
+    assertEquals("nil", ensemble.submit(primary, "GET l").toString(), "or k alone was lost");
+  }
+
+  @Test
+  void aFlushThatIsHalfUndoneWhenTheEpochEndsHoldsAgain() {
+    undoAFlushAtABackupHalfWay();
+    elect('c');
+    assertOpensWithoutBAndAllIsFlushed();
+  }
+
+  @Test
+  void aFlushThatIsHalfUndoneWhenTheProcessEndsHoldsAgain() {
+    undoAFlushAtABackupHalfWay();
+    ensemble.actor('a').restart();
+    assertFalse(UndoneFlush.isHalfDone(ensemble.replica('a')));
+    assertOpensWithoutBAndAllIsFlushed();
+  }
+
+  @Test
+  void aCopyWithoutRoomToLayItsFloorAgainDoesNotCount() {
+    undoAFlushAtABackupHalfWay();
+    ensemble.actor('a').log().becomeFull(true);
     elect('c');
     ensemble.pass(500);
-    assertFalse(ensemble.replica('c').isServing(), "b alone knows what was acknowledged");
+    assertEquals("w", ensemble.valueAt('c', "l"));
+    assertTrue(ensemble.replica('c').marks().base() < epoch(), "c has merged nothing");
+    ensemble.actor('a').log().becomeFull(false);
+    assertOpensWithoutBAndAllIsFlushed();
+  }
+
+  /** Seed 101 with ScaleCube: the former primary returns, takes over, and its pull breaks off. */
+  @Test
+  void aPrimaryThatHasUndoneItsFlushHalfWayStillMakesAMajority() {
+    ensemble.submit('a', "SET k v");
+    ensemble.settle();
+    ensemble.cutOff('a');
+    ensemble.submit('a', "segment.flush", ONE);
+    elect('b');
+    ensemble.passUntil(() -> ensemble.replica('b').isServing());
     ensemble.mend();
-    ensemble.release("b>a");
-    ensemble.release("b>c");
-    ensemble.passUntil(
-        () -> "abc".chars().anyMatch(name -> ensemble.replica((char) name).isServing()));
-    char primary = (char) ensemble.replica('b').configuration().primary().low();
-    assertEquals("v", ensemble.submit(primary, "GET k").toString());
+    ensemble.cutOff('b');
+    ensemble.hold("c>a", message -> isStep(message, SyncFrame.class));
+    elect('a');
+    ensemble.passUntil(() -> UndoneFlush.isHalfDone(ensemble.replica('a')));
+    elect('c');
+    ensemble.release("c>a");
+    ensemble.passUntil(() -> ensemble.replica('c').isServing());
+    assertEquals("v", ensemble.submit('c', "GET k").toString());
+    elect('a');
+    ensemble.passUntil(() -> ensemble.replica('a').isServing());
+    assertEquals("v", ensemble.submit('a', "GET k").toString(), "undone for good");
   }
 
   private static boolean isStep(Object message, Class<? extends SyncMessage> kind) {

@@ -6,7 +6,6 @@ import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.Reply;
 import io.starling.node.lease.LeaseMessage;
-import io.starling.node.replication.CopyMarks.Staged;
 import io.starling.node.room.NodeRoom;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
@@ -60,10 +59,7 @@ final class TestNode implements ShardOutput {
             group.now());
     for (int segment = 0; segment < segments; segment++) {
       Configuration founded = new Configuration(segment, 1, members.get(0), members);
-      shard.add(
-          new SegmentRecord(
-              ChainState.of(founded), new CopyMarks(1, false, Version.ZERO, Staged.NEVER)),
-          true);
+      shard.add(new SegmentRecord(ChainState.of(founded), CopyMarks.EMPTY.equalTo(1)), true);
     }
     shard.start(group.now());
   }

@@ -219,7 +219,8 @@ final class WireSamples {
                 epochs(),
                 Arbitraries.of(true, false),
                 versions(),
-                Combinators.combine(epochs(), epochs()).as(CopyMarks.Staged::new))
+                Combinators.combine(epochs(), epochs()).as(CopyMarks.Staged::new),
+                versions())
             .as(CopyMarks::new);
     return Combinators.combine(chains, marks).as(SegmentRecord::new);
   }
