@@ -19,10 +19,16 @@ public final class GrowthSpeed {
 
   private static final int DEFAULT_PIPELINE = 10;
 
+  /** So few that a join takes what it takes whatever it brings. */
+  private static final Entries FEW = new Entries(10_000);
+
   private final int rounds;
   private final Entries entries;
   private final PrintWriter progress;
   private final List<Grower> growers = new ArrayList<>();
+
+  /** Those with three copies, which are grown with {@link #FEW} entries as well. */
+  private final List<Grower> alike = new ArrayList<>();
 
   /**
    * @param rounds in each of which all servers take their turn
@@ -39,13 +45,19 @@ public final class GrowthSpeed {
     this.rounds = rounds;
     this.entries = entries;
     this.progress = progress;
-    growers.add(new StarlingGrower(program));
+    alike.add(new StarlingGrower(program));
+    growers.addAll(alike);
     if (hazelcast != null) {
-      growers.add(new HazelcastGrower(hazelcast, 2));
+      alike.add(new HazelcastGrower(hazelcast, 2));
+      growers.add(alike.getLast());
       growers.add(new HazelcastGrower(hazelcast, 1));
     }
     growers.add(new RedisGrower(DEFAULT_PIPELINE, "default"));
     growers.add(new RedisGrower(WHOLE_SLOT, "all of a slot at once"));
+    if (hazelcast != null) {
+      growers.add(BareGrower.ofEntries(hazelcast));
+      growers.add(BareGrower.ofFiles(hazelcast));
+    }
   }
 
   /**
@@ -56,19 +68,6 @@ public final class GrowthSpeed {
    * @throws IOException if a server did not start, or did not answer as it should
    */
   public String run(Path room) throws IOException, InterruptedException {
-    List<List<Growth>> growths = new ArrayList<>();
-    growers.forEach(grower -> growths.add(new ArrayList<>()));
-    for (int round = 1; round <= rounds; round++) {
-      for (int i = growers.size() - 1; i >= 0; i--) {
-        Growth growth = grow(growers.get(i), room);
-        growths.get(i).add(growth);
-        report(round, growers.get(i), growth);
-      }
-    }
-    List<GrowthTable.Row> rows = new ArrayList<>();
-    for (int i = 0; i < growers.size(); i++) {
-      rows.add(new GrowthTable.Row(growers.get(i).name(), Growth.median(growths.get(i))));
-    }
     return """
     **A fourth node joins three** that hold %,d entries with keys of 16 B and values of %d B, without load. \
     Medians of %d rounds, taken in turn, each on servers of its own. What counts are copies of entries that are \
@@ -76,14 +75,44 @@ public final class GrowthSpeed {
     cluster (or from when its first copy is seen) until the last of them has come and counts; MB are those of \
     values. Processor time is that of all four servers in the time from the join. Starling keeps what it takes in \
     a journal and in files, compared by Merkle trees; Hazelcast and Redis keep it in memory. A node of Redis \
-    Cluster has joined when all know it; then `redis-cli --cluster reshard` moves a quarter of the slots.
+    Cluster has joined when all know it; then `redis-cli --cluster reshard` moves a quarter of the slots. A row \
+    without a server is a bound: one process only ships the entries as LZ4, hashes, stores and syncs them \
+    (`chaos/bench/BareCopy.java`).
+
+    %s
+    The same with %,d entries, which is what a join takes whatever it brings:
 
     %s\
     """
-        .formatted(entries.count(), Entries.VALUE_BYTES, rounds, GrowthTable.of(rows));
+        .formatted(
+            entries.count(),
+            Entries.VALUE_BYTES,
+            rounds,
+            table(growers, entries, room),
+            FEW.count(),
+            table(alike, FEW, room));
   }
 
-  private Growth grow(Grower grower, Path room) throws IOException, InterruptedException {
+  private String table(List<Grower> all, Entries held, Path room)
+      throws IOException, InterruptedException {
+    List<List<Growth>> growths = new ArrayList<>();
+    all.forEach(grower -> growths.add(new ArrayList<>()));
+    for (int round = 1; round <= rounds; round++) {
+      for (int i = all.size() - 1; i >= 0; i--) {
+        Growth growth = grow(all.get(i), held, room);
+        growths.get(i).add(growth);
+        report(round, all.get(i), growth);
+      }
+    }
+    List<GrowthTable.Row> rows = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      rows.add(new GrowthTable.Row(all.get(i).name(), Growth.median(growths.get(i))));
+    }
+    return GrowthTable.of(rows);
+  }
+
+  private static Growth grow(Grower grower, Entries entries, Path room)
+      throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory(room, "growth");
     Growth growth = grower.grow(entries, directory);
     Directories.delete(directory);

@@ -62,12 +62,15 @@ final class Holds {
   private List<Held> measure(StatusReport status, int first, int count, long untilNanos)
       throws IOException, InterruptedException {
     List<Held> all = new ArrayList<>();
-    List<SegmentReport> segments = status.segments();
     for (int i = first; i < count && System.nanoTime() - untilNanos < 0; i += AT_A_TIME) {
-      // Neighbours have the same primary more often than not: a stride goes round them all.
-      all.add(measure(status, segments.get(i * STRIDE % segments.size())));
+      all.add(measure(status, segment(status, i)));
     }
     return all;
+  }
+
+  /** Neighbours have the same primary more often than not: a stride goes round them all. */
+  static SegmentReport segment(StatusReport status, int turn) {
+    return status.segments().get(turn * STRIDE % status.segments().size());
   }
 
   private Held measure(StatusReport status, SegmentReport segment)
@@ -80,7 +83,7 @@ final class Holds {
       long calm = System.nanoTime();
       Thread.sleep(SETTLE_MILLIS);
       long ordered = System.nanoTime();
-      boolean accepted = isOrdered(status, segment, target);
+      boolean accepted = cluster.isOrdered(status, segment, target.id());
       boolean moved = accepted && isSwitched(target, key);
       long end = System.nanoTime();
       Thread.sleep(SETTLE_MILLIS);
@@ -93,17 +96,7 @@ final class Holds {
     }
   }
 
-  /** A node refuses if the segment has got another primary meanwhile. */
-  private boolean isOrdered(StatusReport status, SegmentReport segment, NodeReport target) {
-    try {
-      cluster.move(status, segment, target.id());
-      return true;
-    } catch (IOException refused) {
-      return false;
-    }
-  }
-
-  private static List<NodeReport> others(StatusReport status, List<String> than) {
+  static List<NodeReport> others(StatusReport status, List<String> than) {
     return status.nodes().stream().filter(node -> !than.contains(node.id())).toList();
   }
 

@@ -12,9 +12,8 @@ final class HoldsTable {
 
   /**
    * @param failures of the load that went on meanwhile, by the first word of the error
-   * @param seals of all nodes
    */
-  static String of(List<Held> holds, Map<String, Long> failures, Seals seals) {
+  static String of(List<Held> holds, Map<String, Long> failures) {
     List<Held> ordered = holds.stream().filter(held -> !held.refused()).toList();
     Map<String, Long> ofWrites = new TreeMap<>();
     holds.forEach(
@@ -29,8 +28,7 @@ final class HoldsTable {
         | --- | ---: | ---: | ---: | ---: |
         %s%s%s
         Moves that had not ended after ten seconds: %d; orders that a node refused: %d. Errors of these writes: %s; \
-        of the load: %s. The nodes themselves count %,d seals since the join, of which half lasted at most %.0f ms and \
-        99 %% at most %.0f ms (`starling_seal_seconds`).
+        of the load: %s.
         """,
         ordered.size(),
         quantiles("in the move", ordered, Held::gapMillis),
@@ -39,10 +37,7 @@ final class HoldsTable {
         ordered.stream().mapToDouble(Held::moveMillis).filter(Double::isInfinite).count(),
         holds.size() - ordered.size(),
         LoadSeries.text(ofWrites),
-        LoadSeries.text(failures),
-        seals.count(),
-        seals.millis(0.5),
-        seals.millis(0.99));
+        LoadSeries.text(failures));
   }
 
   private static String quantiles(String name, List<Held> holds, ToDoubleFunction<Held> figure) {

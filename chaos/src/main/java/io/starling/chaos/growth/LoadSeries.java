@@ -17,7 +17,7 @@ final class LoadSeries implements Progress {
 
   private final List<Second> seconds = new ArrayList<>();
 
-  private record Second(long endNanos, Histogram latencies, Map<String, Long> failures) {
+  private record Second(long endNanos, Span span) {
     boolean meets(long beginNanos, long untilNanos) {
       return endNanos - beginNanos > 0 && endNanos - SECOND_NANOS - untilNanos < 0;
     }
@@ -35,7 +35,38 @@ final class LoadSeries implements Progress {
    * @param failures by the first word of the error
    */
   record Span(int seconds, Histogram latencies, Map<String, Long> failures) {
+    /** Of a table in Markdown, above each {@link #row}. */
+    static final String HEAD =
+        """
+        | phase | s | requests/s | p50 ms | p99 ms | p99.9 ms | p99 ÷ before | errors |
+        | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+        """;
+
     private static final double NANOS_PER_MILLI = 1e6;
+
+    static Span sum(List<Span> spans) {
+      Histogram latencies = new Histogram(DIGITS);
+      Map<String, Long> failures = new TreeMap<>();
+      for (Span span : spans) {
+        latencies.add(span.latencies());
+        span.failures().forEach((code, count) -> failures.merge(code, count, Long::sum));
+      }
+      return new Span(spans.stream().mapToInt(Span::seconds).sum(), latencies, failures);
+    }
+
+    String row(String name, Span before) {
+      return String.format(
+          Locale.ROOT,
+          "| %s | %d | %,.0f | %.2f | %.2f | %.2f | %.2f | %s |%n",
+          name,
+          seconds,
+          perSecond(),
+          millis(50),
+          millis(99),
+          millis(99.9),
+          millis(99) / before.millis(99),
+          failureText());
+    }
 
     double perSecond() {
       return seconds == 0 ? 0 : (double) latencies.getTotalCount() / seconds;
@@ -61,7 +92,8 @@ final class LoadSeries implements Progress {
 
   @Override
   public synchronized void tick(long number, Totals second) {
-    seconds.add(new Second(System.nanoTime(), second.all(), new TreeMap<>(second.failures())));
+    seconds.add(
+        new Second(System.nanoTime(), new Span(1, second.all(), new TreeMap<>(second.failures()))));
   }
 
   /** The seconds that lie between two moments of {@link System#nanoTime}. */
@@ -75,12 +107,6 @@ final class LoadSeries implements Progress {
   }
 
   private static Span span(List<Second> chosen) {
-    Histogram latencies = new Histogram(DIGITS);
-    Map<String, Long> failures = new TreeMap<>();
-    for (Second second : chosen) {
-      latencies.add(second.latencies());
-      second.failures().forEach((code, count) -> failures.merge(code, count, Long::sum));
-    }
-    return new Span(chosen.size(), latencies, failures);
+    return Span.sum(chosen.stream().map(Second::span).toList());
   }
 }

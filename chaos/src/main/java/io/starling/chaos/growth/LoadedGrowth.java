@@ -12,19 +12,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntUnaryOperator;
+import org.HdrHistogram.Histogram;
 
-/** What clients notice of a node that joins and is filled, at a part of the highest load. */
+/**
+ * What clients notice, at a part of the highest load: of a node that joins and is filled, and of
+ * moves between the four when they have run for a while.
+ */
 public final class LoadedGrowth {
   private static final Duration CEILING = Duration.ofSeconds(10);
   private static final Duration BEFORE = Duration.ofSeconds(15);
   private static final Duration LOAD = Duration.ofSeconds(140);
-  private static final Duration HOLDS = Duration.ofSeconds(65);
-
-  private static final String PHASES =
-      """
-      | phase | s | requests/s | p50 ms | p99 ms | p99.9 ms | p99 ÷ before | errors |
-      | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
-      """;
+  private static final Duration HOLDS = Duration.ofSeconds(40);
 
   /** The newcomer's answers take processor time that is measured here. */
   private static final Duration LOOKS = Duration.ofMillis(500);
@@ -63,33 +61,56 @@ public final class LoadedGrowth {
    */
   public String run(Path room) throws IOException, InterruptedException {
     try (StarlingCluster cluster = StarlingCluster.start(program, entries, room)) {
-      Load closed = entries.load(0, CEILING, 1, READS);
-      double ceiling =
-          Ceiling.find(closed, Entries.target(cluster.seeds()), IntUnaryOperator.identity());
-      int rate = (int) (ceiling * part);
-      tell("the highest load is %,.0f/s; %,d/s follow".formatted(ceiling, rate));
-      Seals ofFounding = cluster.seals();
-      String growth = grow(cluster, rate);
-      String holds = holds(cluster, rate, ofFounding);
+      Rate ofThree = rate(cluster);
+      String growth = grow(cluster, ofThree.perSecond());
+      cluster.pauseMoves();
+      Rate ofFour = rate(cluster);
+      String rounds = rounds(cluster, ofFour.perSecond(), room);
       return """
-      **At %.0f %% of the highest load**: %d clients of the cluster port, half of their requests writes, send \
-      %,d requests a second on %,d entries of %d B, of the %,.0f that they get answered in a closed loop. \
-      Latency counts from when a request was due; load and four nodes share the machine. A second in which a \
-      phase begins or ends counts for the fill.
+      Clients of the cluster port use %,d entries of %d B, half of their requests writes, at **%.0f %% of the highest \
+      load**. Latency counts from when a request was due; load and nodes share the machine. A second in which a \
+      phase begins or ends counts for the moves.
+
+      **A fourth node joins three.** %s
 
       %s
+      **Segments move between the four.** %s %s
       %s\
       """
           .formatted(
-              100 * part,
-              closed.clients(),
-              rate,
               entries.count(),
               Entries.VALUE_BYTES,
-              ceiling,
+              100 * part,
+              ofThree.text(),
               growth,
-              holds);
+              ofFour.text(),
+              rounds,
+              holds(cluster, ofFour.perSecond()));
     }
+  }
+
+  /**
+   * @param ceiling requests a second that the nodes answer at most
+   */
+  private record Rate(int clients, int perSecond, double ceiling) {
+    String text() {
+      return String.format(
+          Locale.ROOT,
+          "%d clients send %,d requests a second, of the %,.0f that they get answered in a closed"
+              + " loop.",
+          clients,
+          perSecond,
+          ceiling);
+    }
+  }
+
+  private Rate rate(StarlingCluster cluster) throws IOException, InterruptedException {
+    Load closed = entries.load(0, CEILING, 1, READS);
+    double ceiling =
+        Ceiling.find(closed, Entries.target(cluster.seeds()), IntUnaryOperator.identity());
+    Rate rate = new Rate(closed.clients(), (int) (ceiling * part), ceiling);
+    tell(rate.text());
+    return rate;
   }
 
   private Bench load(StarlingCluster cluster, int rate, Duration duration) throws IOException {
@@ -98,6 +119,7 @@ public final class LoadedGrowth {
   }
 
   private String grow(StarlingCluster cluster, int rate) throws IOException, InterruptedException {
+    Seals ofFounding = cluster.seals();
     try (Bench bench = load(cluster, rate, LOAD)) {
       bench.warmUp(Duration.ofSeconds(3));
       RunningLoad load = RunningLoad.begin(bench);
@@ -114,56 +136,54 @@ public final class LoadedGrowth {
       Span before = series.within(begin, start);
       Span during = series.touching(seen.joinNanos(), end);
       String table =
-          PHASES
-              + phase("before", before, before)
-              + phase("the fourth process starts", series.within(start, seen.joinNanos()), before)
-              + phase("it is filled", during, before)
-              + phase("after", series.within(end, Long.MAX_VALUE / 2), before);
+          Span.HEAD
+              + before.row("before", before)
+              + series.within(start, seen.joinNanos()).row("the fourth process starts", before)
+              + during.row("it is filled", before)
+              + series.within(end, Long.MAX_VALUE / 2).row("after", before);
       return String.format(
           Locale.ROOT,
           "%s%n%,.0f copies came in %.1f s (%,.0f/s); requests without an answer, or never sent:"
-              + " %d.%n",
+              + " %d. %s%n",
           table,
           growth.copies(),
           growth.secondsFromJoin(),
           growth.perSecondFromJoin(),
-          result.unanswered() + result.unsent());
+          result.unanswered() + result.unsent(),
+          cluster.seals().since(ofFounding).text());
     }
   }
 
-  private static String phase(String name, Span span, Span before) {
-    return String.format(
-        Locale.ROOT,
-        "| %s | %d | %,.0f | %.2f | %.2f | %.2f | %.2f | %s |%n",
-        name,
-        span.seconds(),
-        span.perSecond(),
-        span.millis(50),
-        span.millis(99),
-        span.millis(99.9),
-        span.millis(99) / before.millis(99),
-        span.failureText());
+  private String rounds(StarlingCluster cluster, int rate, Path room)
+      throws IOException, InterruptedException {
+    Seals before = cluster.seals();
+    MoveRounds rounds = new MoveRounds(cluster);
+    try (Bench bench = load(cluster, rate, MoveRounds.LENGTH)) {
+      bench.warmUp(Duration.ofSeconds(3));
+      RunningLoad load = RunningLoad.begin(bench);
+      try (SyncProbe probe = SyncProbe.begin(room.resolve("sync-probe"))) {
+        rounds.run();
+        Histogram syncs = probe.end();
+        BenchResult unused = load.await();
+        return String.format(
+            Locale.ROOT,
+            "%s%s Each holds a sync of the disk; one by itself, of another process, took %.1f ms at"
+                + " the median meanwhile, and %.1f ms at the 99th percentile.%n",
+            rounds.report(load.series()),
+            cluster.seals().since(before).text(),
+            syncs.getValueAtPercentile(50) / 1e6,
+            syncs.getValueAtPercentile(99) / 1e6);
+      }
+    }
   }
 
-  private String holds(StarlingCluster cluster, int rate, Seals before)
-      throws IOException, InterruptedException {
-    cluster.pauseMoves();
-    Thread.sleep(Duration.ofSeconds(2));
+  private String holds(StarlingCluster cluster, int rate) throws IOException, InterruptedException {
     try (Bench bench = load(cluster, rate, HOLDS)) {
       bench.warmUp(Duration.ofSeconds(3));
       RunningLoad load = RunningLoad.begin(bench);
-      long begin = System.nanoTime();
-      Thread.sleep(BEFORE);
-      long start = System.nanoTime();
-      List<Held> holds = new Holds(cluster).measure(MOVES, begin + HOLDS.minusSeconds(6).toNanos());
-      long end = System.nanoTime();
-      BenchResult result = load.await();
-      Span calm = load.series().within(begin, start);
-      return HoldsTable.of(holds, result.totals().failures(), cluster.seals().since(before))
-          + "\nWhat the load noticed of these moves and writes, between nodes that are warm:\n\n"
-          + PHASES
-          + phase("before", calm, calm)
-          + phase("while they move", load.series().touching(start, end), calm);
+      long until = System.nanoTime() + HOLDS.minusSeconds(6).toNanos();
+      List<Held> holds = new Holds(cluster).measure(MOVES, until);
+      return HoldsTable.of(holds, load.await().totals().failures());
     }
   }
 

@@ -4,6 +4,7 @@ import io.starling.chaos.process.HttpProbe;
 import io.starling.chaos.process.ServerUnderTest;
 import io.starling.chaos.process.StarlingNode;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -50,6 +51,18 @@ record Seals(long count, SortedMap<Double, Long> atMostSeconds) {
     TreeMap<Double, Long> atMost = new TreeMap<>(atMostSeconds);
     atMost.replaceAll((bound, all) -> all - earlier.atMostSeconds.getOrDefault(bound, 0L));
     return new Seals(count - earlier.count, atMost);
+  }
+
+  /** In words. */
+  String text() {
+    return String.format(
+        Locale.ROOT,
+        "The nodes count %,d seals, of which half lasted at most %.0f ms, 90 %% at most %.0f ms and"
+            + " 99 %% at most %.0f ms (`starling_seal_seconds`, whose bounds double).",
+        count,
+        millis(0.5),
+        millis(0.9),
+        millis(0.99));
   }
 
   /** A bound that so large a part of them kept, in milliseconds; infinite if none is known. */

@@ -145,6 +145,16 @@ final class StarlingCluster implements AutoCloseable {
             .act("move", Map.of("segment", String.valueOf(segment.segment()), "to", to), null);
   }
 
+  /** As {@link #move}; a node refuses if the segment has got another primary meanwhile. */
+  boolean isOrdered(StatusReport status, SegmentReport segment, String to) {
+    try {
+      move(status, segment, to);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
   /** A node of a status, by its id. */
   static NodeReport node(StatusReport status, String id) throws IOException {
     return status.nodes().stream()

@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class HoldsTableTest {
-  private static final Seals SEALS = new Seals(0, new TreeMap<>());
   private static final Held MOVED = new Held(7, 2, 30, false, Map.of("UNKNOWN", 1L));
   private static final Held LATE =
       new Held(9, 2, Double.POSITIVE_INFINITY, false, Map.of("UNKNOWN", 2L));
@@ -16,7 +14,7 @@ final class HoldsTableTest {
 
   @Test
   void tellsRefusedOrdersFromMovesThatTookTooLong() {
-    String text = HoldsTable.of(List.of(MOVED, LATE, REFUSED, REFUSED), Map.of(), SEALS);
+    String text = HoldsTable.of(List.of(MOVED, LATE, REFUSED, REFUSED), Map.of());
     assertTrue(text.startsWith("Then 2 segments move"), text);
     assertTrue(text.contains("| the whole move | 30.0 | did not end |"), text);
     assertTrue(text.contains("ten seconds: 1; orders that a node refused: 2."), text);
@@ -24,13 +22,13 @@ final class HoldsTableTest {
 
   @Test
   void namesTheErrors() {
-    String text = HoldsTable.of(List.of(MOVED, LATE), Map.of("CLUSTERDOWN", 1_155L), SEALS);
+    String text = HoldsTable.of(List.of(MOVED, LATE), Map.of("CLUSTERDOWN", 1_155L));
     assertTrue(text.contains("Errors of these writes: 3 UNKNOWN; of the load: 1,155 CL"), text);
   }
 
   @Test
   void canSayThatEveryOrderWasRefused() {
-    String text = HoldsTable.of(List.of(REFUSED), Map.of(), SEALS);
+    String text = HoldsTable.of(List.of(REFUSED), Map.of());
     assertTrue(text.contains("| the whole move |  |  |  |  |"), text);
   }
 }
