@@ -22,8 +22,8 @@ public record Connecting(
     BY_CALLER,
     /**
      * The client, set up as by people who restart their servers: Jedis tests a connection before it
-     * is used, Lettuce reconnects and sends again what was not answered. What happened twice by
-     * that is a contradiction in the history.
+     * is used; Lettuce waits for a connection, and on port one sends again what was not answered.
+     * What happened twice by that is a contradiction in the history.
      */
     BY_CLIENT
   }

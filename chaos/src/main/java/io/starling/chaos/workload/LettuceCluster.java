@@ -8,6 +8,7 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.starling.chaos.workload.Connecting.Recovery;
 import java.time.Duration;
 
 /** Lettuce in cluster mode: one connection to each node, which all threads share. */
@@ -48,7 +49,7 @@ final class LettuceCluster implements AutoCloseable {
     }
   }
 
-  /** What was sent is not replayed after a reconnect, and what cannot be sent is not kept. */
+  /** What was sent is not replayed after a reconnect. */
   private static ClusterClientOptions options(Connecting connecting) {
     ClusterTopologyRefreshOptions refresh =
         ClusterTopologyRefreshOptions.builder()
@@ -59,11 +60,23 @@ final class LettuceCluster implements AutoCloseable {
         ClusterClientOptions.builder()
             .topologyRefreshOptions(refresh)
             .validateClusterNodeMembership(false)
-            .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
+            .disconnectedBehavior(withoutConnection(connecting.recovery()))
             .socketOptions(SocketOptions.builder().connectTimeout(connecting.timeout()).build())
             .timeoutOptions(TimeoutOptions.enabled(connecting.timeout()));
     options.replayFilter(command -> true);
     return options.build();
+  }
+
+  /**
+   * Lettuce connects to a node when it first has a call for it. If it is told to reject what cannot
+   * be sent at once it rejects that call too, and all until the node has answered, however sound
+   * the cluster is: so only a caller who tries again by itself asks for that.
+   */
+  private static DisconnectedBehavior withoutConnection(Recovery recovery) {
+    return switch (recovery) {
+      case BY_CALLER -> DisconnectedBehavior.REJECT_COMMANDS;
+      case BY_CLIENT -> DisconnectedBehavior.DEFAULT;
+    };
   }
 
   /** One thread's use of the shared connection. */
