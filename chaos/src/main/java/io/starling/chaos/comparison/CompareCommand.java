@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code starling compare}. */
@@ -90,6 +91,15 @@ final class CompareCommand implements Callable<Integer> {
   private double load;
 
   @Option(
+      names = "--directory",
+      paramLabel = "DIR",
+      defaultValue = "${sys:java.io.tmpdir}",
+      description =
+          "In which data and logs lie while they are needed. For latencies take a file system that"
+              + " nobody else uses: whoever syncs all of it holds up every node at once.")
+  private Path directory = Path.of("");
+
+  @Option(
       names = "--hazelcast",
       paramLabel = "JAR",
       description = "Hazelcast 5, to be measured as well; it is no part of this program.")
@@ -111,18 +121,22 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (!Files.isDirectory(directory)) {
+      throw new ParameterException(spec.commandLine(), "--directory: there is no " + directory);
+    }
     PrintWriter progress = spec.commandLine().getErr();
     Pace pace = new Pace(rounds, Duration.ofSeconds(seconds), Duration.ofSeconds(warmUpSeconds));
     StarlingNode.Program program =
         new StarlingNode.Program(
             OwnProgram.java(), OwnProgram.entry(), OwnProgram.jvmOptions(), null);
-    String surroundings = Surroundings.describe(RedisNode.version(), hazelcast);
+    String surroundings = Surroundings.describe(RedisNode.version(), hazelcast, directory);
     Map<String, Part> wanted = new LinkedHashMap<>();
     for (String name : parts) {
       wanted.put(name, part(name, new Contest(pace, progress), program, progress));
     }
     for (Map.Entry<String, Part> each : wanted.entrySet()) {
-      try (Stage stage = new Stage(Files.createTempDirectory("starling-compare"), program)) {
+      Path own = Files.createTempDirectory(directory, "starling-compare");
+      try (Stage stage = new Stage(own, program)) {
         publish(each.getKey(), surroundings + '\n' + each.getValue().run(stage));
       }
     }

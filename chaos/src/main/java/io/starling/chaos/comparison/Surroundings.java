@@ -1,5 +1,8 @@
 package io.starling.chaos.comparison;
 
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -13,17 +16,23 @@ final class Surroundings {
    *
    * @param redis its version
    * @param hazelcast its jar, whose name has its version; null if it does not take part
+   * @param directory of the data
    */
-  static String describe(String redis, @Nullable Path hazelcast) {
+  static String describe(String redis, @Nullable Path hazelcast, Path directory)
+      throws IOException {
+    FileStore disk = Files.getFileStore(directory);
+    boolean isUsual =
+        disk.equals(Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir"))));
     return String.format(
         Locale.ROOT,
-        "Redis %s%s, Java %s, %s %s, %d processors, all on one machine, load included.%n",
+        "Redis %s%s, Java %s, %s %s, %d processors, all on one machine, load included.%s%n",
         redis,
         hazelcast == null ? "" : ", " + name(hazelcast),
         Runtime.version().feature(),
         System.getProperty("os.name"),
         System.getProperty("os.arch"),
-        Runtime.getRuntime().availableProcessors());
+        Runtime.getRuntime().availableProcessors(),
+        isUsual ? "" : " Data on a separate file system (" + disk.type() + ").");
   }
 
   private static String name(Path jar) {

@@ -5,6 +5,7 @@ import io.starling.chaos.process.ServerUnderTest;
 import io.starling.chaos.process.StarlingNode;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -19,6 +20,7 @@ record Seals(long count, SortedMap<Double, Long> atMostSeconds) {
   private static final String BUCKET = "starling_seal_seconds_bucket{";
   private static final String BOUND = "le=\"";
   private static final String ALL = "+Inf";
+  private static final double AIM_MILLIS = 20;
 
   /** Asks nodes; one that does not answer has none. */
   static Seals of(List<ServerUnderTest> nodes) {
@@ -58,11 +60,22 @@ record Seals(long count, SortedMap<Double, Long> atMostSeconds) {
     return String.format(
         Locale.ROOT,
         "The nodes count %,d seals, of which half lasted at most %.0f ms, 90 %% at most %.0f ms and"
-            + " 99 %% at most %.0f ms (`starling_seal_seconds`, whose bounds double).",
+            + " 99 %% at most %.0f ms (`starling_seal_seconds`, whose bounds double); %,d are known to have kept %.0f ms.",
         count,
         millis(0.5),
         millis(0.9),
-        millis(0.99));
+        millis(0.99),
+        within(AIM_MILLIS),
+        AIM_MILLIS);
+  }
+
+  /** How many are known to have lasted no longer: those of the last bound that is not above it. */
+  long within(double millis) {
+    return atMostSeconds.entrySet().stream()
+        .filter(bound -> bound.getKey() * 1e3 <= millis)
+        .mapToLong(Map.Entry::getValue)
+        .max()
+        .orElse(0);
   }
 
   /** A bound that so large a part of them kept, in milliseconds; infinite if none is known. */

@@ -23,4 +23,12 @@ final class SealsTest {
     assertEquals(20, seals.millis(0.99), 1e-9);
     assertEquals(Double.POSITIVE_INFINITY, seals.millis(1));
   }
+
+  @Test
+  void whatLiesBetweenTwoBoundsIsNotTakenForShort() {
+    Seals seals = Seals.parse(NODE);
+    assertEquals(0, seals.within(4));
+    assertEquals(90, seals.within(19));
+    assertEquals(99, seals.within(20));
+  }
 }
