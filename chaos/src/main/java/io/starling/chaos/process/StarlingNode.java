@@ -2,6 +2,8 @@ package io.starling.chaos.process;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A Starling node on ports of its own. */
 public final class StarlingNode implements ServerUnderTest {
   private static final int PORTS = 4;
+  private static final int CONNECT_MILLIS_MAX = 250;
 
   private final Program program;
   private final Path data;
@@ -196,9 +199,21 @@ public final class StarlingNode implements ServerUnderTest {
     return place.admin();
   }
 
+  /** A node that starts answers operators a moment before it opens its ports for clients. */
   @Override
   public boolean isUp() {
-    return HttpProbe.get(place.admin(), "/healthz").isPresent();
+    return HttpProbe.get(place.admin(), "/healthz").isPresent()
+        && isOpen(place.clients())
+        && isOpen(place.clusterClients());
+  }
+
+  private static boolean isOpen(Address address) {
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS_MAX);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
   }
 
   /** Ready, and every segment has as many live members as it should. */

@@ -1,9 +1,16 @@
 package io.starling.chaos.process;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +28,45 @@ final class StarlingNodeTest {
     assertTrue(node.command(/* firstStart= */ true).containsAll(former));
     assertTrue(node.command(/* firstStart= */ false).containsAll(current));
     assertFalse(node.command(/* firstStart= */ false).contains("former.jar"));
+  }
+
+  @Test
+  void isNotUpBeforeClientsCanConnect() throws IOException {
+    StarlingNode.Program program =
+        new StarlingNode.Program(Path.of("java"), List.of(), List.of(), null);
+    ServerUnderTest node =
+        StarlingNode.servers(program, List.of("127.0.0.1"), Path.of("data")).getFirst();
+    try (ServerSocket admin = new ServerSocket();
+        ServerSocket one = new ServerSocket();
+        ServerSocket two = new ServerSocket()) {
+      admin.bind(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), StarlingNode.admin(node).port()));
+      Thread.ofPlatform().daemon().start(() -> sayAlive(admin));
+      assertFalse(node.isUp());
+      one.bind(
+          new InetSocketAddress(
+              InetAddress.getLoopbackAddress(), node.address(ClientPort.ANY_KEY).port()));
+      assertFalse(node.isUp());
+      two.bind(
+          new InetSocketAddress(
+              InetAddress.getLoopbackAddress(), node.address(ClientPort.CLUSTER).port()));
+      assertTrue(node.isUp());
+    }
+  }
+
+  private static void sayAlive(ServerSocket admin) {
+    while (!admin.isClosed()) {
+      try (Socket asker = admin.accept()) {
+        asker
+            .getOutputStream()
+            .write(
+                "HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
+                    .getBytes(US_ASCII));
+        asker.getInputStream().transferTo(OutputStream.nullOutputStream());
+      } catch (IOException gone) {
+        // The asker has, or the test is over.
+      }
+    }
   }
 
   @Test
