@@ -154,7 +154,8 @@ final class ChronicleTable {
   }
 
   private Growth begun(long entries, long chunks, int largestChunks, int attempt) {
-    TableShape larger = table.shape().grownFor(entries, chunks, largestChunks, attempt);
+    TableShape larger =
+        table.shape().grownFor(files.segment(), entries, chunks, largestChunks, attempt);
     Growth begun = new Growth(table, FixedTable.create(files, space, larger));
     growth = begun;
     return begun;

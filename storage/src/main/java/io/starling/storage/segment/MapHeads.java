@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread rule: safe in any thread; held for the time of a look.
  */
 final class MapHeads {
-  private static final int SHAPES_MAX = 32;
+  private static final int SHAPES_MAX = 64;
 
   private final Map<TableShape, byte[]> heads = new LinkedHashMap<>();
 

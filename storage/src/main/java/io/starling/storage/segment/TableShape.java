@@ -27,6 +27,12 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
   /** Of parts, which are copied a slice at a time: some 30 MB. */
   private static final int PARTS_PER_SLICE_MAX = 1024;
 
+  private static final int GROWTH_PERCENT_MIN = 130;
+  private static final int GROWTH_PERCENT_STEP = 3;
+
+  /** Odd, for a loop has every second or fourth segment. */
+  private static final int GROWTH_STEPS = 7;
+
   private static final int HEADER_BYTES = 20 * 1024;
 
   /** What others say of what is to come is believed so far. */
@@ -84,29 +90,34 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
   }
 
   /**
-   * The shape for what is stored now and half as much again, so that an entry is moved twice on
-   * average in the life of a table, and at most a third of a file is empty after it grew.
+   * The shape for what is stored now and a third to half as much again, so that an entry is moved
+   * two or three times in the life of a table, and at most a third of a file is empty after it
+   * grew.
    *
+   * @param segment says how much more. Segments fill at the same pace, and with the same steps
+   *     hundreds of them would be copied in the same second, by the one loop that they share
    * @param entries stored now
    * @param chunks taken now, with the entry that did not fit
    * @param largestChunks taken by that entry
    * @param attempt from 1; more room at each, as a slice may hold more than its share
    */
-  TableShape grownFor(long entries, long chunks, int largestChunks, int attempt) {
-    long wantedEntries = Math.max(ENTRIES_PER_SLICE_MAX / 8, entries * (2 + attempt) / 2);
+  TableShape grownFor(int segment, long entries, long chunks, int largestChunks, int attempt) {
+    int usual = GROWTH_PERCENT_MIN + GROWTH_PERCENT_STEP * (segment % GROWTH_STEPS);
+    int percent = usual + 50 * (attempt - 1);
+    long wantedEntries = Math.max(ENTRIES_PER_SLICE_MAX / 8, entries * percent / 100);
     int wantedSlices = slices;
     int perSliceMax = chunkSize == PARTS.chunkSize ? PARTS_PER_SLICE_MAX : ENTRIES_PER_SLICE_MAX;
     while (wantedEntries / wantedSlices > perSliceMax) {
       wantedSlices *= 2;
     }
-    long share = Math.max(chunks, (long) chunksPerSlice * slices * 2 / 3) * (2 + attempt) / 2;
+    long share = Math.max(chunks, (long) chunksPerSlice * slices * 100 / usual) * percent / 100;
     long wantedChunks = Math.max(share / wantedSlices, 2L * attempt * largestChunks);
-    long wantedPerSlice = wantedEntries / wantedSlices + 1;
+    int wantedPerSlice = rounded(Math.toIntExact(wantedEntries / wantedSlices + 1));
     return new TableShape(
         chunkSize,
         wantedSlices,
-        Math.toIntExact(wantedPerSlice),
-        Math.toIntExact(Math.max(wantedChunks, wantedPerSlice)));
+        wantedPerSlice,
+        rounded(Math.toIntExact(Math.max(wantedChunks, wantedPerSlice))));
   }
 
   /** Roughly the length of the file, never less. */
