@@ -171,6 +171,9 @@ public final class PlacementRule<N extends Comparable<N>> {
   private List<N> wantedMembers(
       int segment, List<N> members, List<N> live, Leavers<N> leavers, Preference<N> preference) {
     List<N> kept = members.stream().filter(member -> !leavers.leaves(member)).toList();
+    if (kept.size() == members.size() && kept.size() >= replicas) {
+      return kept.stream().sorted().toList();
+    }
     boolean shrinks = members.stream().anyMatch(leavers.forced()::contains);
     List<N> candidates =
         preference.order(

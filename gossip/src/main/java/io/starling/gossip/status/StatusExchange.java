@@ -102,6 +102,20 @@ public final class StatusExchange {
     }
   }
 
+  /** Whether something is known of each of the others. */
+  public boolean isComplete() {
+    return others.stream().allMatch(entries::containsKey);
+  }
+
+  /** Asks those of whom nothing is known for their own status, which is a short message each. */
+  public void askUnknown() {
+    for (NodeId node : others) {
+      if (!entries.containsKey(node)) {
+        output.send(node, new Digest(List.of(new Known(node, Stamp.NONE)), /* complete= */ false));
+      }
+    }
+  }
+
   /** A message arrived. */
   public void onMessage(long nowNanos, NodeId from, StatusMessage message) {
     switch (message) {

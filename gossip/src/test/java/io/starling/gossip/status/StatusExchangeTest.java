@@ -1,6 +1,7 @@
 package io.starling.gossip.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.id.NodeId;
@@ -93,6 +94,18 @@ class StatusExchangeTest {
     assertEquals(Optional.of(95L), network.nodes.getFirst().ageNanos(id(1), NOW + 95));
   }
 
+  @Example
+  void whoAsksThoseOfWhomNothingIsKnownHearsOfEachOnceAndOfNobodyElse() {
+    Network network = new Network(5, 0, MESSAGE_BYTES_MAX, 1);
+    StatusExchange asker = network.nodes.getFirst();
+    assertFalse(asker.isComplete());
+    asker.askUnknown();
+    network.deliver();
+    assertTrue(asker.isComplete());
+    asker.askUnknown();
+    assertEquals(2 * 4, network.messages);
+  }
+
   private static StatusMessage deltas(Stamp stamp, long keys) {
     return deltasOf(id(1), stamp, keys);
   }
@@ -163,6 +176,10 @@ class StatusExchangeTest {
 
     void round() {
       nodes.forEach(StatusExchange::tick);
+      deliver();
+    }
+
+    void deliver() {
       while (!underWay.isEmpty()) {
         Envelope next = underWay.remove();
         nodes

@@ -86,8 +86,12 @@ public final class ClusterGossip {
     boolean unused = transport.send(to, kind, (ByteBuf out) -> out.writeBytes(bytes));
   }
 
-  /** Takes the messages of the peers from now on. */
-  public void listen() {
+  /**
+   * Takes the messages of the peers from now on.
+   *
+   * @param complete told, in the executor, when the last status that was missing has come
+   */
+  public void listen(Runnable complete) {
     transport.onMessage(
         MessageKind.ASSIGNMENT,
         (kind, from, payload) -> {
@@ -102,13 +106,17 @@ public final class ClusterGossip {
         MessageKind.STATUS,
         (kind, from, payload) -> {
           byte[] bytes = ByteBufUtil.getBytes(payload);
-          executor.execute(() -> guarded(from, () -> status(from, bytes)));
+          executor.execute(() -> guarded(from, () -> status(from, bytes, complete)));
         });
   }
 
-  private void status(NodeId from, byte[] bytes) {
+  private void status(NodeId from, byte[] bytes, Runnable complete) {
+    boolean lacked = !statusExchange.isComplete();
     statusExchange.onMessage(System.nanoTime(), from, StatusCodec.decode(bytes));
     statuses = statusExchange.statuses();
+    if (lacked && statusExchange.isComplete()) {
+      executor.execute(complete);
+    }
   }
 
   private static void guarded(NodeId from, Runnable receive) {
@@ -125,14 +133,14 @@ public final class ClusterGossip {
   }
 
   /**
-   * Compares configurations with one peer; in the executor, some times a second. Status too, while
-   * that of some member is missing: nothing is decided without it, and a newcomer waits to be
-   * filled.
+   * Compares configurations with one peer, and asks members whose status is missing: nothing is
+   * decided without it, and a newcomer waits to be filled. In the executor, some times a second.
    */
   public void compare(List<NodeId> members) {
     assignmentExchange.tick(members);
     if (members.stream().anyMatch(member -> statusExchange.status(member).isEmpty())) {
       statusExchange.members(members);
+      statusExchange.askUnknown();
       statusExchange.tick();
     }
   }

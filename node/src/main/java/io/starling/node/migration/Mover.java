@@ -40,7 +40,10 @@ public final class Mover {
   public interface Output {
     void send(NodeId to, MigrationMessage message);
 
-    /** What the replicas of this node should bring about, as far as they are primaries. */
+    /**
+     * What the replicas of these segments should bring about, as far as they are primaries. Others
+     * go on with what they were told.
+     */
     void aim(SortedMap<Integer, Aim> aims);
 
     /** The segments of which this node may be given a copy; no others. */
@@ -81,7 +84,7 @@ public final class Mover {
       return Optional.empty();
     }
     known.put(now.segment(), now);
-    mayBeginMore |= outlet.adopted(now, nowNanos);
+    mayBeginMore |= outlet.adopted(now, nowNanos) && outlet.hasPutOff();
     if (former != null) {
       Wanted wish = wanted.get(now.segment());
       MoveKind why =
@@ -146,8 +149,17 @@ public final class Mover {
 
   private void aimAll(long nowNanos) {
     mayBeginMore = false;
+    outlet.beginRound();
+    aim(known, nowNanos);
+  }
+
+  private void aimAt(int segment, long nowNanos) {
+    aim(known.subMap(segment, segment + 1), nowNanos);
+  }
+
+  private void aim(SortedMap<Integer, Configuration> segments, long nowNanos) {
     TreeMap<Integer, Aim> aims = new TreeMap<>();
-    known.forEach(
+    segments.forEach(
         (segment, configuration) -> {
           if (configuration.primary().equals(self)) {
             aims.put(segment, aimOf(configuration, nowNanos));
@@ -176,11 +188,8 @@ public final class Mover {
         output.admit(intake.admitted());
         output.send(from, answer);
       }
-      case Granted granted -> {
-        if (outlet.granted(from, granted.number())) {
-          aimAll(nowNanos);
-        }
-      }
+      case Granted granted ->
+          outlet.granted(from, granted.number()).ifPresent(segment -> aimAt(segment, nowNanos));
       case Declined declined ->
           outlet.declined(from, declined.number(), declined.reason(), nowNanos);
       case Ended ended -> {

@@ -10,6 +10,7 @@ import io.starling.node.replication.ReplicaEvent.RampFailed;
 import io.starling.storage.id.NodeId;
 import java.util.Collection;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -49,6 +50,7 @@ final class Outlet {
   private final TreeMap<NodeId, Long> arrivals = new TreeMap<>();
 
   private long nextNumber;
+  private boolean putOff;
 
   /**
    * @param firstNumber grows from one process of this node to the next
@@ -87,6 +89,16 @@ final class Outlet {
         : new Placement<>(known.primary(), known.members());
   }
 
+  /** All segments are about to be asked for, with {@link #towards}. */
+  void beginRound() {
+    putOff = false;
+  }
+
+  /** Whether a segment of this round has to wait until the move of another is over. */
+  boolean hasPutOff() {
+    return putOff;
+  }
+
   /** A segment is wanted nowhere else any more. */
   void abandon(int segment) {
     Move move = moves.get(segment);
@@ -99,9 +111,11 @@ final class Outlet {
   private @Nullable Move beginIfThereIsRoom(Configuration known, Wanted wanted, long nowNanos) {
     Long paused = pausedUntilNanos.get(known.segment());
     boolean rests = paused != null && nowNanos - paused < 0;
-    long underWay =
-        moves.values().stream().filter(move -> move.wanted().kind() == wanted.kind()).count();
-    if (rests || underWay >= settings.outMax(wanted.kind())) {
+    if (rests) {
+      return null;
+    }
+    if (isFull(wanted.kind())) {
+      putOff = true;
       return null;
     }
     pausedUntilNanos.remove(known.segment());
@@ -110,6 +124,12 @@ final class Outlet {
     moves.put(known.segment(), begun);
     offerIfDue(begun, nowNanos);
     return begun;
+  }
+
+  private boolean isFull(MoveKind kind) {
+    int max = settings.outMax(kind);
+    return moves.size() >= max
+        && moves.values().stream().filter(move -> move.wanted().kind() == kind).count() >= max;
   }
 
   private Tries tried(int segment) {
@@ -231,20 +251,23 @@ final class Outlet {
     return true;
   }
 
-  /** A newcomer has room. Answers whether that was the last that was waited for. */
-  boolean granted(NodeId by, long number) {
+  /**
+   * A newcomer has room.
+   *
+   * @return the segment, if that was the last that it waited for
+   */
+  OptionalInt granted(NodeId by, long number) {
     for (Move move : moves.values()) {
       if (move.isOffer(by, number)) {
         boolean before = move.isGranted();
         move.granted(by);
-        boolean begins = !before && move.isGranted();
-        if (begins) {
+        if (!before && move.isGranted()) {
           events.accept(new MoveEvent.Begun(move.view()));
+          return OptionalInt.of(move.from().segment());
         }
-        return begins;
       }
     }
-    return false;
+    return OptionalInt.empty();
   }
 
   /** A newcomer has no room: the move is over, and not tried again for a while. */

@@ -351,10 +351,11 @@ public final class Node implements RunningNode {
     }
     loops.all().forEach(loop -> TurningLoops.inTurn(loop, loop::start));
     loops.listenTo(transport);
-    gossip.listen();
+    gossip.listen(() -> steerSafely(() -> steering.run(System.nanoTime())));
     transport.start();
     membership.addListener(leavers);
     membership.addListener(lastSeen);
+    membership.addListener(new Arrivals(control, () -> gossip.compare(present())));
     membership
         .start()
         .whenComplete(
@@ -366,7 +367,7 @@ public final class Node implements RunningNode {
             });
     var unused =
         control.scheduleWithFixedDelay(
-            () -> steer(knownPeers), STEER_MILLIS, STEER_MILLIS, TimeUnit.MILLISECONDS);
+            () -> steerSafely(() -> steer(knownPeers)), 0, STEER_MILLIS, TimeUnit.MILLISECONDS);
     clientSettings.bind(clients);
     LOG.info(
         "node {} of cluster {} serves port {} and cluster port {}",
@@ -377,24 +378,27 @@ public final class Node implements RunningNode {
   }
 
   private void steer(KnownPeers knownPeers) {
+    List<NodeId> members = present();
+    if (steps++ % STATUS_STEPS == 0) {
+      NodeReading now = vitals.read(load.load(), load.networkBytes());
+      health.observe(now, load.load());
+      health.steer(steering, gossip.statuses(), moveControl.balancer().isPaused(), now.atMillis());
+      gossip.exchangeStatus(members, report.next(steering.own()));
+      history.run(now);
+      decisions.run();
+      events.run(members);
+      loops.spreadReads(hotSegments.observe(gossip.statuses()));
+    }
+    gossip.compare(members);
+    List<NodeId> left = lastSeen.nodes();
+    steering.run(System.nanoTime());
+    lastSeen.forget(left.stream().filter(node -> !steering.away().containsKey(node)).toList());
+    knownPeers.note(membership.members());
+  }
+
+  private void steerSafely(Runnable step) {
     try {
-      List<NodeId> left = lastSeen.nodes();
-      steering.run(System.nanoTime());
-      lastSeen.forget(left.stream().filter(node -> !steering.away().containsKey(node)).toList());
-      List<NodeId> members = membership.members().stream().map(Member::nodeId).toList();
-      gossip.compare(members);
-      if (steps++ % STATUS_STEPS == 0) {
-        NodeReading now = vitals.read(load.load(), load.networkBytes());
-        health.observe(now, load.load());
-        boolean paused = moveControl.balancer().isPaused();
-        health.steer(steering, gossip.statuses(), paused, now.atMillis());
-        gossip.exchangeStatus(members, report.next(steering.own()));
-        history.run(now);
-        decisions.run();
-        events.run(members);
-        loops.spreadReads(hotSegments.observe(gossip.statuses()));
-      }
-      knownPeers.note(membership.members());
+      step.run();
     } catch (RuntimeException e) {
       LOG.error("could not compute where segments should be", e);
     } catch (Error e) {

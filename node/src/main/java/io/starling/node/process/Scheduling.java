@@ -20,6 +20,8 @@ final class Scheduling {
   /** The first 15 letters of a thread's name are what the kernel has of it. */
   private static final String COMPILER = "C2 CompilerThre";
 
+  private static final String CONTROL = "starling-contro";
+
   /** A tenth of the weight of other threads. */
   private static final int NICE = 10;
 
@@ -58,15 +60,19 @@ final class Scheduling {
    * that runs. That is often the one that woke it, a client or another node on the machine, with
    * more to send: interrupted for each message, both sides would go round for one at a time. A
    * policy that the operator has chosen stays.
+   *
+   * <p>Likewise the control thread: a loop wakes it with each new epoch, before it has sent the
+   * messages for which the clients of that segment wait.
    */
   static void batchLoops() {
-    forThreads(
-        Threads.LOOP,
-        (libc, thread) -> {
-          if (libc.sched_getscheduler(thread) == SCHED_OTHER) {
-            int unused = libc.sched_setscheduler(thread, SCHED_BATCH, new int[1]);
-          }
-        });
+    forThreads(Threads.LOOP, Scheduling::batch);
+    forThreads(CONTROL, Scheduling::batch);
+  }
+
+  private static void batch(LibC libc, int thread) {
+    if (libc.sched_getscheduler(thread) == SCHED_OTHER) {
+      int unused = libc.sched_setscheduler(thread, SCHED_BATCH, new int[1]);
+    }
   }
 
   private static void forThreads(String name, ObjIntConsumer<LibC> change) {

@@ -397,7 +397,6 @@ class MoverTest {
 
     @Override
     public void aim(SortedMap<Integer, Aim> all) {
-      aims.clear();
       aims.putAll(all);
     }
 
