@@ -24,7 +24,7 @@ public record ChainState(
 
   /**
    * Whether anything was promised or accepted for the next epoch: then no write of the known epoch
-   * is acknowledged and no lease granted for it.
+   * is acknowledged, and its primary is lent nothing.
    */
   public boolean isWedged() {
     return promised != null;

@@ -104,7 +104,8 @@ public final class ConfigurationChain {
   /**
    * The same by the primary of the known configuration, in the process that has opened it: what it
    * proposes first is put to the vote at once. A primary that restarts must not call this in the
-   * same epoch, since it may have forgotten that it did.
+   * same epoch, since it may have forgotten that it did. The next primary hears of it even if it
+   * has no vote, so that it can get ready.
    */
   public void proposeAsPrimary(Configuration next, long nowNanos) {
     boolean first = proposal == null && state.promised() == null;
@@ -116,9 +117,25 @@ public final class ConfigurationChain {
       proposal = attempt;
       setDeadline(nowNanos, settings.phaseTimeout().toNanos());
       valueSettled(attempt);
+      if (!state.known().hasMember(next.primary())) {
+        output.send(next.primary(), new Propose(state.known(), attempt.ballot(), next));
+      }
     } else {
       propose(next, nowNanos);
     }
+  }
+
+  /**
+   * Whether this node has accepted that the primary hands over to another node, and has promised
+   * nothing since.
+   */
+  public boolean isHeir(NodeId node) {
+    Accepted accepted = state.accepted();
+    return accepted != null
+        && accepted.ballot().round() == 0
+        && accepted.ballot().equals(state.promised())
+        && accepted.value().primary().equals(node)
+        && !state.known().primary().equals(node);
   }
 
   /**

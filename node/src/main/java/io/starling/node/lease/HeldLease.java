@@ -17,6 +17,11 @@ import java.util.List;
  * somebody else had waited for the end of its lease. One that does not know the new epoch yet, or
  * forgets it in a crash, finds the same primary in the one before. Across an epoch of another
  * primary nothing counts on: that one is promised whatever it asks for.
+ *
+ * <p><b>So does what was lent to an heir,</b> in the epoch that makes it the primary. A lender that
+ * knew no more than the epoch before had promised nothing about the one after; and from then on it
+ * keeps the same word. All that the old primary can be promised meanwhile is about the epoch that
+ * is decided by now.
  */
 public final class HeldLease {
   private final List<NodeId> others;
@@ -37,7 +42,7 @@ public final class HeldLease {
   }
 
   /**
-   * The same lease in the next epoch, which has the same primary.
+   * The same lease in the next epoch, of which its holder is the primary.
    *
    * @param nextOthers its members but for the primary, whose copy is beyond suspicion
    */

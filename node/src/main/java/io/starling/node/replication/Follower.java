@@ -3,7 +3,9 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.forecast.shed.Rendezvous;
+import io.starling.gossip.agreement.AgreementMessage.Propose;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.lease.HeldLease;
 import io.starling.node.replication.ReplicaMessage.Append;
 import io.starling.node.replication.ReplicaMessage.AppendRefused;
 import io.starling.node.replication.ReplicaMessage.Appended;
@@ -66,6 +68,7 @@ final class Follower implements Role {
   private long tellAtNanos;
   private boolean owesSummary;
   private @Nullable ConfirmedReads reads;
+  private @Nullable Inheritance inheritance;
   private final @Nullable Departure departure;
 
   /**
@@ -248,7 +251,7 @@ final class Follower implements Role {
    * is taken, not even after a crash, so it waits until the epoch is on disk. What no member says
    * counts in nothing. Also said unasked to a primary that takes for equal what has become suspect.
    */
-  void summarise() {
+  private void summarise() {
     if (replica.isWedged()) {
       return;
     }
@@ -269,6 +272,38 @@ final class Follower implements Role {
                 marks.suspect() || replica.repair().isNeeded() || UndoneFlush.isHalfDone(replica),
                 copy == null ? Version.ZERO : copy.floor(),
                 copy == null ? 0 : copy.root()));
+  }
+
+  @Override
+  public void refusedToLend() {
+    summarise();
+  }
+
+  @Override
+  public void proposed(NodeId from, Propose propose) {
+    if (inheritance == null && from.equals(configuration.primary())) {
+      inheritance = Inheritance.of(propose, configuration, context);
+      if (inheritance != null) {
+        context.wantLeases(replica);
+      }
+    }
+  }
+
+  @Override
+  public List<NodeId> lendersToAsk() {
+    return inheritance == null ? List.of() : inheritance.lendersToAsk(context.nanos());
+  }
+
+  @Override
+  public void lentBy(NodeId member, long trustedUntilNanos) {
+    if (inheritance != null) {
+      inheritance.lentBy(member, trustedUntilNanos);
+    }
+  }
+
+  @Override
+  public @Nullable HeldLease leaseFor(Configuration next) {
+    return inheritance == null ? null : inheritance.leaseFor(next);
   }
 
   /** What was held back until then can be said, and taken. */

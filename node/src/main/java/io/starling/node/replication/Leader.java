@@ -1,7 +1,6 @@
 package io.starling.node.replication;
 
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.gossip.agreement.AgreementMessage.Decided;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.Reply;
@@ -114,18 +113,16 @@ final class Leader implements Role {
     return new Leader(replica, context, lease, /* succeeds= */ false);
   }
 
-  /**
-   * The primary of an epoch that the one before it has handed over, perhaps to itself: then it has
-   * leases already. The members hear of the epoch before they are asked for leases in it.
-   */
-  static Leader successor(Replica replica, ReplicaContext context) {
-    Configuration configuration = replica.configuration();
-    List<NodeId> others = configuration.othersThan(context.self());
-    others.forEach(member -> context.output().send(member, new Decided(configuration)));
-    context.wantLeases(replica);
-    HeldLease none = new HeldLease(others, true);
-    HeldLease lease = replica.leader().map(it -> it.lease.inNextEpoch(others)).orElse(none);
-    return new Leader(replica, context, lease, /* succeeds= */ true);
+  /** The primary of an epoch that the one before it has handed over, perhaps to itself. */
+  static Leader successor(Replica replica, ReplicaContext context, HeldLease lease) {
+    Leader successor = new Leader(replica, context, lease, /* succeeds= */ true);
+    successor.sync.letClientsGoFirst();
+    return successor;
+  }
+
+  @Override
+  public HeldLease leaseFor(Configuration next) {
+    return lease;
   }
 
   boolean isOpen() {

@@ -34,6 +34,9 @@ final class LeaderSync {
   /** Who had no room a moment ago has none now: to begin again would ship the same once more. */
   private static final Duration FULL_PAUSE = Duration.ofSeconds(10);
 
+  /** Of a lease: in that time those who have waited for a hand-over have their answers. */
+  private static final int CLIENTS_FIRST_PART = 32;
+
   private final Replica replica;
   private final ReplicaContext context;
   private final Recipients recipients;
@@ -64,6 +67,15 @@ final class LeaderSync {
     this.pending = pending;
     this.marker = marker;
     this.compareAtNanos = context.nanos() + context.random().nextLong(compareInterval());
+  }
+
+  /**
+   * Makes nobody equal for a moment: that takes a sync of the journal on each member, and all of
+   * them have what was acknowledged or are not needed for it.
+   */
+  void letClientsGoFirst() {
+    long moment = context.settings().lease().grantedNanos() / CLIENTS_FIRST_PART;
+    recipients.all().forEach(recipient -> pause(recipient, Duration.ofNanos(moment)));
   }
 
   void tick() {

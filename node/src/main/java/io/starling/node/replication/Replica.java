@@ -108,6 +108,9 @@ public final class Replica {
   /** Takes a message about the chain of configurations. */
   public void receive(NodeId from, AgreementMessage message) {
     chain.receive(from, message, context.nanos());
+    if (message instanceof AgreementMessage.Propose propose) {
+      role.proposed(from, propose);
+    }
   }
 
   /** Takes a message of another replica. */
@@ -142,29 +145,15 @@ public final class Replica {
     chain.learn(decided);
   }
 
-  /**
-   * Lends the segment to a primary that asks for it, if it is the primary of the known epoch and
-   * nothing about the next one has been promised.
-   */
+  /** Lends the segment to a node that asks for it in an epoch, if it may: see {@link Lending}. */
   public boolean lend(NodeId asker, long epoch) {
-    Configuration known = configuration();
-    if (epoch < known.epoch()) {
-      context.output().send(asker, new AgreementMessage.Decided(known));
-    }
-    boolean mayLend =
-        epoch == known.epoch() && asker.equals(known.primary()) && isMember() && !chain.isWedged();
-    boolean lends = mayLend && isEpochDurable() && !marks().suspect();
-    if (lends) {
-      context.granted().grant(segment, context.nanos());
-    } else if (mayLend && role instanceof Follower follower) {
-      follower.summarise();
-    }
-    return lends;
+    return Lending.lend(this, context, asker, epoch);
   }
 
-  /** A member has lent this node the segment. */
+  /** A member has lent this node the segment; its answer may come after a hand-over. */
   public void lentBy(NodeId member, long epoch, long trustedUntilNanos) {
-    if (epoch == configuration().epoch()) {
+    long known = configuration().epoch();
+    if (epoch == known || (epoch + 1 == known && isPrimary() && chain.isHandedOver())) {
       role.lentBy(member, trustedUntilNanos);
     }
   }
@@ -252,6 +241,10 @@ public final class Replica {
   /** The own copy; null if this node holds none. */
   public @Nullable SegmentCopy copy() {
     return copy;
+  }
+
+  Role role() {
+    return role;
   }
 
   /** The primary's role, if this node has it. */

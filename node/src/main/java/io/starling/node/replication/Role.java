@@ -1,5 +1,8 @@
 package io.starling.node.replication;
 
+import io.starling.gossip.agreement.AgreementMessage.Propose;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.lease.HeldLease;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,17 @@ sealed interface Role permits Follower, Opening, Leader {
 
   /** A member has lent this node the segment until then, on this node's clock. */
   default void lentBy(NodeId member, long trustedUntilNanos) {}
+
+  /** What this node holds of leases that count in the next epoch; null if nothing. */
+  default @Nullable HeldLease leaseFor(Configuration next) {
+    return null;
+  }
+
+  /** The primary has asked for a lease, and the copy or the disk is not fit for that. */
+  default void refusedToLend() {}
+
+  /** A configuration is put to the vote. */
+  default void proposed(NodeId from, Propose propose) {}
 
   /** It is on disk that this epoch is known, or was accepted. */
   default void epochBecameDurable() {}

@@ -1,9 +1,12 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Accepted;
+import io.starling.gossip.agreement.AgreementMessage.Decided;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.lease.HeldLease;
 import io.starling.node.replication.ReplicaMessage.NowOpen;
 import io.starling.storage.id.NodeId;
+import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li><i>A majority takes no more writes of older epochs:</i> there are none. Nor does anybody
  *       else lead: the leases without which nothing is evaluated come only from members that are
- *       bound to the epoch, or that have lent the segment to the same primary in the one before
- *       ({@link io.starling.node.lease.HeldLease}).
+ *       bound to the epoch, or that have lent the segment to this node in the one before ({@link
+ *       HeldLease}).
  *   <li><i>A majority has the epoch as its base,</i> so that leftovers of older ones, which were
  *       never acknowledged, are told from what was (I5): the epoch before has left none. Whoever
  *       merges next takes the two for one: its highest base is that of the last epoch that was
@@ -81,8 +84,18 @@ final class Succession {
             && !replica.repair().isNeeded()
             && !replica.ownCopy().needsStoring();
     return replica.chain().isHandedOver() && isWhole
-        ? Leader.successor(replica, context)
+        ? succeed(known)
         : new Opening(replica, context);
+  }
+
+  /** The members hear of the epoch before they are asked for leases in it, or sent its writes. */
+  private Leader succeed(Configuration known) {
+    List<NodeId> others = known.othersThan(context.self());
+    others.forEach(member -> context.output().send(member, new Decided(known)));
+    context.wantLeases(replica);
+    HeldLease held = replica.role().leaseFor(known);
+    HeldLease lease = held == null ? new HeldLease(others, true) : held.inNextEpoch(others);
+    return Leader.successor(replica, context, lease);
   }
 
   /** The role after something went wrong with the copy. */

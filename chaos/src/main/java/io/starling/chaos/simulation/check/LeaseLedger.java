@@ -1,6 +1,7 @@
 package io.starling.chaos.simulation.check;
 
 import io.starling.storage.id.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -18,40 +19,70 @@ public final class LeaseLedger {
     }
   }
 
-  private record Lease(long epoch, NodeId primary, BooleanSupplier isCounted) {}
+  private record Lease(long epoch, NodeId primary, BooleanSupplier isCounted) {
+    Lease inNextEpoch() {
+      return new Lease(epoch + 1, primary, isCounted);
+    }
+
+    boolean outlasts(Lease other) {
+      return epoch > other.epoch || (epoch == other.epoch && !other.isCounted.getAsBoolean());
+    }
+
+    @Override
+    public String toString() {
+      return primary + " counts its lease in epoch " + epoch;
+    }
+  }
 
   private record Promised(long epoch, NodeId proposer) {}
 
   private final TreeMap<Place, Lease> leases = new TreeMap<>();
+
+  /** Lent to another than the primary: they count from when that one leads the next epoch. */
+  private final TreeMap<Place, Lease> ofHeirs = new TreeMap<>();
+
   private final TreeMap<Place, Promised> promises = new TreeMap<>();
+  private final TreeMap<Integer, TreeMap<Long, NodeId>> primaries = new TreeMap<>();
 
   /**
-   * A primary has received a lease.
+   * A primary, or its heir, has received a lease; perhaps when it leads the next epoch already.
    *
-   * @param isCounted whether, at the time of the call, the primary may still count it
+   * @param isCounted whether, at the time of the call, the holder may still count it
    */
   public void lent(
-      int segment, long epoch, NodeId lender, NodeId primary, BooleanSupplier isCounted) {
+      int segment, long epoch, NodeId lender, NodeId holder, BooleanSupplier isCounted) {
     Place place = new Place(segment, lender);
-    Lease lease = new Lease(epoch, primary, isCounted);
-    leases.merge(place, lease, (known, late) -> late.epoch < known.epoch ? known : late);
-    check(place, lease);
-  }
-
-  /** A primary has come to an epoch: if it led the one before, its leases count on. */
-  public void leads(int segment, long epoch, NodeId primary) {
-    for (Map.Entry<Place, Lease> each : leases.entrySet()) {
-      Lease lease = each.getValue();
-      if (each.getKey().segment == segment
-          && lease.epoch + 1 == epoch
-          && lease.primary.equals(primary)) {
-        each.setValue(new Lease(epoch, primary, lease.isCounted));
-        check(each.getKey(), each.getValue());
-      }
+    Lease lease = new Lease(epoch, holder, isCounted);
+    if (holder.equals(primariesOf(segment).get(epoch + 1))) {
+      counts(place, lease.inNextEpoch());
+    } else if (holder.equals(primariesOf(segment).getOrDefault(epoch, holder))) {
+      counts(place, lease);
+    } else {
+      ofHeirs.put(place, lease);
     }
   }
 
-  private void check(Place place, Lease lease) {
+  /** A primary has come to an epoch: what it was lent in the one before counts on. */
+  public void leads(int segment, long epoch, NodeId primary) {
+    primariesOf(segment).put(epoch, primary);
+    for (TreeMap<Place, Lease> held : List.of(new TreeMap<>(leases), ofHeirs)) {
+      held.forEach(
+          (place, lease) -> {
+            if (place.segment == segment
+                && lease.epoch + 1 == epoch
+                && lease.primary.equals(primary)) {
+              counts(place, lease.inNextEpoch());
+            }
+          });
+    }
+  }
+
+  private Map<Long, NodeId> primariesOf(int segment) {
+    return primaries.computeIfAbsent(segment, unused -> new TreeMap<>());
+  }
+
+  private void counts(Place place, Lease lease) {
+    leases.merge(place, lease, (known, late) -> known.outlasts(late) ? known : late);
     Promised promised = promises.get(place);
     if (promised != null) {
       check(place, lease, promised);

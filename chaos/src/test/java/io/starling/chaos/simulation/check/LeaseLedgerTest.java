@@ -11,11 +11,13 @@ class LeaseLedgerTest {
   private static final NodeId PRIMARY = new NodeId(0, 1);
   private static final NodeId LENDER = new NodeId(0, 2);
   private static final NodeId OTHER = new NodeId(0, 3);
+  private static final NodeId HEIR = new NodeId(0, 4);
 
   private final LeaseLedger ledger = new LeaseLedger();
   private boolean counted = true;
 
   LeaseLedgerTest() {
+    ledger.leads(SEGMENT, 4, PRIMARY);
     ledger.lent(SEGMENT, 4, LENDER, PRIMARY, () -> counted);
   }
 
@@ -41,7 +43,24 @@ class LeaseLedgerTest {
   }
 
   @Test
+  void whatAnHeirIsLentBindsFromTheEpochThatItLeads() {
+    ledger.lent(SEGMENT, 4, LENDER, HEIR, () -> true);
+    ledger.promised(SEGMENT, 5, LENDER, PRIMARY);
+    assertCaught(5);
+    ledger.leads(SEGMENT, 5, HEIR);
+    assertCaught(6);
+  }
+
+  @Test
+  void alsoIfItComesWhenThatEpochHasBegun() {
+    ledger.leads(SEGMENT, 5, HEIR);
+    ledger.lent(SEGMENT, 4, LENDER, HEIR, () -> true);
+    assertCaught(6);
+  }
+
+  @Test
   void anotherPrimaryTakesNoLeasesOver() {
+    ledger.lent(SEGMENT, 4, LENDER, HEIR, () -> true);
     ledger.leads(SEGMENT, 5, OTHER);
     ledger.promised(SEGMENT, 6, LENDER, OTHER);
   }
