@@ -21,7 +21,6 @@ final class ValueParts {
   private final PartRecords records = new PartRecords();
   private final byte[] keyBytes = new byte[PartRecords.KEY_LENGTH];
   private final byte[] checksum = new byte[PartRecords.CHECKSUM_LENGTH];
-  private final HeapBytes part = new HeapBytes();
   private long nextId = 1;
 
   ValueParts(ChronicleTable table) {
@@ -60,6 +59,8 @@ final class ValueParts {
    */
   long write(byte[] value) {
     long id = nextId++;
+    // No field: it refers to the value, and each segment would keep its last one on the heap.
+    HeapBytes part = new HeapBytes();
     try {
       for (int at = 0; at < value.length; at += PART_LENGTH) {
         int length = Math.min(PART_LENGTH, value.length - at);

@@ -16,6 +16,7 @@ import io.starling.storage.segment.StoreOpening.Quarantined;
 import io.starling.storage.segment.StoreOpening.Recovered;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.ref.WeakReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,6 +49,19 @@ final class ChronicleSegmentStoreTest {
     Entry entry = value(1, Entry.VALUE_LENGTH_MAX);
     store.put(key, entry);
     assertEquals(entry, store.get(key));
+  }
+
+  @Test
+  void keepsNoLargeValueOnTheHeap() {
+    openNew();
+    WeakReference<byte[]> stored = put(value(1, 500_000));
+    System.gc();
+    assertTrue(stored.refersTo(null), "one for each segment is more than the heap has");
+  }
+
+  private WeakReference<byte[]> put(Entry entry) {
+    store.put(Key.of("large"), entry);
+    return new WeakReference<>(entry.value());
   }
 
   @Test
