@@ -30,6 +30,12 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
   private static final int GROWTH_PERCENT_MIN = 130;
   private static final int GROWTH_PERCENT_STEP = 3;
 
+  /** To grow costs such a table more for its file than for its entries: it takes larger steps. */
+  private static final int SMALL_BYTES_MAX = 192 << 10;
+
+  private static final int SMALL_GROWTH_PERCENT_MIN = 150;
+  private static final int SMALL_GROWTH_PERCENT_STEP = 20;
+
   /** Odd, for a loop has every second or fourth segment. */
   private static final int GROWTH_STEPS = 7;
 
@@ -92,7 +98,7 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
   /**
    * The shape for what is stored now and a third to half as much again, so that an entry is moved
    * two or three times in the life of a table, and at most a third of a file is empty after it
-   * grew.
+   * grew; but for small ones.
    *
    * @param segment says how much more. Segments fill at the same pace, and with the same steps
    *     hundreds of them would be copied in the same second, by the one loop that they share
@@ -102,7 +108,7 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
    * @param attempt from 1; more room at each, as a slice may hold more than its share
    */
   TableShape grownFor(int segment, long entries, long chunks, int largestChunks, int attempt) {
-    int usual = GROWTH_PERCENT_MIN + GROWTH_PERCENT_STEP * (segment % GROWTH_STEPS);
+    int usual = growthPercent(segment);
     int percent = usual + 50 * (attempt - 1);
     long wantedEntries = Math.max(ENTRIES_PER_SLICE_MAX / 8, entries * percent / 100);
     int wantedSlices = slices;
@@ -118,6 +124,13 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
         wantedSlices,
         wantedPerSlice,
         rounded(Math.toIntExact(Math.max(wantedChunks, wantedPerSlice))));
+  }
+
+  private int growthPercent(int segment) {
+    int steps = segment % GROWTH_STEPS;
+    return (long) chunkSize * chunksPerSlice * slices <= SMALL_BYTES_MAX
+        ? SMALL_GROWTH_PERCENT_MIN + SMALL_GROWTH_PERCENT_STEP * steps
+        : GROWTH_PERCENT_MIN + GROWTH_PERCENT_STEP * steps;
   }
 
   /** Roughly the length of the file, never less. */

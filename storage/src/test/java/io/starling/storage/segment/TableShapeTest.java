@@ -36,7 +36,7 @@ class TableShapeTest {
   void notAllAreCopiedAtTheSameTime() {
     List<Long> all =
         IntStream.range(0, SEGMENTS).boxed().flatMap(each -> fullAt(each).stream()).toList();
-    for (long moment = 1_000; moment < 900_000; moment += moment / 100) {
+    for (long moment = 550; moment < 900_000; moment += moment / 100) {
       long from = moment;
       long together = all.stream().filter(at -> at >= from && at < from + from / 50).count();
       assertTrue(together < 0.6 * SEGMENTS, together + " at " + moment + " entries");
