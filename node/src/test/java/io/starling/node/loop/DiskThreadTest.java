@@ -44,13 +44,22 @@ class DiskThreadTest {
     private final Semaphore allowed = new Semaphore(0);
     private final AtomicInteger logSyncs = new AtomicInteger();
     private final AtomicInteger metadataSyncs = new AtomicInteger();
+    private final AtomicBoolean free = new AtomicBoolean();
     private final AtomicBoolean broken = new AtomicBoolean();
     private final AtomicInteger full = new AtomicInteger();
+
+    /** From now on no sync waits, however many there are. */
+    void runFreely() {
+      free.set(true);
+      allowed.release();
+    }
 
     @Override
     public void syncLog() {
       begun.release();
-      allowed.acquireUninterruptibly();
+      if (!free.get()) {
+        allowed.acquireUninterruptibly();
+      }
       if (broken.get()) {
         throw new IllegalStateException("the disk is broken, as the test wants it");
       }
@@ -71,7 +80,7 @@ class DiskThreadTest {
 
   @AfterEach
   void end() {
-    disk.allowed.release(1_000);
+    disk.runFreely();
     thread.close();
     var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
   }
@@ -94,7 +103,7 @@ class DiskThreadTest {
     restless.start();
     told.await();
     assertEquals(0, disk.logSyncs.get());
-    disk.allowed.release(1_000);
+    disk.runFreely();
     restless.close();
   }
 
@@ -126,7 +135,7 @@ class DiskThreadTest {
   @Test
   void theyDoOnAFullDiskAsWell() throws InterruptedException {
     DiskThread restless = new DiskThread(disk, 1, failures::add);
-    disk.allowed.release(1_000);
+    disk.runFreely();
     disk.full.set(1);
     List<String> put = new CopyOnWriteArrayList<>();
     CountDownLatch told = new CountDownLatch(2);
@@ -199,7 +208,7 @@ class DiskThreadTest {
     restless.start();
     disk.allowed.release(3);
     disk.begun.acquire(3);
-    disk.allowed.release(1_000);
+    disk.runFreely();
     restless.close();
     assertTrue(disk.logSyncs.get() >= 3);
   }
@@ -212,7 +221,7 @@ class DiskThreadTest {
           throw new AssertionError("as the test wants it");
         },
         () -> {});
-    disk.allowed.release(1_000);
+    disk.runFreely();
     thread.start();
     failed.await();
     thread.close();
@@ -225,7 +234,7 @@ class DiskThreadTest {
     disk.broken.set(true);
     thread.whenLogSynced(loop, () -> told.set(true));
     thread.whenMetadataSynced(loop, () -> {}, () -> told.set(true));
-    disk.allowed.release(1_000);
+    disk.runFreely();
     thread.start();
     failed.await();
     thread.whenLogSynced(loop, () -> told.set(true));
@@ -239,7 +248,7 @@ class DiskThreadTest {
   @Test
   void whoWaitsForMetadataOnAFullDiskIsToldWhenThereIsRoomAgain() throws InterruptedException {
     DiskThread restless = new DiskThread(disk, 1, failures::add);
-    disk.allowed.release(1_000);
+    disk.runFreely();
     disk.full.set(3);
     CountDownLatch told = new CountDownLatch(1);
     restless.whenMetadataSynced(loop, () -> {}, told::countDown);
@@ -255,7 +264,7 @@ class DiskThreadTest {
     thread.start();
     CountDownLatch told = new CountDownLatch(1);
     thread.whenLogSynced(loop, told::countDown);
-    disk.allowed.release(1_000);
+    disk.runFreely();
     thread.close();
     told.await();
     assertTrue(disk.logSyncs.get() >= 1);

@@ -121,13 +121,17 @@ class OperatorLifeTest {
       second.awaitReady(3);
       try (RealNode fourth = first.join(data.resolve("4"), more)) {
         first.await(report -> report.nodes().size() == 4);
-        dieAndComeBack(first, second, third);
+        dieAndBeForgotten(first, second, third);
         fourth.awaitReady(3);
+        try (RealNode back = second.restart()) {
+          back.awaitReady(4);
+          fourth.awaitReady(4);
+        }
       }
     }
   }
 
-  private void dieAndComeBack(RealNode first, RealNode second, RealNode third) throws Exception {
+  private void dieAndBeForgotten(RealNode first, RealNode second, RealNode third) throws Exception {
     String id = idOf(second, first);
     assertEquals(1, run(first, "Forget", id), out::toString);
     assertTrue(out.toString().contains("is there"), out::toString);
@@ -137,9 +141,6 @@ class OperatorLifeTest {
     assertTrue(out.toString().contains(id + " is forgotten"), out::toString);
     first.await(report -> report.away().isEmpty() && report.totals().underReplicated() == 0);
     third.awaitReady(3);
-    try (RealNode back = second.restart()) {
-      back.awaitReady(4);
-    }
   }
 
   @Test
