@@ -140,6 +140,7 @@ final class PeerAcceptor {
       }
       ctx.pipeline()
           .addLast(new ReadTimeoutHandler(SILENCE_MAX.toSeconds(), TimeUnit.SECONDS))
+          .addLast(new ReadingTurn())
           .addLast(new FrameReader(inbound, seal, handlers, counters));
       ctx.channel().closeFuture().addListener(closed -> listeners.disconnected(dialer.nodeId()));
       arrived.accept(dialer);

@@ -10,8 +10,11 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.IoEventLoopGroup;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -79,6 +82,33 @@ class NettyPeerTransportTest {
       }
       // The others are signs of life: one in a second.
       assertTrue(b.transport.counters().framesReceived() < 50);
+    }
+  }
+
+  @Test
+  void aLoopThatIsSlowerThanItsPeerStillRunsItsTasks() throws Exception {
+    int count = 500;
+    IoEventLoopGroup slow = EventLoops.open("test-slow", 1);
+    try (PeerNode a = PeerNode.open(loops, 1);
+        PeerNode b = PeerNode.open(slow, 2)) {
+      a.connect(b.transport.address());
+      AtomicInteger inThisTurn = new AtomicInteger();
+      AtomicInteger most = new AtomicInteger();
+      b.forEachMessage =
+          () -> {
+            most.accumulateAndGet(inThisTurn.incrementAndGet(), Math::max);
+            slow.execute(() -> inThisTurn.set(0));
+            LockSupport.parkNanos(2_000_000);
+          };
+      for (int i = 0; i < count; i++) {
+        assertTrue(a.send(b.id, Arrays.copyOf(bytes(i), 32 << 10)));
+      }
+      for (int i = 0; i < count; i++) {
+        assertArrayEquals(Arrays.copyOf(bytes(i), 32 << 10), b.nextMessage().payload());
+      }
+      assertTrue(most.get() < count / 3, most + " messages in one turn");
+    } finally {
+      slow.shutdownGracefully();
     }
   }
 

@@ -34,6 +34,10 @@ final class PeerNode implements AutoCloseable {
 
   final NodeId id;
   final NettyPeerTransport transport;
+
+  /** Run by the loop that has read a message. */
+  volatile Runnable forEachMessage = () -> {};
+
   private final BlockingQueue<Event.Message> messages = new LinkedBlockingQueue<>();
   private final BlockingQueue<Event> connections = new LinkedBlockingQueue<>();
 
@@ -43,8 +47,10 @@ final class PeerNode implements AutoCloseable {
     this.transport = NettyPeerTransport.open(loops, identity, settings, new SecureRandom());
     transport.onMessage(
         KIND,
-        (kind, from, payload) ->
-            messages.add(new Event.Message(from, ByteBufUtil.getBytes(payload))));
+        (kind, from, payload) -> {
+          forEachMessage.run();
+          messages.add(new Event.Message(from, ByteBufUtil.getBytes(payload)));
+        });
     transport.addListener(
         new PeerListener() {
           @Override
