@@ -22,6 +22,14 @@ public record DeskSettings(Duration patience, Duration detourMax, int waitingMax
   public static final DeskSettings DEFAULT =
       new DeskSettings(Duration.ofMillis(1_800), Duration.ofMillis(200), 20_000, 4 << 20);
 
+  /**
+   * How much longer the answer of a primary is awaited that is slow, but heard of. It will come,
+   * and all that could be said in its place is that nobody knows.
+   */
+  Duration overtime() {
+    return patience;
+  }
+
   /** How long later requests of a connection wait for one that may come back refused. */
   Duration doubtMax() {
     return detourMax;

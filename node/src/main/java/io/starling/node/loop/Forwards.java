@@ -17,14 +17,20 @@ import org.jspecify.annotations.Nullable;
  * back refused, and then those behind them must not have overtaken them.
  */
 final class Forwards {
-  /** A request that another node is asked to serve, until so long. */
-  record Forwarded(Attempt attempt, NodeId to, long lateAtNanos) {
-    boolean isLate(long nowNanos) {
-      return nowNanos - lateAtNanos >= 0;
+  /**
+   * A request that another node is asked to serve.
+   *
+   * @param lateAtNanos until when its answer is awaited
+   * @param overtimeNanos and for how much longer, as long as that node is heard of
+   */
+  record Forwarded(Attempt attempt, NodeId to, long lateAtNanos, long overtimeNanos) {
+    boolean isInVain(Predicate<NodeId> silent, long nowNanos) {
+      long overdue = nowNanos - lateAtNanos;
+      return overdue >= overtimeNanos || (overdue >= 0 && silent.test(to));
     }
 
     private Forwarded until(long atNanos) {
-      return isLate(atNanos) ? this : new Forwarded(attempt, to, atNanos);
+      return new Forwarded(attempt, to, atNanos - lateAtNanos < 0 ? atNanos : lateAtNanos, 0);
     }
   }
 

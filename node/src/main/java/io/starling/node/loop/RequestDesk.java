@@ -123,7 +123,7 @@ public final class RequestDesk {
     this.nextId = firstId;
     this.idStep = idStep;
     this.forwards = forwards;
-    this.refusedLines = new RefusedLines(settings.patience().toNanos());
+    this.refusedLines = new RefusedLines(settings.patience().plus(settings.overtime()).toNanos());
     this.answers = new AnswerSender(surroundings::send, settings.partBytes());
     this.forwarded = new Forwards(order, settings.doubtMax().toNanos(), surroundings::tryAgainSoon);
   }
@@ -195,7 +195,8 @@ public final class RequestDesk {
     }
     attempt.goOn(/* asFirst= */ false);
     attempt.forgetItems();
-    forwarded.add(id, new Forwarded(attempt, to, lateAtNanos));
+    long overtime = attempt.isOnDetour() ? 0 : settings.overtime().toNanos();
+    forwarded.add(id, new Forwarded(attempt, to, lateAtNanos, overtime));
     forwards.increment();
     return true;
   }
@@ -458,7 +459,9 @@ public final class RequestDesk {
   /** Looks at all: one that waited for a primary first is late before those forwarded earlier. */
   private void expireForwarded(Now now) {
     giveUpForwarded(
-        each -> each.isLate(now.monotonicNanos()), now, "its primary did not answer in time");
+        each -> each.isInVain(surroundings::isSilent, now.monotonicNanos()),
+        now,
+        "its primary did not answer in time");
   }
 
   /**

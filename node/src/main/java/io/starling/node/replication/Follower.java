@@ -384,7 +384,9 @@ final class Follower implements Role {
             now - newPrimaryUntilNanos);
     // To a node that has just started, those who serve have yet to find the way.
     silentFor = Math.min(silentFor, now - context.startedAtNanos() - patienceNanos());
-    return silentFor > takeOverDelayNanos + (isFit() ? 0 : patienceNanos());
+    long delay = takeOverDelayNanos + (isFit() ? 0 : patienceNanos());
+    return silentFor > delay
+        && silentFor > delay + context.stalls().graceNanos(configuration.primary(), now);
   }
 
   private boolean isFit() {

@@ -23,6 +23,11 @@ public final class PeerLiveness {
     heardNanos.put(peer, nowNanos);
   }
 
+  /** This loop has stood still for so long, until now: that was not the silence of its peers. */
+  public void stoodStill(long nanos, long nowNanos) {
+    heardNanos.replaceAll((peer, heard) -> heard + Math.min(nanos, nowNanos - heard));
+  }
+
   /** The connection to this peer broke. */
   public void lost(NodeId peer) {
     heardNanos.remove(peer);

@@ -35,6 +35,7 @@ public final class ReplicaContext {
   private final RandomGenerator random;
   private final GrantedLeases granted;
   private final PeerLiveness peers;
+  private final PeerStalls stalls;
   private final LoopRoom room;
   private final AcceptedLosses losses = new AcceptedLosses();
   private final HotKeys hotKeys = new HotKeys();
@@ -73,6 +74,7 @@ public final class ReplicaContext {
     this.startedAtNanos = start.monotonicNanos();
     this.standBackUntilNanos = start.monotonicNanos();
     this.peers = new PeerLiveness(settings.lease().grantedNanos());
+    this.stalls = new PeerStalls(settings.lease());
     this.permits = new SyncPermits(settings.syncsMax());
     this.loadTurns = new LoadTurns(settings.loads());
     this.moveBudget =
@@ -106,6 +108,11 @@ public final class ReplicaContext {
   /** When this loop last heard from whom. */
   public PeerLiveness peers() {
     return peers;
+  }
+
+  /** Who has lately been slow. */
+  public PeerStalls stalls() {
+    return stalls;
   }
 
   /** What this loop has lent. */

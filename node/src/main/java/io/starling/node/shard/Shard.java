@@ -155,9 +155,14 @@ public final class Shard {
   }
 
   private void lent(NodeId lender, LeaseAnswer answer) {
+    long now = context.now().monotonicNanos();
     leaseRequests
-        .tookNanos(lender, answer, context.now().monotonicNanos())
-        .ifPresent(nanos -> roundTrips.took(lender, nanos));
+        .tookNanos(lender, answer, now)
+        .ifPresent(
+            nanos -> {
+              roundTrips.took(lender, nanos);
+              context.stalls().answered(lender, nanos, now);
+            });
     leaseRequests.answered(
         lender,
         answer,
@@ -173,6 +178,7 @@ public final class Shard {
   public void disconnected(NodeId peer, Now now) {
     context.step(now);
     context.peers().lost(peer);
+    context.stalls().lost(peer);
     leaseRequests.disconnected(peer);
     roundTrips.forget(peer);
     learnedLists.forget(peer);
@@ -185,6 +191,7 @@ public final class Shard {
   }
 
   private void lend(NodeId asker, long nonce, List<SegmentEpoch> list) {
+    context.stalls().asked(asker, context.now().monotonicNanos());
     List<Integer> refused = new ArrayList<>();
     boolean concerned = false;
     for (SegmentEpoch asked : list) {
@@ -307,6 +314,7 @@ public final class Shard {
     tickedAtNanos = now.monotonicNanos();
     if (late > context.settings().lease().grantedNanos() / TICKS_LATE_DIVISOR) {
       context.standBack();
+      context.peers().stoodStill(late, now.monotonicNanos());
     }
     try {
       context.tick(replicas.all());
