@@ -195,52 +195,6 @@ class RequestDeskTest {
   }
 
   @Test
-  void aWriteWhosePrimaryDoesNotAnswerIsUnknown() {
-    List<String> told = serve("SET k v");
-    surroundings.silent = true;
-    pass(PATIENCE);
-    assertEquals(List.of("UNKNOWN"), told);
-    desk.answered(new Answer(100, Reply.OK), now());
-    assertEquals(List.of("UNKNOWN"), told);
-  }
-
-  @Test
-  void aPrimaryThatIsHeardOfIsWaitedForTwiceAsLong() {
-    List<String> first = serve("SET k v");
-    List<String> second = serve("SET l v");
-    pass(PATIENCE.multipliedBy(2).minusNanos(1));
-    desk.answered(new Answer(surroundings.forward(0).id(), Reply.OK), now());
-    assertEquals(List.of("answered"), first);
-    assertEquals(List.of(), second);
-    pass(Duration.ofNanos(1));
-    assertEquals(List.of("UNKNOWN"), second);
-  }
-
-  @Test
-  void oneThatWaitedBeforeItWasForwardedIsGivenUpInItsOwnTime() {
-    surroundings.silent = true;
-    surroundings.linked = false;
-    List<String> early = serve("SET k 1");
-    nowNanos += PATIENCE.toNanos() / 2;
-    surroundings.linked = true;
-    List<String> late = serve("SET k 2");
-    pass(Duration.ZERO);
-    assertEquals(2, surroundings.sent.size());
-    pass(PATIENCE.dividedBy(2));
-    assertEquals(List.of("UNKNOWN"), early);
-    assertEquals(List.of(), late);
-    assertEquals(1, desk.outstanding());
-  }
-
-  @Test
-  void aReadWhosePrimaryDoesNotAnswerWasCertainlyNotApplied() {
-    surroundings.silent = true;
-    List<String> told = serve("GET k");
-    pass(PATIENCE);
-    assertEquals(List.of("CLUSTERDOWN"), told);
-  }
-
-  @Test
   void aLostConnectionMakesAWriteUnknownAndAReadTryAgain() {
     List<String> write = serve("SET k v");
     List<String> read = serve("GET k");

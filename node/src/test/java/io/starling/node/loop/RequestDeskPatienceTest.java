@@ -1,0 +1,93 @@
+package io.starling.node.loop;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.starling.node.command.Reply;
+import io.starling.node.metrics.LoopCounter;
+import io.starling.node.replication.Now;
+import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.SegmentRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** For how long the answer to a forwarded request is awaited. */
+class RequestDeskPatienceTest {
+  private static final Duration PATIENCE = DeskSettings.DEFAULT.patience();
+
+  private final FakeSurroundings surroundings = new FakeSurroundings();
+  private final RequestDesk desk =
+      new RequestDesk(surroundings, DeskSettings.DEFAULT, 100, 4, new LoopCounter());
+  private long nowNanos = -50;
+
+  private Now now() {
+    return new Now(nowNanos, 0);
+  }
+
+  private List<String> serve(String command) {
+    List<byte[]> words =
+        Arrays.stream(command.split(" ")).map(word -> word.getBytes(US_ASCII)).toList();
+    List<String> told = new ArrayList<>();
+    desk.serve(new SegmentRequest(7, words, Levels.DEFAULT), reply -> told.add(text(reply)), now());
+    return told;
+  }
+
+  private static String text(Reply reply) {
+    return reply instanceof Reply.Failure failure ? failure.code().name() : "answered";
+  }
+
+  private void pass(Duration time) {
+    nowNanos += time.toNanos();
+    desk.tick(now());
+  }
+
+  @Test
+  void aWriteWhosePrimaryDoesNotAnswerIsUnknown() {
+    List<String> told = serve("SET k v");
+    surroundings.silent = true;
+    pass(PATIENCE);
+    assertEquals(List.of("UNKNOWN"), told);
+    desk.answered(new Answer(100, Reply.OK), now());
+    assertEquals(List.of("UNKNOWN"), told);
+  }
+
+  @Test
+  void aPrimaryThatIsHeardOfIsWaitedForTwiceAsLong() {
+    List<String> first = serve("SET k v");
+    List<String> second = serve("SET l v");
+    pass(PATIENCE.multipliedBy(2).minusNanos(1));
+    desk.answered(new Answer(surroundings.forward(0).id(), Reply.OK), now());
+    assertEquals(List.of("answered"), first);
+    assertEquals(List.of(), second);
+    pass(Duration.ofNanos(1));
+    assertEquals(List.of("UNKNOWN"), second);
+  }
+
+  @Test
+  void oneThatWaitedBeforeItWasForwardedIsGivenUpInItsOwnTime() {
+    surroundings.silent = true;
+    surroundings.linked = false;
+    List<String> early = serve("SET k 1");
+    nowNanos += PATIENCE.toNanos() / 2;
+    surroundings.linked = true;
+    List<String> late = serve("SET k 2");
+    pass(Duration.ZERO);
+    assertEquals(2, surroundings.sent.size());
+    pass(PATIENCE.dividedBy(2));
+    assertEquals(List.of("UNKNOWN"), early);
+    assertEquals(List.of(), late);
+    assertEquals(1, desk.outstanding());
+  }
+
+  @Test
+  void aReadWhosePrimaryDoesNotAnswerWasCertainlyNotApplied() {
+    surroundings.silent = true;
+    List<String> told = serve("GET k");
+    pass(PATIENCE);
+    assertEquals(List.of("CLUSTERDOWN"), told);
+  }
+}
