@@ -77,6 +77,8 @@ class PeerStallsTest {
     assertEquals(0, stalls.graceNanos(peer, 0));
     stalls.answered(peer, millis(250), 0);
     assertEquals(millis(300), stalls.graceNanos(peer, 0));
+    stalls.answered(peer, millis(1_200), 0);
+    assertEquals(millis(750), stalls.graceNanos(peer, 0));
   }
 
   @Test
