@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * was synced. When the machine stops during a sync, any of its pages may be missing: what is not
  * whole behind the last mark was promised to nobody. What is not whole before a mark is damage.
  *
+ * <p>Behind the last record lie zeros, written ahead. A sync that makes a file longer waits for the
+ * journal of the file system as well, and takes several times as long; a segment that changes hands
+ * is served by nobody meanwhile.
+ *
  * <p>Thread rule: as {@link MetadataStore}; one sync at a time.
  */
 public final class FileMetadataStore implements MetadataStore {
@@ -36,6 +40,9 @@ public final class FileMetadataStore implements MetadataStore {
 
   /** With less than this free, a write that failed is taken to have failed for want of room. */
   private static final long ROOM_BYTES_MIN = 1 << 20;
+
+  /** Zeros that are written ahead at a time: some hundreds of syncs. */
+  private static final int AHEAD_BYTES = 64 << 10;
 
   private static final MetadataRecord MARK = new MetadataRecord("", new byte[0]);
 
@@ -49,6 +56,10 @@ public final class FileMetadataStore implements MetadataStore {
 
   private FileChannel file;
   private long liveLength;
+
+  /** How far the file is known to reach, zeros included. */
+  private long reach;
+
   private @Nullable IOException failure;
 
   private FileMetadataStore(Path directory, FileChannel file) {
@@ -170,6 +181,7 @@ public final class FileMetadataStore implements MetadataStore {
         throw failure;
       }
       append(changed);
+      writeAhead();
       file.force(false);
       if (file.position() > Math.max(REWRITE_LENGTH_MIN, REWRITE_RATIO * liveLength)) {
         rewriteIfRoom();
@@ -193,11 +205,29 @@ public final class FileMetadataStore implements MetadataStore {
       }
       file.truncate(end);
       file.position(end);
+      reach = end;
       synchronized (lock) {
         changed.forEach(unwritten::putIfAbsent);
       }
       throw new StoreFullException("no room for metadata: " + e.getMessage());
     }
+  }
+
+  /** Where there is no room for that, records get what is left. */
+  private void writeAhead() throws IOException {
+    long end = file.position();
+    if (end < reach) {
+      return;
+    }
+    try {
+      writeFully(file, ByteBuffer.allocate(AHEAD_BYTES));
+    } catch (IOException e) {
+      if (!isForWantOfRoom(e)) {
+        throw e;
+      }
+    }
+    reach = file.position();
+    file.position(end);
   }
 
   /**
@@ -228,6 +258,7 @@ public final class FileMetadataStore implements MetadataStore {
     DurableFiles.forceNames(directory);
     file.close();
     file = next;
+    reach = next.position();
   }
 
   private FileChannel writtenAnew() throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -71,7 +72,7 @@ final class FileMetadataStoreTest {
       put(store, "a", "second");
       store.sync();
     }
-    byte[] whole = Files.readAllBytes(file());
+    byte[] whole = records();
     int zeros = 5;
     for (int length = whole.length / 2; length < whole.length; length++) {
       Files.write(file(), Arrays.copyOf(whole, length));
@@ -94,7 +95,7 @@ final class FileMetadataStoreTest {
         store.sync();
       }
     }
-    byte[] content = Files.readAllBytes(file());
+    byte[] content = records();
     content[content.length / 3 + 10] ^= 1;
     Files.write(file(), content);
     var refusal =
@@ -122,13 +123,14 @@ final class FileMetadataStoreTest {
       putMany(store, "old");
       store.sync();
     }
-    int synced = (int) Files.size(file());
+    int synced = records().length;
     try (FileMetadataStore store = FileMetadataStore.open(directory)) {
       putMany(store, "new");
       store.sync();
     }
     byte[] whole = Files.readAllBytes(file());
-    for (int lost = synced / PAGE * PAGE; lost < whole.length; lost += PAGE) {
+    int end = records().length;
+    for (int lost = synced / PAGE * PAGE; lost < end; lost += PAGE) {
       byte[] content = whole.clone();
       Arrays.fill(content, Math.max(synced, lost), Math.min(lost + PAGE, content.length), (byte) 0);
       Files.write(file(), content);
@@ -165,6 +167,38 @@ final class FileMetadataStoreTest {
       assertArrayEquals(value, store.get("large"));
       assertEquals("kept", get(store, "other"));
     }
+  }
+
+  @Test
+  void fewSyncsMakeTheFileLongerAlsoAfterItWasWrittenAnew() throws IOException {
+    int syncs = 300;
+    int grown = 0;
+    try (FileMetadataStore store = FileMetadataStore.open(directory)) {
+      for (int i = 0; i < syncs; i++) {
+        long before = Files.size(file());
+        store.put("a", new byte[5_000]);
+        put(store, "b", "sync " + i);
+        store.sync();
+        grown += Files.size(file()) > before ? 1 : 0;
+      }
+    }
+    assertTrue(grown < syncs / 10, grown + " of " + syncs);
+    assertTrue(Files.size(file()) < syncs * 5_000 / 2, "it was not written anew");
+    try (FileMetadataStore store = FileMetadataStore.open(directory)) {
+      assertEquals("sync " + (syncs - 1), get(store, "b"));
+    }
+  }
+
+  /** The file without the zeros that were written ahead. */
+  private byte[] records() throws IOException {
+    ByteBuffer content = ByteBuffer.wrap(Files.readAllBytes(file()));
+    int end = 0;
+    for (var record = MetadataRecord.read(content, end);
+        record != null;
+        record = MetadataRecord.read(content, end)) {
+      end += record.length();
+    }
+    return Arrays.copyOf(content.array(), end);
   }
 
   private Path file() {
