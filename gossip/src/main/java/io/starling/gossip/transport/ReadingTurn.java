@@ -1,8 +1,8 @@
 package io.starling.gossip.transport;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 
@@ -14,16 +14,30 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>To stop reading is not enough: a read that finds the shared buffers used up is begun again
  * whatever was asked. What still comes, about what the sockets held, is put aside, and taken in
- * later turns before anything more is read.
+ * later turns before anything more is read. Beyond a bound the oldest of it is taken at once: a
+ * loop that is late is better than one without memory.
  */
 final class ReadingTurn extends ChannelInboundHandlerAdapter {
   /** A small part of a lease, and far more than a turn takes as a rule. */
   private static final long NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private final ArrayDeque<Object> aside = new ArrayDeque<>();
+  /** More than the sockets of both ends hold, as Linux sizes them. */
+  private static final long ASIDE_BYTES_MAX = 48 << 20;
+
+  private final ArrayDeque<ByteBuf> aside = new ArrayDeque<>();
+  private final long asideBytesMax;
+  private long asideBytes;
   private boolean underWay;
   private boolean rests;
   private long beganAtNanos;
+
+  ReadingTurn() {
+    this(ASIDE_BYTES_MAX);
+  }
+
+  ReadingTurn(long asideBytesMax) {
+    this.asideBytesMax = asideBytesMax;
+  }
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object bytes) {
@@ -37,10 +51,24 @@ final class ReadingTurn extends ChannelInboundHandlerAdapter {
       goOnLater(ctx);
     }
     if (rests) {
-      aside.addLast(bytes);
+      putAside(ctx, (ByteBuf) bytes);
     } else {
       ctx.fireChannelRead(bytes);
     }
+  }
+
+  private void putAside(ChannelHandlerContext ctx, ByteBuf bytes) {
+    aside.addLast(bytes);
+    asideBytes += bytes.readableBytes();
+    while (asideBytes > asideBytesMax) {
+      takeOldest(ctx);
+    }
+  }
+
+  private void takeOldest(ChannelHandlerContext ctx) {
+    ByteBuf oldest = aside.removeFirst();
+    asideBytes -= oldest.readableBytes();
+    ctx.fireChannelRead(oldest);
   }
 
   /** Unlike one that is executed, a task that is scheduled does not get into tasks under way. */
@@ -51,7 +79,7 @@ final class ReadingTurn extends ChannelInboundHandlerAdapter {
   private void goOn(ChannelHandlerContext ctx) {
     beganAtNanos = nanos(ctx);
     while (!aside.isEmpty()) {
-      ctx.fireChannelRead(aside.removeFirst());
+      takeOldest(ctx);
       if (isOver(ctx)) {
         goOnLater(ctx);
         return;
@@ -71,7 +99,8 @@ final class ReadingTurn extends ChannelInboundHandlerAdapter {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext ctx) {
-    aside.forEach(ReferenceCountUtil::release);
+    aside.forEach(ByteBuf::release);
     aside.clear();
+    asideBytes = 0;
   }
 }
