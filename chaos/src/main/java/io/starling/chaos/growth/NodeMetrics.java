@@ -10,6 +10,12 @@ import java.util.TreeMap;
 final class NodeMetrics {
   private static final int NODES = 4;
 
+  /** To tell all metrics twenty times a second would take much of what a new process can do. */
+  private static final String FILLING =
+      "/metrics?name%5B%5D=starling_nodes_present"
+          + "&name%5B%5D=starling_copies_keys"
+          + "&name%5B%5D=starling_copies";
+
   private final ServerUnderTest node;
 
   NodeMetrics(ServerUnderTest node) {
@@ -18,7 +24,8 @@ final class NodeMetrics {
 
   /** What it holds; nothing as long as it does not answer. */
   Look look() {
-    Map<String, Double> all = all();
+    Map<String, Double> all =
+        HttpProbe.get(StarlingNode.admin(node), FILLING).map(NodeMetrics::parse).orElse(Map.of());
     if (all.isEmpty()) {
       return Look.NOTHING;
     }
@@ -27,13 +34,6 @@ final class NodeMetrics {
         (long) value(all, "starling_copies_keys"),
         (long) value(all, "starling_copies"),
         /* calm= */ true);
-  }
-
-  /** The metrics that have no labels, by name. */
-  Map<String, Double> all() {
-    return HttpProbe.get(StarlingNode.admin(node), "/metrics")
-        .map(NodeMetrics::parse)
-        .orElse(Map.of());
   }
 
   private static double value(Map<String, Double> all, String name) {

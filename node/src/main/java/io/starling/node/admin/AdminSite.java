@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.node.admin.AdminAction.Outcome;
 import io.starling.node.metrics.PrometheusText;
 import java.util.List;
@@ -33,7 +34,7 @@ final class AdminSite {
     return switch (request.path()) {
       case HEALTH -> reads(request) ? AdminResponse.text(200, "alive") : wrongVerb();
       case "/readyz" -> reads(request) ? readiness() : wrongVerb();
-      case "/metrics" -> reads(request) ? metrics() : wrongVerb();
+      case "/metrics" -> reads(request) ? metrics(request.query()) : wrongVerb();
       case "/api/status" -> reads(request) ? status(request.query()) : wrongVerb();
       case "/api/scale" -> reads(request) ? scale() : wrongVerb();
       default -> routeToAction(request);
@@ -55,8 +56,16 @@ final class AdminSite {
         : AdminResponse.text(503, String.join("\n", obstacles));
   }
 
-  private AdminResponse metrics() {
-    return AdminResponse.metrics(PrometheusText.of(ports.metrics()));
+  /** All, or those named by {@code name[]}, as with the clients of Prometheus. */
+  private AdminResponse metrics(String query) {
+    List<String> names;
+    try {
+      names = new QueryStringDecoder(query, /* hasPath= */ false).parameters().get("name[]");
+    } catch (IllegalArgumentException malformed) {
+      return AdminResponse.text(400, "the query cannot be read: " + malformed.getMessage());
+    }
+    return AdminResponse.metrics(
+        PrometheusText.of(ports.metrics(), family -> names == null || names.contains(family)));
   }
 
   private AdminResponse status(String query) {

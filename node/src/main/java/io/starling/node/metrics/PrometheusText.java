@@ -3,8 +3,8 @@ package io.starling.node.metrics;
 import com.codahale.metrics.Gauge;
 import com.codahale.metrics.Metric;
 import com.codahale.metrics.MetricRegistry;
-import java.util.Locale;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A registry in the text format of Prometheus, version 0.0.4 ("Exposition formats"). Dots become
@@ -18,19 +18,37 @@ public final class PrometheusText {
 
   /** All metrics that {@link NodeMetrics} registers, by name; a gauge of no number is left out. */
   public static String of(MetricRegistry registry) {
+    return of(registry, family -> true);
+  }
+
+  /**
+   * Some of them; the others are not measured.
+   *
+   * @param wanted asked for each name as it stands behind {@code # TYPE}
+   */
+  public static String of(MetricRegistry registry, Predicate<String> wanted) {
+    TreeMap<String, Metric> families = new TreeMap<>();
+    registry
+        .getMetrics()
+        .forEach(
+            (name, metric) -> {
+              String family = familyOf(name, metric);
+              if (wanted.test(family)) {
+                families.put(family, metric);
+              }
+            });
     PrometheusText text = new PrometheusText();
-    new TreeMap<>(registry.getMetrics()).forEach(text::append);
+    families.forEach(text::append);
     return text.out.toString();
   }
 
-  private void append(String name, Metric metric) {
-    String family = familyOf(name);
+  private void append(String family, Metric metric) {
     if (metric instanceof SummedLatency latency) {
-      appendBuckets(family + "_seconds", latency);
+      appendBuckets(family, latency);
     } else if (metric instanceof Labelled labelled) {
       appendLabelled(family, labelled);
     } else if (metric instanceof Total total) {
-      appendSingle(family + "_total", "counter", number(total.value().get().doubleValue()));
+      appendSingle(family, "counter", number(total.value().get().doubleValue()));
     } else if (metric instanceof Gauge<?> gauge && gauge.getValue() instanceof Number number) {
       appendSingle(family, "gauge", number(number.doubleValue()));
     }
@@ -86,7 +104,11 @@ public final class PrometheusText {
     return whole ? Long.toString((long) value) : Double.toString(value);
   }
 
-  private static String familyOf(String name) {
-    return "starling_" + name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_]", "_");
+  private static String familyOf(String name, Metric metric) {
+    String family = "starling_" + name.replace('.', '_').replace('-', '_');
+    if (metric instanceof SummedLatency) {
+      return family + "_seconds";
+    }
+    return metric instanceof Total ? family + "_total" : family;
   }
 }

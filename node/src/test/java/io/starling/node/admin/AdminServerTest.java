@@ -84,6 +84,13 @@ class AdminServerTest {
   }
 
   @Test
+  void metricsCanBeAskedForByName() throws IOException {
+    String answer = get("/metrics?name%5B%5D=starling_commands_read_total&name[]=starling_none");
+    String only = "# TYPE starling_commands_read_total counter\nstarling_commands_read_total 0\n";
+    assertTrue(answer.endsWith("\r\n\r\n" + only), answer);
+  }
+
+  @Test
   void theStatusComesBackAsItWas() throws IOException {
     AdminClient client = client();
     assertEquals(node.report(false), client.status(false));

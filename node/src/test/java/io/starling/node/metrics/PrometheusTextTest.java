@@ -2,6 +2,7 @@ package io.starling.node.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
@@ -55,6 +56,18 @@ class PrometheusTextTest {
         starling_used{resource="memory"} 7
         """,
         PrometheusText.of(registry));
+  }
+
+  @Test
+  void whatIsNotWantedIsNotMeasured() {
+    registry.register("errors", new Total(() -> 2));
+    registry.register("dear", new Total(() -> fail("measured")));
+    assertEquals(
+        """
+        # TYPE starling_errors_total counter
+        starling_errors_total 2
+        """,
+        PrometheusText.of(registry, "starling_errors_total"::equals));
   }
 
   @Test
