@@ -4,14 +4,16 @@ import io.starling.node.cli.NodeLauncher;
 import io.starling.node.cli.RunningNode;
 import io.starling.node.cli.StartRefusedException;
 import io.starling.node.settings.NodeSettings;
+import java.util.Optional;
 
 /** Starts a {@link Node}; found by the command line as a service. */
 public final class NodeProcessLauncher implements NodeLauncher {
   @Override
   public RunningNode start(NodeSettings settings) throws StartRefusedException {
-    Scheduling.lowerCompiler();
+    Optional<Scheduling> scheduling = Scheduling.ofThisProcess();
+    scheduling.ifPresent(Scheduling::lowerCompiler);
     Node node = Node.start(settings);
-    Scheduling.batchLoops();
+    scheduling.ifPresent(Scheduling::batchLoops);
     return node;
   }
 }

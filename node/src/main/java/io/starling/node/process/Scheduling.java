@@ -1,17 +1,23 @@
 package io.starling.node.process;
 
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.ObjIntConsumer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import jnr.ffi.LibraryLoader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * How the threads of a node take turns with others where processors are too few for all; see
- * sched(7). Does nothing where threads are not listed in {@code /proc}.
+ * sched(7).
  */
 final class Scheduling {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduling.class);
@@ -25,6 +31,12 @@ final class Scheduling {
   /** A tenth of the weight of other threads. */
   private static final int NICE = 10;
 
+  private static final Duration LOOK = Duration.ofMillis(250);
+
+  /** One thread sees to the loops of all nodes of a process. */
+  private static final AtomicBoolean FOLLOWED = new AtomicBoolean();
+
+  private static final int CALLER = 0;
   private static final int PRIO_PROCESS = 0;
   private static final int SCHED_OTHER = 0;
   private static final int SCHED_BATCH = 3;
@@ -41,7 +53,23 @@ final class Scheduling {
     int sched_setscheduler(int who, int policy, int[] priority);
   }
 
-  private Scheduling() {}
+  private final LibC libc;
+
+  private Scheduling(LibC libc) {
+    this.libc = libc;
+  }
+
+  /** Empty where threads are not listed in {@code /proc}, or the C library cannot be called. */
+  static Optional<Scheduling> ofThisProcess() {
+    try {
+      return Files.isDirectory(THREADS)
+          ? Optional.of(new Scheduling(LibraryLoader.create(LibC.class).load("c")))
+          : Optional.empty();
+    } catch (UnsatisfiedLinkError e) {
+      LOG.debug("threads are scheduled as they were", e);
+      return Optional.empty();
+    }
+  }
 
   /**
    * Has the optimising compiler of the virtual machine give way to the threads that serve. In the
@@ -51,42 +79,74 @@ final class Scheduling {
    * <p>The quick compiler stays as it is: until it has come by, a loop runs interpreted. The
    * virtual machine has an option for both together only (CompilerThreadPriority).
    */
-  static void lowerCompiler() {
-    forThreads(COMPILER, (libc, thread) -> libc.setpriority(PRIO_PROCESS, thread, NICE));
+  void lowerCompiler() {
+    forThreads(COMPILER, thread -> libc.setpriority(PRIO_PROCESS, thread, NICE));
   }
 
   /**
    * Has a loop that is woken take a free processor at once, as ever, but not interrupt a thread
    * that runs. That is often the one that woke it, a client or another node on the machine, with
-   * more to send: interrupted for each message, both sides would go round for one at a time. A
-   * policy that the operator has chosen stays.
+   * more to send: interrupted for each message, both sides would go round for one at a time.
    *
-   * <p>Likewise the control thread: a loop wakes it with each new epoch, before it has sent the
-   * messages for which the clients of that segment wait.
+   * <p>Not so while the compilers are busy, as they are after a start and whenever a node does
+   * something new. They take every processor that is free, and each message would wait for the next
+   * tick of the kernel, up to 4 ms as a rule, however little weight they have.
+   *
+   * <p>The control thread never interrupts: a loop wakes it with each new epoch, before it has sent
+   * the messages for which the clients of that segment wait. A policy that the operator has chosen
+   * for the process stays.
    */
-  static void batchLoops() {
-    forThreads(Threads.LOOP, Scheduling::batch);
-    forThreads(CONTROL, Scheduling::batch);
-  }
-
-  private static void batch(LibC libc, int thread) {
-    if (libc.sched_getscheduler(thread) == SCHED_OTHER) {
-      int unused = libc.sched_setscheduler(thread, SCHED_BATCH, new int[1]);
-    }
-  }
-
-  private static void forThreads(String name, ObjIntConsumer<LibC> change) {
-    if (!Files.isDirectory(THREADS)) {
+  void batchLoops() {
+    if (libc.sched_getscheduler(CALLER) != SCHED_OTHER) {
       return;
     }
+    schedule(CONTROL, SCHED_BATCH);
+    CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+    if (compilers == null || !compilers.isCompilationTimeMonitoringSupported()) {
+      schedule(Threads.LOOP, SCHED_BATCH);
+    } else if (!FOLLOWED.getAndSet(true)) {
+      Threads.daemon("starling-scheduling").newThread(() -> follow(compilers)).start();
+    }
+  }
+
+  /** For as long as the process lives. */
+  private void follow(CompilationMXBean compilers) {
+    CompilerWork work = new CompilerWork(took(compilers), System.nanoTime());
+    int policy = SCHED_OTHER;
+    while (!Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(LOOK.toNanos());
+      int wanted = work.isBusy(took(compilers), System.nanoTime()) ? SCHED_OTHER : SCHED_BATCH;
+      if (wanted != policy) {
+        policy = wanted;
+        schedule(Threads.LOOP, policy);
+      }
+    }
+  }
+
+  private static Duration took(CompilationMXBean compilers) {
+    return Duration.ofMillis(compilers.getTotalCompilationTime());
+  }
+
+  /** Leaves alone what somebody else has given another policy than these two. */
+  private void schedule(String name, int policy) {
+    forThreads(
+        name,
+        thread -> {
+          int present = libc.sched_getscheduler(thread);
+          if (present == SCHED_OTHER || present == SCHED_BATCH) {
+            int unused = libc.sched_setscheduler(thread, policy, new int[1]);
+          }
+        });
+  }
+
+  private static void forThreads(String name, IntConsumer change) {
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
-      LibC libc = LibraryLoader.create(LibC.class).load("c");
       for (Path thread : threads) {
         if (isNamed(thread, name)) {
-          change.accept(libc, Integer.parseInt(thread.getFileName().toString()));
+          change.accept(Integer.parseInt(thread.getFileName().toString()));
         }
       }
-    } catch (IOException | UnsatisfiedLinkError e) {
+    } catch (IOException e) {
       LOG.debug("{} is scheduled as it was", name, e);
     }
   }
