@@ -1,6 +1,7 @@
 package io.starling.forecast.shed;
 
 import java.util.List;
+import java.util.TreeSet;
 
 /**
  * Where the copies of one segment are or should be.
@@ -11,9 +12,19 @@ import java.util.List;
  */
 public record Placement<N extends Comparable<N>>(N primary, List<N> members) {
   public Placement {
-    members = members.stream().sorted().distinct().toList();
+    members = List.copyOf(isAscending(members) ? members : new TreeSet<>(members));
     if (!members.contains(primary)) {
       throw new IllegalArgumentException("primary " + primary + " is none of " + members);
     }
+  }
+
+  /** As a rule they are: a node makes thousands of placements a second from those it has. */
+  private static <N extends Comparable<N>> boolean isAscending(List<N> nodes) {
+    for (int i = 1; i < nodes.size(); i++) {
+      if (nodes.get(i - 1).compareTo(nodes.get(i)) >= 0) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -170,9 +170,9 @@ public final class PlacementRule<N extends Comparable<N>> {
    */
   private List<N> wantedMembers(
       int segment, List<N> members, List<N> live, Leavers<N> leavers, Preference<N> preference) {
-    List<N> kept = members.stream().filter(member -> !leavers.leaves(member)).toList();
-    if (kept.size() == members.size() && kept.size() >= replicas) {
-      return kept.stream().sorted().toList();
+    List<N> kept = new ArrayList<>(members);
+    if (!kept.removeIf(leavers::leaves) && kept.size() >= replicas) {
+      return members;
     }
     boolean shrinks = members.stream().anyMatch(leavers.forced()::contains);
     List<N> candidates =
@@ -186,11 +186,10 @@ public final class PlacementRule<N extends Comparable<N>> {
     if (size >= members.size() && size > kept.size()) {
       List<N> wanted = new ArrayList<>(kept);
       wanted.addAll(candidates.subList(0, size - kept.size()));
-      return wanted.stream().sorted().toList();
+      return wanted;
     }
     List<N> fewer = shrinks ? fewer(segment, kept, live, candidates) : List.of();
-    List<N> wanted = fewer.isEmpty() ? replaceSome(members, leavers, candidates) : fewer;
-    return wanted.stream().sorted().toList();
+    return fewer.isEmpty() ? replaceSome(members, leavers, candidates) : fewer;
   }
 
   /** As many leave as there are others for them, the first of them first. */

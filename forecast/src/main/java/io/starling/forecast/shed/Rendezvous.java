@@ -1,5 +1,8 @@
 package io.starling.forecast.shed;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -16,11 +19,14 @@ public final class Rendezvous {
   /** The nodes in the order in which a segment prefers them. */
   public static <N extends Comparable<N>> List<N> ranked(
       int segment, List<N> nodes, ToLongFunction<N> hash) {
-    Comparator<N> byWeight =
-        Comparator.<N>comparingLong(node -> weight(segment, hash.applyAsLong(node)))
-            .reversed()
-            .thenComparing(Comparator.naturalOrder());
-    return nodes.stream().sorted(byWeight).toList();
+    List<N> ranked = new ArrayList<>(nodes);
+    ranked.sort(
+        (one, other) -> {
+          long weightOfOne = weight(segment, hash.applyAsLong(one));
+          int heavierFirst = Long.compare(weight(segment, hash.applyAsLong(other)), weightOfOne);
+          return heavierFirst != 0 ? heavierFirst : one.compareTo(other);
+        });
+    return Collections.unmodifiableList(ranked);
   }
 
   /** The same among nodes of different size: each is first as often as its size says. */
@@ -32,6 +38,14 @@ public final class Rendezvous {
             .reversed()
             .thenComparing(Comparator.naturalOrder());
     return nodes.stream().sorted(byWeight).toList();
+  }
+
+  /** Segments, those first that prefer a node most. */
+  static List<Integer> preferring(long nodeHash, Collection<Integer> segments) {
+    List<Integer> ranked = new ArrayList<>(segments);
+    ranked.sort(
+        (one, other) -> Long.compareUnsigned(weight(other, nodeHash), weight(one, nodeHash)));
+    return ranked;
   }
 
   /**

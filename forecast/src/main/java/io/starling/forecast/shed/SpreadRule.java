@@ -1,7 +1,6 @@
 package io.starling.forecast.shed;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -52,14 +51,7 @@ public final class SpreadRule<N extends Comparable<N>> {
     Counts counts = new Counts(present, sites, rolesMax);
     TreeMap<Integer, Placement<N>> after = new TreeMap<>(present);
     for (N node : hollow) {
-      List<Integer> order = new ArrayList<>(present.keySet());
-      long hashed = hash.applyAsLong(node);
-      order.sort(
-          Comparator.<Integer>comparingDouble(
-                  segment -> Rendezvous.weight(segment, hashed, /* size= */ 1))
-              .reversed()
-              .thenComparing(Comparator.naturalOrder()));
-      for (int segment : order) {
+      for (int segment : Rendezvous.preferring(hash.applyAsLong(node), present.keySet())) {
         after.computeIfPresent(segment, (same, now) -> step(now, node, counts, sites));
       }
     }
@@ -97,7 +89,7 @@ public final class SpreadRule<N extends Comparable<N>> {
     List<N> members = new ArrayList<>(now.members());
     members.remove(donor);
     members.add(node);
-    return new Placement<>(primary, members.stream().sorted().toList());
+    return new Placement<>(primary, members);
   }
 
   /**
@@ -128,22 +120,24 @@ public final class SpreadRule<N extends Comparable<N>> {
 
   private static <N extends Comparable<N>> boolean sharesZone(
       List<N> members, N member, SortedMap<N, Site> sites) {
-    String zone = zone(sites.get(member));
-    return members.stream()
-        .anyMatch(other -> !other.equals(member) && zone(sites.get(other)).equals(zone));
+    return isTaken(zone(sites.get(member)), members, member, sites);
   }
 
   /** Whether the members are in as many zones as before when one gives its copy to another node. */
   private static <N extends Comparable<N>> boolean keepsZones(
       List<N> members, N from, N to, SortedMap<N, Site> sites) {
-    String newZone = zone(sites.get(to));
-    String oldZone = zone(sites.get(from));
-    List<String> others =
-        members.stream()
-            .filter(member -> !member.equals(from))
-            .map(member -> zone(sites.get(member)))
-            .toList();
-    return !others.contains(newZone) || others.contains(oldZone);
+    return !isTaken(zone(sites.get(to)), members, from, sites) || sharesZone(members, from, sites);
+  }
+
+  /** Whether any member but one is in a zone. */
+  private static <N extends Comparable<N>> boolean isTaken(
+      String zone, List<N> members, N but, SortedMap<N, Site> sites) {
+    for (N member : members) {
+      if (!member.equals(but) && zone(sites.get(member)).equals(zone)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static String zone(@Nullable Site site) {

@@ -1,6 +1,7 @@
 package io.starling.gossip.agreement;
 
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -43,7 +44,9 @@ public record Configuration(int segment, long epoch, NodeId primary, List<NodeId
 
   /** The members but for one node. */
   public List<NodeId> othersThan(NodeId node) {
-    return members.stream().filter(member -> !member.equals(node)).toList();
+    List<NodeId> others = new ArrayList<>(members);
+    others.remove(node);
+    return List.copyOf(others);
   }
 
   /** How many members are more than half of them. */

@@ -149,6 +149,9 @@ final class Spreading {
       IntPredicate mayMove,
       IntFunction<List<NodeId>> refusedBy) {
     SortedMap<NodeId, Site> sites = sites(around, strength);
+    if (sites.values().stream().map(Site::zone).distinct().count() < 2) {
+      return Optional.empty();
+    }
     TreeMap<NodeId, Integer> copies = new TreeMap<>();
     around
         .configurations()

@@ -225,10 +225,12 @@ public final class Steering {
   private SortedMap<Integer, Placement<NodeId>> keepPrimaries(
       SortedMap<Integer, Placement<NodeId>> placements, List<NodeId> live, long nowNanos) {
     TreeMap<Integer, Placement<NodeId>> kept = new TreeMap<>();
+    TreeMap<NodeId, Leave> leaves = new TreeMap<>();
     placements.forEach(
         (segment, placement) -> {
           Configuration known = configurations.of(segment);
-          if (known != null && leaveOf(known.primary()) == Leave.AILS) {
+          if (known != null
+              && leaves.computeIfAbsent(known.primary(), this::leaveOf) == Leave.AILS) {
             boolean waits = known.primary().equals(self) && !isDue(segment, nowNanos);
             NodeId heir = waits ? self : heir(known, placement, live);
             if (heir != null) {

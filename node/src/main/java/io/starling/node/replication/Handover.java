@@ -8,8 +8,8 @@ import io.starling.node.replication.ReplicaMessage.PresenceTold;
 import io.starling.node.replication.ReplicaMessage.Release;
 import io.starling.node.replication.ReplicaMessage.Stage;
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,10 +130,9 @@ final class Handover {
       readsBefore = replica.demand().count().reads();
     }
     target = isThere ? null : desired;
-    List<NodeId> learners =
-        Stream.concat(desired.members().stream(), aim.learners().stream())
-            .filter(node -> !configuration.hasMember(node))
-            .toList();
+    List<NodeId> learners = new ArrayList<>(desired.members());
+    learners.addAll(aim.learners());
+    learners.removeAll(configuration.members());
     recipients.next(desired.members());
     recipients.retainLearners(learners).forEach(this::letGo);
     for (NodeId node : learners) {
@@ -349,7 +348,17 @@ final class Handover {
     if (renewing) {
       return true;
     }
-    return concerned(wanted).stream().allMatch(this::isInSync);
+    return !awaitsNewcomer(wanted) && concerned(wanted).stream().allMatch(this::isInSync);
+  }
+
+  /** So it is with most moves, for most of their time, at each tick. */
+  private boolean awaitsNewcomer(Placement<NodeId> wanted) {
+    for (NodeId node : wanted.members()) {
+      if (!configuration.hasMember(node) && !isInSync(node)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

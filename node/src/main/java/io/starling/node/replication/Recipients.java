@@ -37,7 +37,17 @@ final class Recipients {
   }
 
   List<NodeId> learners() {
-    return recipients.stream().filter(Recipient::isLearner).map(Recipient::node).toList();
+    return nodesOf(Recipient::isLearner);
+  }
+
+  private List<NodeId> nodesOf(Predicate<Recipient> which) {
+    List<NodeId> nodes = new ArrayList<>(recipients.size());
+    for (Recipient recipient : recipients) {
+      if (which.test(recipient)) {
+        nodes.add(recipient.node());
+      }
+    }
+    return List.copyOf(nodes);
   }
 
   @Nullable Recipient find(NodeId node) {
@@ -64,10 +74,8 @@ final class Recipients {
 
   /** Lets go of the learners that are not among these nodes. */
   List<Recipient> retainLearners(List<NodeId> wanted) {
-    List<Recipient> dropped =
-        recipients.stream()
-            .filter(recipient -> recipient.isLearner() && !wanted.contains(recipient.node()))
-            .toList();
+    List<Recipient> dropped = new ArrayList<>(recipients);
+    dropped.removeIf(recipient -> !recipient.isLearner() || wanted.contains(recipient.node()));
     recipients.removeAll(dropped);
     return dropped;
   }
@@ -117,10 +125,7 @@ final class Recipients {
 
   /** The members that equal the primary, but for itself. */
   List<NodeId> equalMembers() {
-    return recipients.stream()
-        .filter(recipient -> !recipient.isLearner() && recipient.isInSync())
-        .map(Recipient::node)
-        .toList();
+    return nodesOf(recipient -> !recipient.isLearner() && recipient.isInSync());
   }
 
   /** Members that equal the primary, itself counted. */
