@@ -21,7 +21,7 @@ import org.HdrHistogram.Histogram;
 public final class LoadedGrowth {
   private static final Duration CEILING = Duration.ofSeconds(10);
   private static final Duration BEFORE = Duration.ofSeconds(15);
-  private static final Duration LOAD = Duration.ofSeconds(140);
+  private static final Duration LOAD = Duration.ofSeconds(240);
   private static final Duration HOLDS = Duration.ofSeconds(40);
 
   /** The newcomer's answers take processor time that is measured here. */
@@ -144,12 +144,13 @@ public final class LoadedGrowth {
       return String.format(
           Locale.ROOT,
           "%s%n%,.0f copies came in %.1f s (%,.0f/s); requests without an answer, or never sent:"
-              + " %d. %s%n",
+              + " %d.%s %s%n",
           table,
           growth.copies(),
           growth.secondsFromJoin(),
           growth.perSecondFromJoin(),
           result.unanswered() + result.unsent(),
+          end - begin > LOAD.toNanos() ? " The load ended before the last copy came." : "",
           cluster.seals().since(ofFounding).text());
     }
   }

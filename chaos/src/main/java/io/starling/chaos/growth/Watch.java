@@ -19,7 +19,7 @@ final class Watch {
   private static final Duration CALM = Duration.ofSeconds(4);
   private static final Duration STANDSTILL = Duration.ofSeconds(30);
   private static final Duration JOIN_MAX = Duration.ofMinutes(2);
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Duration PATIENCE = Duration.ofMinutes(6);
 
   /** Part of a newcomer's share with which it may have all that it gets. */
   private static final double NEARLY_ALL = 0.9;

@@ -6,6 +6,7 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.loop.NodeLoops;
+import io.starling.node.migration.Haste;
 import io.starling.node.migration.MigrationMessage;
 import io.starling.node.migration.MigrationMessage.Moved;
 import io.starling.node.migration.MigrationMessage.ShedWanted;
@@ -135,9 +136,9 @@ public final class ClusterMoves {
     return mover.grantedBytes();
   }
 
-  /** Whether copies are on their way from this node or to it; in the executor. */
-  public boolean ships() {
-    return mover.movesIn() + mover.movesOut() > 0;
+  /** Of the copies that are on their way from this node or to it; in the executor. */
+  public Haste haste() {
+    return mover.haste();
   }
 
   /** A replica of this node has passed a transition; of most of them nothing follows here. */

@@ -16,6 +16,12 @@ import java.time.Duration;
  *
  * If it stays worse at the floor, moves are not the reason, and what clients feel now becomes what
  * they felt before.
+ *
+ * <p>What is {@linkplain Haste#LEISURELY not pressing} begins gently. It goes to a process that has
+ * just begun, and has the others do what they have not done before: until that is compiled, a byte
+ * costs several times as much. So start, increase and floor are a tenth at first, and double each
+ * minute until they are whole. Until then the measure is the median of what was felt before: the
+ * start of that process is part of it.
  */
 public final class MovePace {
   /** Commands a second below which nobody is disturbed. */
@@ -25,6 +31,8 @@ public final class MovePace {
   private static final double START = 2e6;
   private static final double INCREASE_PER_SECOND = 2e6;
   private static final double DECREASE = 0.6;
+  private static final double GENTLE = 0.1;
+  private static final Duration GENTLE_DOUBLES = Duration.ofMinutes(1);
   private static final double WORSE = 1.3;
   private static final double WORSE_MILLIS = 0.25;
   private static final double LAG_WORSE_MILLIS = 10;
@@ -47,6 +55,8 @@ public final class MovePace {
   private long decreasedAtNanos;
   private long shippedAtNanos;
   private long aboveFloorAtNanos;
+  private long begunAtNanos;
+  private boolean begun;
 
   /**
    * What this node has felt lately.
@@ -54,9 +64,13 @@ public final class MovePace {
    * @param commandsPerSecond of clients of this node, and on its segments
    * @param p99Millis that its clients see; 0 if there were too few commands to tell
    * @param lagMillis by how much a turn of a loop came too late, at most
-   * @param ships whether copies are on their way to it or from it
+   * @param haste of the copies that are on their way to it or from it
    */
-  public record Felt(double commandsPerSecond, double p99Millis, double lagMillis, boolean ships) {}
+  public record Felt(double commandsPerSecond, double p99Millis, double lagMillis, Haste haste) {
+    boolean ships() {
+      return haste != Haste.NONE;
+    }
+  }
 
   /**
    * @param cap bytes a second, at most
@@ -95,6 +109,7 @@ public final class MovePace {
   private void begin() {
     rate = Math.min(cap, START);
     wasWorse = false;
+    begun = false;
   }
 
   private void learn(Felt felt) {
@@ -105,24 +120,41 @@ public final class MovePace {
   }
 
   private void adapt(Felt felt, double seconds, long nowNanos) {
-    boolean worse = isWorse(felt);
+    boolean first = !begun;
+    if (first) {
+      begun = true;
+      begunAtNanos = nowNanos;
+      aboveFloorAtNanos = nowNanos;
+    }
+    double scale = scale(felt.haste(), nowNanos);
+    boolean worse = isWorse(felt, /* gently= */ scale < 1);
+    if (first) {
+      rate = scale * START;
+    }
     if (!worse) {
-      double more = wasWorse ? INCREASE_PER_SECOND * seconds : rate * seconds;
-      rate = Math.min(cap, rate + more);
+      rate += (wasWorse ? scale * INCREASE_PER_SECOND : rate) * seconds;
     } else if (nowNanos - decreasedAtNanos >= EFFECT.toNanos()) {
       wasWorse = true;
       decreasedAtNanos = nowNanos;
-      rate = Math.max(Math.min(cap, FLOOR), rate * DECREASE);
+      rate *= DECREASE;
     }
-    if (rate > FLOOR || !worse) {
+    rate = Math.min(cap, Math.max(scale * FLOOR, rate));
+    if (rate > scale * FLOOR || !worse) {
       aboveFloorAtNanos = nowNanos;
     } else if (nowNanos - aboveFloorAtNanos >= HOPELESS.toNanos()) {
       learn(felt);
     }
   }
 
-  private boolean isWorse(Felt felt) {
-    return felt.p99Millis() > WORSE * p99Before.usual() + WORSE_MILLIS
+  /** Of start, increase and floor. */
+  private double scale(Haste haste, long nowNanos) {
+    double doublings = (double) (nowNanos - begunAtNanos) / GENTLE_DOUBLES.toNanos();
+    return haste == Haste.LEISURELY ? Math.min(1, GENTLE * StrictMath.pow(2, doublings)) : 1;
+  }
+
+  private boolean isWorse(Felt felt, boolean gently) {
+    double p99 = gently ? p99Before.median() : p99Before.usual();
+    return felt.p99Millis() > WORSE * p99 + WORSE_MILLIS
         || felt.lagMillis() > lagBefore.usual() + LAG_WORSE_MILLIS;
   }
 

@@ -13,6 +13,7 @@ import io.starling.node.replication.Aim;
 import io.starling.node.replication.MoveProgress;
 import io.starling.node.replication.ReplicaEvent.RampFailed;
 import io.starling.storage.id.NodeId;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -212,6 +213,14 @@ public final class Mover {
   /** Bytes of the reserve that are granted to others. */
   public long grantedBytes() {
     return intake.grantedBytes();
+  }
+
+  /** How soon what is on its way, in or out, is wanted. */
+  public Haste haste() {
+    EnumSet<MoveKind> kinds = EnumSet.noneOf(MoveKind.class);
+    kinds.addAll(intake.kinds());
+    outlet.moves().forEach(move -> kinds.add(move.wanted().kind()));
+    return Haste.of(kinds);
   }
 
   /** Copies on their way to this node. */

@@ -4,6 +4,7 @@ import io.starling.node.load.LatencyWindow;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.migration.Haste;
 import io.starling.node.migration.MovePace;
 import io.starling.node.migration.MovePace.Felt;
 
@@ -34,16 +35,16 @@ final class MoveBrake {
   /**
    * Feels once more, and tells the loops; some times a second.
    *
-   * @param ships whether copies are on their way
+   * @param haste of the copies that are on their way
    */
-  void run(boolean ships) {
+  void run(Haste haste) {
     latency.take(metrics.latencyCounts());
     double lag = 0;
     for (NodeLoop loop : loops.all()) {
       lag = Math.max(lag, loop.takeLagMillis());
     }
     double p99 = latency.count() >= COUNT_MIN ? latency.p99Millis() : 0;
-    double rate = pace.next(new Felt(load.commandsPerSecond(), p99, lag, ships), System.nanoTime());
+    double rate = pace.next(new Felt(load.commandsPerSecond(), p99, lag, haste), System.nanoTime());
     if (rate != told) {
       told = rate;
       double share = rate / loops.all().size();

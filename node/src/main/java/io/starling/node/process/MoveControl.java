@@ -26,6 +26,7 @@ import io.starling.node.progress.MoveSurvey;
 import io.starling.node.replication.MoveProgress;
 import io.starling.node.room.MemoryLimit;
 import io.starling.storage.id.NodeId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +96,7 @@ final class MoveControl implements ClusterMoves.Follower {
   /** Works towards where segments should be. */
   void run(SortedMap<Integer, Placement<NodeId>> desired) {
     long now = System.nanoTime();
-    brake.run(moves.ships());
+    brake.run(moves.haste());
     SortedMap<Integer, Wanted> structural = structural(desired);
     int heardBefore = nodesHeard;
     nodesHeard = outside.statuses().size();
@@ -143,7 +144,7 @@ final class MoveControl implements ClusterMoves.Follower {
       int index = segment.configuration().segment();
       Placement<NodeId> placement = desired.get(index);
       if (placement != null) {
-        boolean drains = segment.configuration().members().stream().anyMatch(leavers::contains);
+        boolean drains = !Collections.disjoint(segment.configuration().members(), leavers);
         MoveKind kind = drains ? MoveKind.DRAIN : MoveKind.FILL;
         wanted.put(index, new Wanted(placement, kind, segment.bytes()));
       }

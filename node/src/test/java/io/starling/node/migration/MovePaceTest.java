@@ -12,11 +12,12 @@ class MovePaceTest {
   private static final long STEP = 250_000_000;
 
   private final MovePace pace = new MovePace(CAP, 0);
+  private Haste haste = Haste.PRESSING;
   private long now;
 
   private double step(double commands, double p99, double lag, boolean ships) {
     now += STEP;
-    return pace.next(new Felt(commands, p99, lag, ships), now);
+    return pace.next(new Felt(commands, p99, lag, ships ? haste : Haste.NONE), now);
   }
 
   private double steps(int count, double p99, boolean ships) {
@@ -49,6 +50,55 @@ class MovePaceTest {
     double before = steps(12, 1, true);
     assertTrue(steps(1, 2, true) < 0.7 * before);
     assertEquals(1e6, steps(30, 2, true));
+  }
+
+  @Test
+  void whatIsNotPressingBeginsLowerAndGivesWayFurther() {
+    haste = Haste.LEISURELY;
+    steps(20, 1, false);
+    assertTrue(steps(1, 1, true) < 3e5);
+    assertTrue(steps(20, 1, true) > 5e6);
+    assertTrue(steps(30, 2, true) < 1.2e5);
+    assertTrue(steps(4, 1, true) < 4e5);
+  }
+
+  @Test
+  void whatIsNotPressingDoesNotTakeALongDisturbanceForUsual() {
+    haste = Haste.LEISURELY;
+    steps(70, 1, false);
+    steps(50, 50, false);
+    assertTrue(steps(8, 10, true) < 1.2e5);
+  }
+
+  @Test
+  void whatHurtsFromItsFirstMomentIsNotTakenForUsualAtOnce() {
+    haste = Haste.LEISURELY;
+    steps(200, 1, false);
+    assertTrue(steps(100, 2, true) < 2e5);
+  }
+
+  @Test
+  void whatIsNotPressingEndsAsWell() {
+    haste = Haste.LEISURELY;
+    steps(20, 1, false);
+    double rate = 0;
+    // A good moment now and then, so that the bad ones never pass for usual.
+    for (int round = 0; round < 50; round++) {
+      steps(1, 1, true);
+      rate = steps(19, 2, true);
+    }
+    assertEquals(1e6, rate);
+    steps(20, 1, false);
+    assertTrue(steps(1, 1, true) < 3e5);
+  }
+
+  @Test
+  void whatIsPressingIsNotHeldUpByWhatIsNot() {
+    haste = Haste.LEISURELY;
+    steps(20, 1, false);
+    assertTrue(steps(8, 2, true) < 2e5);
+    haste = Haste.PRESSING;
+    assertEquals(1e6, steps(1, 2, true));
   }
 
   @Test

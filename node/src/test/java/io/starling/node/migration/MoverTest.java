@@ -93,6 +93,20 @@ class MoverTest {
   }
 
   @Test
+  void isInNoHasteWhileAllThatComesOrGoesOnlyEvensOut() {
+    adopt(1, 1, 1, 2, 3);
+    assertEquals(Haste.NONE, mover.haste());
+    want(MoveKind.SPREAD, 1, 1, 2, 4);
+    assertEquals(Haste.LEISURELY, mover.haste());
+    receive(2, new MigrationMessage.Offer(7, SEGMENT + 1, 1, MoveKind.FILL, 10));
+    assertEquals(Haste.PRESSING, mover.haste());
+    receive(2, new MigrationMessage.Ended(7));
+    assertEquals(Haste.LEISURELY, mover.haste());
+    want(MoveKind.DRAIN, 1, 1, 3, 4);
+    assertEquals(Haste.PRESSING, mover.haste());
+  }
+
+  @Test
   void movesWhenEveryNewcomerHasRoom() {
     adopt(1, 1, 1);
     want(1, 1, 2, 3);
