@@ -21,7 +21,7 @@ import org.HdrHistogram.Histogram;
 public final class LoadedGrowth {
   private static final Duration CEILING = Duration.ofSeconds(10);
   private static final Duration BEFORE = Duration.ofSeconds(15);
-  private static final Duration LOAD = Duration.ofSeconds(240);
+  private static final Duration LOAD = Duration.ofSeconds(280);
   private static final Duration HOLDS = Duration.ofSeconds(40);
 
   /** The newcomer's answers take processor time that is measured here. */

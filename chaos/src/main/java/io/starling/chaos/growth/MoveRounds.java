@@ -36,6 +36,7 @@ final class MoveRounds {
   private final SortedMap<Integer, String> targets = new TreeMap<>();
   private final List<Round> rounds = new ArrayList<>();
   private int orders;
+  private int refused;
 
   /** Moments of {@link System#nanoTime}. */
   private record Round(long beginNanos, long firstOrderNanos, long endNanos) {}
@@ -72,6 +73,8 @@ final class MoveRounds {
     String target = Holds.others(status, segment.members()).getFirst().id();
     if (cluster.isOrdered(status, segment, target)) {
       targets.put(segment.segment(), target);
+    } else {
+      refused++;
     }
   }
 
@@ -93,7 +96,7 @@ final class MoveRounds {
         Locale.ROOT,
         """
         %d rounds of %d calm seconds and of %d moves by hand, one each %d ms, of a copy with its primary role: \
-        %d of %d have arrived.
+        %d of %d have arrived; %d orders were refused.
 
         %s\
         """,
@@ -103,6 +106,7 @@ final class MoveRounds {
         BETWEEN_ORDERS.toMillis(),
         arrived,
         orders,
+        refused,
         table(seen));
   }
 
