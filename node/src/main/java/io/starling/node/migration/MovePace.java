@@ -120,17 +120,14 @@ public final class MovePace {
   }
 
   private void adapt(Felt felt, double seconds, long nowNanos) {
-    boolean first = !begun;
-    if (first) {
+    if (!begun) {
       begun = true;
       begunAtNanos = nowNanos;
       aboveFloorAtNanos = nowNanos;
+      rate = scale(felt.haste(), nowNanos) * START;
     }
     double scale = scale(felt.haste(), nowNanos);
     boolean worse = isWorse(felt, /* gently= */ scale < 1);
-    if (first) {
-      rate = scale * START;
-    }
     if (!worse) {
       rate += (wasWorse ? scale * INCREASE_PER_SECOND : rate) * seconds;
     } else if (nowNanos - decreasedAtNanos >= EFFECT.toNanos()) {
