@@ -4,18 +4,15 @@ import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;
-import javax.crypto.Mac;
-import javax.crypto.ShortBufferException;
 
 /** Vouches for the frames of one connection, one after the other. One thread. */
 final class FrameSeal {
-  /** Bytes of a MAC in a frame: HMAC-SHA256, truncated. */
+  /** Bytes of a MAC in a frame, or of the checksum in its place. */
   static final int MAC_BYTES = 16;
 
-  private final Mac mac;
+  private final FrameDigest digest;
   private final boolean checksLengths;
-  private final byte[] computed;
-  private final byte[] truncated = new byte[MAC_BYTES];
+  private final byte[] computed = new byte[MAC_BYTES];
   private final byte[] received = new byte[MAC_BYTES];
   private final byte[] prefix = new byte[Long.BYTES + Integer.BYTES];
   private final ByteBuffer prefixFields = ByteBuffer.wrap(prefix);
@@ -24,10 +21,9 @@ final class FrameSeal {
   /**
    * @param checksLengths whether both ends know {@link LengthCheck}
    */
-  FrameSeal(Mac mac, boolean checksLengths) {
-    this.mac = mac;
+  FrameSeal(FrameDigest digest, boolean checksLengths) {
+    this.digest = digest;
     this.checksLengths = checksLengths;
-    this.computed = new byte[mac.getMacLength()];
   }
 
   /** The length and flags of a frame as they are sent. */
@@ -56,8 +52,8 @@ final class FrameSeal {
       update(part, part.readerIndex() + skipped, part.readableBytes() - skipped);
       skipped = 0;
     }
-    finish();
-    out.writeBytes(truncated);
+    digest.finish(computed);
+    out.writeBytes(computed);
   }
 
   /**
@@ -68,32 +64,23 @@ final class FrameSeal {
   boolean check(ByteBuf frame, int header, int length) {
     begin(header);
     update(frame, frame.readerIndex(), length);
-    finish();
+    digest.finish(computed);
     frame.getBytes(frame.readerIndex() + length, received);
-    return MessageDigest.isEqual(truncated, received);
+    return MessageDigest.isEqual(computed, received);
   }
 
   private void begin(int header) {
     prefixFields.putLong(0, sequence++).putInt(Long.BYTES, header);
-    mac.update(prefix);
+    digest.update(prefix, 0, prefix.length);
   }
 
   private void update(ByteBuf bytes, int from, int length) {
     if (bytes.hasArray()) {
-      mac.update(bytes.array(), bytes.arrayOffset() + from, length);
+      digest.update(bytes.array(), bytes.arrayOffset() + from, length);
     } else {
       for (ByteBuffer buffer : bytes.nioBuffers(from, length)) {
-        mac.update(buffer);
+        digest.update(buffer);
       }
     }
-  }
-
-  private void finish() {
-    try {
-      mac.doFinal(computed, 0);
-    } catch (ShortBufferException e) {
-      throw new IllegalStateException("the buffer has the length the MAC asked for", e);
-    }
-    System.arraycopy(computed, 0, truncated, 0, MAC_BYTES);
   }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param joinsParts whether large messages may be sent to it in parts; a node of an older release
  *     takes only whole ones
  * @param checksLengths whether it knows {@link LengthCheck}; a node of an older release does not
+ * @param takesChecksums whether it knows {@link FrameDigest.Checksum}; likewise
  * @param asSent the bytes of the step, which both proofs cover
  */
 record Greeting(
@@ -25,6 +26,7 @@ record Greeting(
     PeerAddress address,
     boolean joinsParts,
     boolean checksLengths,
+    boolean takesChecksums,
     byte[] asSent) {
   static final int PROTOCOL = 1;
 
@@ -40,14 +42,23 @@ record Greeting(
             .setHost(address.host())
             .setPort(address.port())
             .setJoinsParts(true)
-            .setChecksLengths(true);
+            .setChecksLengths(true)
+            .setTakesChecksums(true);
     ClusterId cluster = identity.clusterId();
     if (cluster != null) {
       hello.setClusterId(bytes(cluster.high(), cluster.low()));
     }
     byte[] asSent = Handshake.newBuilder().setHello(hello).build().toByteArray();
     return new Greeting(
-        identity.nodeId(), identity.incarnation(), cluster, nonce, address, true, true, asSent);
+        identity.nodeId(),
+        identity.incarnation(),
+        cluster,
+        nonce,
+        address,
+        true,
+        true,
+        true,
+        asSent);
   }
 
   /**
@@ -80,6 +91,7 @@ record Greeting(
         addressOf(hello),
         hello.getJoinsParts(),
         hello.getChecksLengths(),
+        hello.getTakesChecksums(),
         asSent);
   }
 

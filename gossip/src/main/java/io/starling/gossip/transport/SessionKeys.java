@@ -18,11 +18,14 @@ final class SessionKeys {
   private final byte[] pseudoRandomKey;
   private final byte[] transcriptHash;
   private final boolean checksLengths;
+  private final boolean keyed;
 
-  private SessionKeys(byte[] pseudoRandomKey, byte[] transcriptHash, boolean checksLengths) {
+  private SessionKeys(
+      byte[] pseudoRandomKey, byte[] transcriptHash, boolean checksLengths, boolean keyed) {
     this.pseudoRandomKey = pseudoRandomKey;
     this.transcriptHash = transcriptHash;
     this.checksLengths = checksLengths;
+    this.keyed = keyed;
   }
 
   static SessionKeys derive(SharedSecret secret, Greeting dialer, Greeting acceptor) {
@@ -32,7 +35,8 @@ final class SessionKeys {
     return new SessionKeys(
         hmac(salt).doFinal(secret.bytes()),
         hash(dialer, acceptor),
-        dialer.checksLengths() && acceptor.checksLengths());
+        dialer.checksLengths() && acceptor.checksLengths(),
+        !(secret.isEmpty() && dialer.takesChecksums() && acceptor.takesChecksums()));
   }
 
   byte[] dialerProof() {
@@ -45,7 +49,9 @@ final class SessionKeys {
 
   /** The seal of the frames, at sequence 0. Each end makes its own. */
   FrameSeal frameSeal() {
-    return new FrameSeal(hmac(key("frames")), checksLengths);
+    FrameDigest digest =
+        keyed ? new FrameDigest.Keyed(hmac(key("frames"))) : new FrameDigest.Checksum();
+    return new FrameSeal(digest, checksLengths);
   }
 
   private byte[] key(String use) {

@@ -47,7 +47,8 @@
  * them, up to the size of the largest message with what may precede it.
  *
  * <p>Frames are authentic, not secret: mutual TLS underneath, an option, keeps them private as
- * well.
+ * well. Where there is no secret a MAC would prove nothing, and the CRC32C of the same bytes stands
+ * in its place, behind 12 zeros, if both ends know of it.
  *
  * <h2>Threads</h2>
  *

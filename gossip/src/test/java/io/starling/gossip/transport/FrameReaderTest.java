@@ -85,6 +85,7 @@ class FrameReaderTest {
             DIALER.address(),
             /* joinsParts= */ true,
             /* checksLengths= */ false,
+            /* takesChecksums= */ false,
             DIALER.asSent());
     EmbeddedChannel sender = new EmbeddedChannel();
     Batch batch = new Batch(ByteBufAllocator.DEFAULT);
