@@ -17,6 +17,9 @@ import java.time.Duration;
  * If it stays worse at the floor, moves are not the reason, and what clients feel now becomes what
  * they felt before.
  *
+ * <p>Clients that wait for answers ask little or nothing. They must not be taken for gone: moves
+ * would be at their fastest when they hurt most.
+ *
  * <p>What is {@linkplain Haste#LEISURELY not pressing} begins gently. It goes to a process that has
  * just begun, and has the others do what they have not done before: until that is compiled, a byte
  * costs several times as much. So start, increase and floor are a tenth at first, and double each
@@ -26,6 +29,12 @@ import java.time.Duration;
 public final class MovePace {
   /** Commands a second below which nobody is disturbed. */
   private static final double COMMANDS_MIN = 20;
+
+  /** Clients that wait so long for an answer ask little because of that. */
+  private static final double SLOW_MILLIS = 50;
+
+  /** Longer than a client waits for an answer, here or at another node, before it asks again. */
+  private static final Duration ABSENT = Duration.ofSeconds(5);
 
   private static final double FLOOR = 1e6;
   private static final double START = 2e6;
@@ -56,6 +65,7 @@ public final class MovePace {
   private long shippedAtNanos;
   private long aboveFloorAtNanos;
   private long begunAtNanos;
+  private long disturbedAtNanos;
   private boolean begun;
 
   /**
@@ -63,10 +73,20 @@ public final class MovePace {
    *
    * @param commandsPerSecond of clients of this node, and on its segments
    * @param p99Millis that its clients see; 0 if there were too few commands to tell
+   * @param slowMillis the same, however few there were; 0 if there was none
    * @param lagMillis by how much a turn of a loop came too late, at most
    * @param haste of the copies that are on their way to it or from it
    */
-  public record Felt(double commandsPerSecond, double p99Millis, double lagMillis, Haste haste) {
+  public record Felt(
+      double commandsPerSecond,
+      double p99Millis,
+      double slowMillis,
+      double lagMillis,
+      Haste haste) {
+    boolean hasClients() {
+      return commandsPerSecond >= COMMANDS_MIN || slowMillis >= SLOW_MILLIS;
+    }
+
     boolean ships() {
       return haste != Haste.NONE;
     }
@@ -82,6 +102,7 @@ public final class MovePace {
     this.decreasedAtNanos = nowNanos;
     this.shippedAtNanos = nowNanos - CALM.toNanos();
     this.aboveFloorAtNanos = nowNanos;
+    this.disturbedAtNanos = nowNanos - ABSENT.toNanos();
   }
 
   /** Bytes a second that may be shipped until the next call; four times a second. */
@@ -90,8 +111,9 @@ public final class MovePace {
     lastNanos = nowNanos;
     if (felt.ships()) {
       shippedAtNanos = nowNanos;
+      disturbedAtNanos = felt.hasClients() ? nowNanos : disturbedAtNanos;
     }
-    limited = felt.commandsPerSecond() >= COMMANDS_MIN;
+    limited = felt.hasClients() || nowNanos - disturbedAtNanos < ABSENT.toNanos();
     if (!limited) {
       begin();
       return cap;

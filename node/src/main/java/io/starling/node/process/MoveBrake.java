@@ -43,8 +43,10 @@ final class MoveBrake {
     for (NodeLoop loop : loops.all()) {
       lag = Math.max(lag, loop.takeLagMillis());
     }
-    double p99 = latency.count() >= COUNT_MIN ? latency.p99Millis() : 0;
-    double rate = pace.next(new Felt(load.commandsPerSecond(), p99, lag, haste), System.nanoTime());
+    double slow = latency.p99Millis();
+    double p99 = latency.count() >= COUNT_MIN ? slow : 0;
+    Felt felt = new Felt(load.commandsPerSecond(), p99, slow, lag, haste);
+    double rate = pace.next(felt, System.nanoTime());
     if (rate != told) {
       told = rate;
       double share = rate / loops.all().size();

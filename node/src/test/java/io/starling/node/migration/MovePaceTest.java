@@ -17,7 +17,7 @@ class MovePaceTest {
 
   private double step(double commands, double p99, double lag, boolean ships) {
     now += STEP;
-    return pace.next(new Felt(commands, p99, lag, ships ? haste : Haste.NONE), now);
+    return pace.next(new Felt(commands, p99, p99, lag, ships ? haste : Haste.NONE), now);
   }
 
   private double steps(int count, double p99, boolean ships) {
@@ -32,6 +32,34 @@ class MovePaceTest {
   void shipsAsFastAsItMayWhileNobodyIsDisturbed() {
     assertEquals(CAP, step(0, 0, 100, true));
     assertFalse(pace.isLimited());
+  }
+
+  @Test
+  void clientsThatAskLittleBecauseTheyWaitAreNotGone() {
+    steps(20, 1, false);
+    steps(30, 2, true);
+    for (int i = 0; i < 40; i++) {
+      assertEquals(1e6, step(3, 900, 0, true));
+    }
+  }
+
+  @Test
+  void clientsThatAskNothingAreGoneOnlyAfterAWhile() {
+    steps(20, 1, false);
+    steps(30, 2, true);
+    for (int i = 0; i < 16; i++) {
+      assertTrue(step(0, 0, 0, true) < 10e6);
+    }
+    for (int i = 0; i < 4; i++) {
+      step(0, 0, 0, true);
+    }
+    assertEquals(CAP, step(0, 0, 0, true));
+  }
+
+  @Test
+  void clientsThatWentBeforeAMoveBeganHoldNothingUp() {
+    steps(20, 1, false);
+    assertEquals(CAP, step(0, 0, 0, true));
   }
 
   @Test
