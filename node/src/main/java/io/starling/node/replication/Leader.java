@@ -170,8 +170,7 @@ final class Leader implements Role {
   /** With too many members full no other primary could commit it either. */
   private boolean isWritePendingTooLong() {
     PendingWrite oldest = pending.oldestUncommitted();
-    long patience = 2 * context.settings().lease().grantedNanos();
-    return oldest != null && context.nanos() - oldest.createdAtNanos() > patience;
+    return oldest != null && context.nanos() - oldest.createdAtNanos() > stream.patienceNanos();
   }
 
   boolean holdsLease() {
@@ -317,6 +316,7 @@ final class Leader implements Role {
         distrustIf(recipient.isLearner() && lacks, recipient);
       }
       case PresenceTold told -> {
+        recipient.echo().answered(told, context.nanos());
         handover.present(from, told);
         handover.goOn();
       }

@@ -25,6 +25,7 @@ final class Recipient {
   private final NodeId node;
   private final int slot;
   private final boolean learner;
+  private final Echo echo = new Echo();
   private State state = State.BEHIND;
   private @Nullable Shortage shortage;
   private long barrierReached = -1;
@@ -150,6 +151,11 @@ final class Recipient {
     return sequence > acknowledgedTo
         && acknowledgedTo > 0
         && acknowledgedAtNanos - silentSinceNanos > 0;
+  }
+
+  /** How far it has read what it was sent. */
+  Echo echo() {
+    return echo;
   }
 
   /** It has no room for a write. */

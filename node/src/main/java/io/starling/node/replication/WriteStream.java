@@ -4,9 +4,12 @@ import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.ReplicaMessage.Append;
+import io.starling.node.replication.ReplicaMessage.PresenceWanted;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.segment.StoreFullException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +26,7 @@ final class WriteStream {
   /** Of the writes that may be pending: as large a part for learners alone slows the writers. */
   private static final int SLOWED_FROM = 16;
 
-  /**
-   * What each byte of a write adds to the time that its answer may take: 10 MB/s. A large value
-   * that is sent again while it is on its way delays its own answer, and is sent once more.
-   */
+  /** What each byte of a write adds to the time that its answer may take: 10 MB/s. */
   private static final long NANOS_PER_BYTE = 100;
 
   private final Replica replica;
@@ -179,21 +179,76 @@ final class WriteStream {
   /** Sends again what has been without an answer for a while. */
   void resend() {
     sendNew();
-    long after = context.settings().resendAfter().toNanos();
     pending.forEach(
         write -> {
-          if (context.nanos() - write.sentAtNanos() > after + write.bytes() * NANOS_PER_BYTE) {
+          if (write.bytes() > context.settings().sync().frameBytes()) {
+            resendIfLost(write);
+          } else if (isOverdue(write)) {
             write.sentAgain(context.nanos());
-            for (Recipient recipient : recipients.all()) {
-              boolean needed =
-                  write.isCommitted() ? recipient.isTracked() : recipient.takesWrites();
-              boolean underWay = recipient.isStillTaking(write.sequence(), context.nanos() - after);
-              if (needed && !underWay && !write.isHeldBy(recipient.slot())) {
-                context.output().send(recipient.node(), append(write));
-              }
-            }
+            lacking(write).forEach(each -> context.output().send(each.node(), append(write)));
           }
         });
+  }
+
+  /**
+   * A large write is late when loops or links have too much to do. Sent again then, it would have
+   * all that follows come late as well, and be sent again in turn.
+   */
+  private void resendIfLost(PendingWrite write) {
+    long sentAt = write.sentAtNanos();
+    if (context.nanos() - sentAt <= resendAfterNanos()) {
+      return;
+    }
+    boolean overdue = isOverdue(write);
+    for (Recipient recipient : lacking(write)) {
+      Echo echo = recipient.echo();
+      if (!echo.hasPassed(sentAt)) {
+        echo.ask(context.random(), context.nanos(), resendAfterNanos())
+            .ifPresent(number -> context.output().send(recipient.node(), question(number)));
+      } else if (overdue && context.nanos() - echo.answeredAtNanos() >= resendAfterNanos()) {
+        // If it had come, it would be synced and answered by now.
+        write.sentAgain(context.nanos());
+        context.output().send(recipient.node(), append(write));
+      }
+    }
+  }
+
+  private PresenceWanted question(long number) {
+    return new PresenceWanted(configuration.segment(), configuration.epoch(), number);
+  }
+
+  private boolean isOverdue(PendingWrite write) {
+    long waited = context.nanos() - write.sentAtNanos();
+    return waited > resendAfterNanos() + write.bytes() * NANOS_PER_BYTE;
+  }
+
+  /** Those who need a write, and have neither answered it nor are seen to work towards it. */
+  private List<Recipient> lacking(PendingWrite write) {
+    long silentSince = context.nanos() - resendAfterNanos();
+    List<Recipient> lacking = new ArrayList<>();
+    for (Recipient recipient : recipients.all()) {
+      boolean needed = write.isCommitted() ? recipient.isTracked() : recipient.takesWrites();
+      if (needed
+          && !write.isHeldBy(recipient.slot())
+          && !recipient.isStillTaking(write.sequence(), silentSince)) {
+        lacking.add(recipient);
+      }
+    }
+    return lacking;
+  }
+
+  private long resendAfterNanos() {
+    return context.settings().resendAfter().toNanos();
+  }
+
+  /**
+   * How long a write may be without an answer until somebody is given up: two leases, and what the
+   * bytes that are pending take on their way, unless they are about to crowd out further writes.
+   */
+  long patienceNanos() {
+    long leases = 2 * context.settings().lease().grantedNanos();
+    boolean crowded = pending.bytes() >= context.settings().pendingBytesMax() / 2;
+    return crowded ? leases : leases + pending.bytes() * NANOS_PER_BYTE;
   }
 
   /**
@@ -213,7 +268,7 @@ final class WriteStream {
   void endSlowness() {
     if (slowed) {
       slowed = !pending.isEmpty();
-      pending.endWaitsForLearners(context.nanos() - context.settings().resendAfter().toNanos());
+      pending.endWaitsForLearners(context.nanos() - resendAfterNanos());
     }
   }
 
@@ -223,11 +278,10 @@ final class WriteStream {
    */
   boolean isOwedTooLong(Recipient recipient) {
     int max = context.settings().pendingWritesMax();
-    long patience = 2 * context.settings().lease().grantedNanos();
     boolean crowds =
         pending.size() >= max / 2 && pending.isHeldUpBy(recipient.slot(), Math.max(1, max / 4));
     return crowds
         || pending.isOwed(
-            recipient.slot(), recipient.followsSinceNanos(), context.nanos() - patience);
+            recipient.slot(), recipient.followsSinceNanos(), context.nanos() - patienceNanos());
   }
 }

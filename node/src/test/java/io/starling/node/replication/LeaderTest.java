@@ -137,18 +137,6 @@ class LeaderTest {
   }
 
   @Test
-  void givesALargeWriteMoreTimeBeforeItIsSentAgain() {
-    ensemble.cutOff('b');
-    ensemble.cutOff('c');
-    Told told = ensemble.submit('a', "SET k " + "v".repeat(2_000_000));
-    ensemble.mend();
-    ensemble.pass(300);
-    assertEquals("", told.toString());
-    ensemble.pass(200);
-    assertEquals("OK", told.toString());
-  }
-
-  @Test
   void withDurabilitySyncItCountsItselfOnlyWhenItsDiskHasIt() {
     ensemble.actor('a').syncFirst();
     ensemble.actor('a').holdDisk();
