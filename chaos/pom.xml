@@ -28,6 +28,11 @@
       <artifactId>lettuce-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Tripwire holds a node at a line of its log. -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+    </dependency>
+    <dependency>
       <!-- What the detector of anomalies is measured beside. -->
       <groupId>software.amazon.randomcutforest</groupId>
       <artifactId>randomcutforest-core</artifactId>

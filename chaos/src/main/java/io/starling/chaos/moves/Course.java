@@ -1,21 +1,17 @@
 package io.starling.chaos.moves;
 
 import io.starling.gossip.status.MovePhase;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 
 /**
  * How far a move has come, by what its source writes into its log: the line with which each phase
  * begins. A copy counts as verified from when it was found equal for the first time.
  */
 final class Course {
-  private final EnumMap<MovePhase, Predicate<String>> beginnings = new EnumMap<>(MovePhase.class);
+  private final EnumMap<MovePhase, String> beginnings = new EnumMap<>(MovePhase.class);
 
   /**
    * @param epoch of the segment before the move
@@ -24,46 +20,29 @@ final class Course {
   Course(int segment, long epoch, String targetName) {
     String here = "segment " + segment + " epoch " + epoch + ": ";
     String next = "adopted segment " + segment + " epoch " + (epoch + 1) + " ";
-    beginnings.put(MovePhase.LOADING, has("segment " + segment + " begins to move to "));
-    beginnings.put(MovePhase.VERIFYING, has(here + targetName + " is in sync"));
-    beginnings.put(MovePhase.RAMPING, has(here + targetName + " reads "));
-    beginnings.put(MovePhase.SEALED, has(here + "sealed"));
-    beginnings.put(MovePhase.SWITCHING, has(here + "handing over to "));
-    beginnings.put(MovePhase.PROBATION, has(next));
+    beginnings.put(MovePhase.LOADING, "segment " + segment + " begins to move to ");
+    beginnings.put(MovePhase.VERIFYING, here + targetName + " is in sync");
+    beginnings.put(MovePhase.RAMPING, here + targetName + " reads ");
+    beginnings.put(MovePhase.SEALED, here + "sealed");
+    beginnings.put(MovePhase.SWITCHING, here + "handing over to ");
+    beginnings.put(MovePhase.PROBATION, next);
   }
 
-  private static Predicate<String> has(String part) {
-    return line -> line.contains(part);
-  }
-
-  /** The line with which a phase begins; there is none for the first. */
-  Predicate<String> beginningOf(MovePhase phase) {
+  /** A part of the line with which a phase begins; there is none for the first. */
+  String beginningOf(MovePhase phase) {
     return Objects.requireNonNull(beginnings.get(phase));
   }
 
-  /** The phase in which the move was at a moment. */
-  MovePhase phaseAt(List<String> log, Instant moment) {
+  /** The phase in which the move is when its source has logged so much. */
+  MovePhase phaseAfter(List<String> log) {
     MovePhase phase = MovePhase.OFFERED;
     for (String line : log) {
-      if (!writtenBy(line, moment)) {
-        break;
-      }
-      for (Map.Entry<MovePhase, Predicate<String>> each : beginnings.entrySet()) {
-        if (each.getValue().test(line)) {
+      for (Map.Entry<MovePhase, String> each : beginnings.entrySet()) {
+        if (line.contains(each.getValue())) {
           phase = each.getKey();
         }
       }
     }
     return phase;
-  }
-
-  private static boolean writtenBy(String line, Instant moment) {
-    int end = line.indexOf(' ');
-    try {
-      return end < 0 || !OffsetDateTime.parse(line.substring(0, end)).toInstant().isAfter(moment);
-    } catch (DateTimeParseException noTime) {
-      // The rest of an event of several lines.
-      return true;
-    }
   }
 }

@@ -12,7 +12,6 @@ import io.starling.node.admin.SegmentReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,6 +49,7 @@ final class MoveTrials {
   private final ClusterUnderTest cluster;
   private final Casting casting;
   private final Optional<OwnDisk> disk;
+  private final Tripwire tripwire;
   private final SplittableRandom random;
   private final PrintWriter progress;
   private final List<TrialRecord> records = new ArrayList<>();
@@ -57,12 +57,14 @@ final class MoveTrials {
   /**
    * @param disk of the last node, if it has one of its own
    */
-  MoveTrials(Arena arena, Optional<OwnDisk> disk, long seed, PrintWriter progress)
+  MoveTrials(
+      Arena arena, Optional<OwnDisk> disk, Tripwire tripwire, long seed, PrintWriter progress)
       throws IOException {
     this.operator = arena.operator();
     this.cluster = arena.cluster();
     this.casting = new Casting(operator, seed);
     this.disk = disk;
+    this.tripwire = tripwire;
     this.random = new SplittableRandom(seed);
     this.progress = progress;
   }
@@ -98,18 +100,21 @@ final class MoveTrials {
   private boolean isRun(Trial trial, Parties parties, boolean roleOnly)
       throws IOException, InterruptedException {
     try (LogTail log = new LogTail(parties.source().log())) {
+      if (trial.held()) {
+        tripwire.set(parties.course().beginningOf(trial.phase()));
+      }
       if (!isOrdered(trial, parties)) {
+        tripwire.release();
         return false;
       }
       if (!approach(trial, parties, log)) {
+        tripwire.release();
         End end = awaitEnd(parties, roleOnly);
         records.add(TrialRecord.spared(trial, parties.segment(), roleOnly, end));
         say(trial, "segment %3d did not come so far in time: %s".formatted(parties.segment(), end));
         return true;
       }
-      Instant moment = strike(trial, parties);
-      List<String> lines = List.copyOf(log.lines());
-      MovePhase phase = parties.course().phaseAt(lines, moment);
+      MovePhase phase = strike(trial, parties, log);
       Thread.sleep(HOLD.plusMillis(random.nextInt(DELAY_MILLIS_MAX)));
       long healedNanos = System.nanoTime();
       heal(trial, parties);
@@ -136,9 +141,9 @@ final class MoveTrials {
       return true;
     }
     long deadline = System.nanoTime() + PHASE_TIMEOUT.toNanos();
-    boolean came = log.await(parties.course().beginningOf(trial.phase()), deadline);
-    boolean lasts = trial.phase() == MovePhase.LOADING || trial.phase() == MovePhase.PROBATION;
-    if (came && lasts) {
+    String beginning = parties.course().beginningOf(trial.phase());
+    boolean came = log.await(line -> line.contains(beginning), deadline);
+    if (came && trial.isOfALongPhase()) {
       Thread.sleep(random.nextInt(DELAY_MILLIS_MAX));
     }
     return came;
@@ -181,12 +186,16 @@ final class MoveTrials {
     return false;
   }
 
-  /** Returns the moment of the blow. */
-  private Instant strike(Trial trial, Parties parties) throws IOException, InterruptedException {
-    Instant moment = Instant.now();
+  /** Returns the phase in which the blow fell; if one began just then, the later one. */
+  private MovePhase strike(Trial trial, Parties parties, LogTail log)
+      throws IOException, InterruptedException {
+    if (trial.blow().kills()) {
+      parties.victims(trial).forEach(ServerProcess::strike);
+    }
+    MovePhase phase = parties.course().phaseAfter(log.lines());
+    tripwire.release();
     switch (trial.blow()) {
       case SOURCE, TARGET, THIRD, TWO -> {
-        parties.victims(trial).forEach(ServerProcess::strike);
         parties.victims(trial).forEach(ServerProcess::kill);
         if (trial.phase() == MovePhase.OFFERED && parties.target().isRunning()) {
           parties.target().resume();
@@ -200,7 +209,7 @@ final class MoveTrials {
         }
       }
     }
-    return moment;
+    return phase;
   }
 
   private void heal(Trial trial, Parties parties) throws IOException {

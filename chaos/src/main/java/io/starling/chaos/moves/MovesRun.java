@@ -58,14 +58,16 @@ final class MovesRun {
   }
 
   /**
+   * @param tripwire that the nodes heed
    * @param timeMax after which no further trial begins
    * @throws IOException if a node does not come back, with the end of its log
    */
-  MovesReport run(List<Trial> plan, Duration timeMax) throws IOException, InterruptedException {
+  MovesReport run(List<Trial> plan, Tripwire tripwire, Duration timeMax)
+      throws IOException, InterruptedException {
     fill();
     List<StoreClient> clients = arena.clients().clients();
     Workload workload = new Workload(cluster.load().withSeed(seed), clients);
-    MoveTrials trials = new MoveTrials(arena, disk, seed, progress);
+    MoveTrials trials = new MoveTrials(arena, disk, tripwire, seed, progress);
     long start = System.nanoTime();
     workload.start();
     try {

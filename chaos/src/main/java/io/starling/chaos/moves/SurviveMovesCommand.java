@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +47,8 @@ import picocli.CommandLine.Spec;
       "                          (needs root)",
       "%nThe phases: offered, loading, verifying, ramping, sealed, switching, probation. Some last"
           + " for milliseconds: where a blow fell says the log of the source, and that is what is"
-          + " counted. What misses its phase is tried again, up to seven times.",
+          + " counted. At the seal, which may take no time at all, the source is held until the blow"
+          + " has fallen; so it is when a blow has missed a short phase and is tried again.",
       "%nIt holds if each blow has hit each phase, no acknowledged write is lost, every answer was"
           + " right (linearizability), every move was completed or undone by itself within a"
           + " minute, `starling verify` finds all copies equal, and no node has anything in its"
@@ -166,30 +168,42 @@ final class SurviveMovesCommand implements Callable<Integer> {
   }
 
   private MovesReport run() throws IOException, InterruptedException {
-    PrintWriter progress = report.progress(spec);
     List<Blow> wanted = blows.stream().map(Blow::ofWord).toList();
     List<MovePhase> aimed = phases.stream().map(Blow::phaseOfWord).toList();
     requireNodes();
     requireMeans(wanted);
-    List<Trial> plan = Trial.plan(aimed, wanted, rounds, count, seed);
+    try (Tripwire tripwire = new Tripwire()) {
+      return run(Trial.plan(aimed, wanted, rounds, count, seed), tripwire);
+    }
+  }
+
+  private MovesReport run(List<Trial> plan, Tripwire tripwire)
+      throws IOException, InterruptedException {
+    PrintWriter progress = report.progress(spec);
     String last = "node" + cluster.nodes();
     OwnDisks ground = new OwnDisks(List.of(last));
-    Staging staging = Staging.of(/* parted= */ false, Recovery.BY_CALLER).withFlags(flags());
+    Staging staging =
+        Staging.of(/* parted= */ false, Recovery.BY_CALLER).withFlags(flags(tripwire));
     boolean needsDisk = plan.stream().anyMatch(trial -> trial.blow() == Blow.DISK);
     try (Arena arena = Arena.open(cluster, needsDisk ? staging.withGround(ground) : staging)) {
       Entries filling = new Entries(1, Entries.SIZE_MIN, entries, entryKib * KIB);
       MovesRun run = new MovesRun(arena, cluster, filling, ground.disk(last), seed, progress);
-      MovesReport result = run.run(plan, Duration.ofSeconds(seconds));
+      MovesReport result = run.run(plan, tripwire, Duration.ofSeconds(seconds));
       cluster.settle(arena, result, progress);
       return result;
     }
   }
 
-  private Flags flags() {
+  private Flags flags(Tripwire tripwire) {
+    List<String> jvm = new ArrayList<>();
+    jvm.add("-Dorg.slf4j.simpleLogger.log.io.starling.node.loop.TransitionLog=debug");
+    jvm.add("-Dorg.slf4j.simpleLogger.log.io.starling.node.progress.MoveLog=debug");
+    // The jar of another release may not have the wire, and would log nothing then.
+    if (cluster.jar().isEmpty()) {
+      jvm.addAll(tripwire.jvmOptions());
+    }
     return new Flags(
-        List.of(
-            "-Dorg.slf4j.simpleLogger.log.io.starling.node.loop.TransitionLog=debug",
-            "-Dorg.slf4j.simpleLogger.log.io.starling.node.progress.MoveLog=debug"),
+        jvm,
         List.of("--segments", SEGMENTS, "--probation", PROBATION, "--move-bandwidth", bandwidth));
   }
 

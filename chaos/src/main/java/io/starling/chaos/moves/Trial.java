@@ -14,9 +14,15 @@ import java.util.TreeMap;
  * @param phase that is aimed at
  * @param pair which two of the three are hit, if it is two: 0 source and target, 1 source and third
  *     member, 2 target and third member
+ * @param held whether the source stands at the beginning of the phase until the blow has fallen
  */
-record Trial(MovePhase phase, Blow blow, int pair) {
+record Trial(MovePhase phase, Blow blow, int pair, boolean held) {
   private static final int PAIRS = 3;
+
+  /** A first try: the move runs freely, unless the phase mostly takes no time at all. */
+  Trial(MovePhase phase, Blow blow, int pair) {
+    this(phase, blow, pair, phase == MovePhase.SEALED);
+  }
 
   /**
    * Every blow in each of its phases, as often as there are rounds, in an order that the seed says.
@@ -42,15 +48,27 @@ record Trial(MovePhase phase, Blow blow, int pair) {
     return count == 0 ? plan : plan.subList(0, Math.min(count, plan.size()));
   }
 
-  /** Of a plan one for each phase and blow such that no such blow has fallen in that phase. */
+  /**
+   * Of a plan one for each phase and blow such that no such blow has fallen in that phase: as they
+   * are to be tried again, and not left to luck once more.
+   */
   static List<Trial> missed(List<Trial> plan, List<TrialRecord> records) {
     SortedMap<String, Trial> missed = new TreeMap<>();
     for (Trial trial : plan) {
       if (records.stream().noneMatch(trial::isDoneBy)) {
-        missed.putIfAbsent(trial.word(), trial);
+        missed.putIfAbsent(trial.word(), trial.again());
       }
     }
     return List.copyOf(missed.values());
+  }
+
+  private Trial again() {
+    return new Trial(phase, blow, pair, phase != MovePhase.OFFERED && !isOfALongPhase());
+  }
+
+  /** Whether its phase lasts for seconds, so that the blow may fall anywhere in it. */
+  boolean isOfALongPhase() {
+    return phase == MovePhase.LOADING || phase == MovePhase.PROBATION;
   }
 
   private boolean isDoneBy(TrialRecord record) {

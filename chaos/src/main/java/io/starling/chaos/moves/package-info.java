@@ -4,7 +4,9 @@
  * the target's disk is full, or the stream is cut, again and again.
  *
  * <p>{@link io.starling.chaos.moves.MoveTrials} runs them; {@link io.starling.chaos.moves.Course}
- * reads from the source's log how far a move has come. Everything here belongs to one thread.
+ * reads from the source's log how far a move has come, and {@link io.starling.chaos.moves.Tripwire}
+ * holds it there. Everything here belongs to one thread, but for the part of the wire that runs in
+ * the nodes.
  */
 @NullMarked
 package io.starling.chaos.moves;

@@ -3,7 +3,6 @@ package io.starling.chaos.moves;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.gossip.status.MovePhase;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,26 +21,27 @@ final class CourseTest {
 
   private final Course course = new Course(7, 4, "abcdef01");
 
-  private MovePhase at(String second) {
-    return course.phaseAt(LOG, Instant.parse("2026-12-01T05:00:" + second + "Z"));
+  private MovePhase after(int lines) {
+    return course.phaseAfter(LOG.subList(0, lines));
   }
 
   @Test
-  void tellsThePhaseOfEachMoment() {
-    assertEquals(MovePhase.OFFERED, at("00.009"));
-    assertEquals(MovePhase.LOADING, at("00.010"));
-    assertEquals(MovePhase.LOADING, at("00.499"));
-    assertEquals(MovePhase.VERIFYING, at("00.510"));
-    assertEquals(MovePhase.RAMPING, at("02.605"));
-    assertEquals(MovePhase.SEALED, at("02.611"));
-    assertEquals(MovePhase.SWITCHING, at("02.616"));
-    assertEquals(MovePhase.PROBATION, at("09.000"));
+  void tellsThePhaseAfterEachLine() {
+    assertEquals(MovePhase.OFFERED, after(0));
+    assertEquals(MovePhase.LOADING, after(1));
+    assertEquals(MovePhase.VERIFYING, after(2));
+    assertEquals(MovePhase.RAMPING, after(3));
+    assertEquals(MovePhase.RAMPING, after(4), "the seal of another segment");
+    assertEquals(MovePhase.SEALED, after(5));
+    assertEquals(MovePhase.SWITCHING, after(6));
+    assertEquals(MovePhase.PROBATION, after(7));
   }
 
   @Test
   void everyPhaseButTheFirstBeginsWithALine() {
     for (MovePhase phase : Blow.PHASES.subList(1, Blow.PHASES.size())) {
-      assertEquals(1, LOG.stream().filter(course.beginningOf(phase)).count(), phase.name());
+      String beginning = course.beginningOf(phase);
+      assertEquals(1, LOG.stream().filter(line -> line.contains(beginning)).count(), phase.name());
     }
   }
 }

@@ -31,6 +31,19 @@ final class TrialTest {
   }
 
   @Test
+  void holdsTheSourceAtTheSealAndWhereAShortPhaseWasMissed() {
+    List<Trial> plan = Trial.plan(Blow.PHASES, ALL, 1, 0, 1);
+    assertEquals(List.of(MovePhase.SEALED), held(plan));
+    assertEquals(
+        List.of(MovePhase.VERIFYING, MovePhase.RAMPING, MovePhase.SEALED, MovePhase.SWITCHING),
+        held(Trial.missed(plan, List.of())));
+  }
+
+  private static List<MovePhase> held(List<Trial> trials) {
+    return trials.stream().filter(Trial::held).map(Trial::phase).distinct().sorted().toList();
+  }
+
+  @Test
   void namesTheBlowsAndPhasesThereAre() {
     assertEquals(
         "no blow \"explode\"; there are source, target, third, two, disk, cut",
