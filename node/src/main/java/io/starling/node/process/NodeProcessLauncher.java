@@ -14,6 +14,7 @@ public final class NodeProcessLauncher implements NodeLauncher {
     scheduling.ifPresent(Scheduling::lowerCompiler);
     Node node = Node.start(settings);
     scheduling.ifPresent(Scheduling::batchLoops);
+    OldGarbage.watch();
     return node;
   }
 }
