@@ -30,9 +30,17 @@ public record DeskSettings(Duration patience, Duration detourMax, int waitingMax
     return patience;
   }
 
-  /** How long later requests of a connection wait for one that may come back refused. */
+  /** How long later requests of a connection wait for one that a silent node may yet refuse. */
   Duration doubtMax() {
     return detourMax;
+  }
+
+  /**
+   * The same for a node that is slow, but heard of. What it refuses later than that is an error for
+   * its client; and those who have waited must have time left to be served.
+   */
+  Duration doubtOfHeardMax() {
+    return patience.dividedBy(2);
   }
 
   public DeskSettings {

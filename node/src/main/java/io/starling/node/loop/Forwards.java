@@ -1,7 +1,6 @@
 package io.starling.node.loop;
 
 import io.starling.node.loop.PipelineOrder.Line;
-import io.starling.node.replication.Now;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
@@ -36,6 +35,7 @@ final class Forwards {
 
   private final PipelineOrder order;
   private final long doubtMaxNanos;
+  private final long doubtOfHeardMaxNanos;
   private final Runnable tryAgainSoon;
   private final Map<Long, Forwarded> byId = new LinkedHashMap<>();
 
@@ -49,12 +49,13 @@ final class Forwards {
   }
 
   /**
-   * @param doubtMaxNanos how long others wait for one in doubt
+   * @param settings how long others wait for one in doubt
    * @param tryAgainSoon called when those who waited for one in doubt can go on
    */
-  Forwards(PipelineOrder order, long doubtMaxNanos, Runnable tryAgainSoon) {
+  Forwards(PipelineOrder order, DeskSettings settings, Runnable tryAgainSoon) {
     this.order = order;
-    this.doubtMaxNanos = doubtMaxNanos;
+    this.doubtMaxNanos = settings.doubtMax().toNanos();
+    this.doubtOfHeardMaxNanos = settings.doubtOfHeardMax().toNanos();
     this.tryAgainSoon = tryAgainSoon;
   }
 
@@ -130,14 +131,16 @@ final class Forwards {
   }
 
   /**
-   * A node that is slow to say whether it refuses holds up no one for long. The order is kept all
-   * the same: what it refuses after all is not tried again.
+   * A node that does not say whether it refuses holds up no one for long. The order is kept all the
+   * same: what it refuses after all is not tried again.
    */
-  void endOldDoubts(Now now) {
+  void endOldDoubts(Predicate<NodeId> silent, long nowNanos) {
     if (order.doubts()) {
       for (Forwarded each : byId.values()) {
         Line line = each.attempt().line();
-        if (line != null && line.waitsInVain(now.monotonicNanos(), doubtMaxNanos)) {
+        if (line != null
+            && line.waitsInVain(nowNanos, doubtMaxNanos)
+            && (line.waitsInVain(nowNanos, doubtOfHeardMaxNanos) || silent.test(each.to()))) {
           each.attempt().letOthersPass();
           settle(each.attempt());
         }

@@ -125,7 +125,7 @@ public final class RequestDesk {
     this.forwards = forwards;
     this.refusedLines = new RefusedLines(settings.patience().plus(settings.overtime()).toNanos());
     this.answers = new AnswerSender(surroundings::send, settings.partBytes());
-    this.forwarded = new Forwards(order, settings.doubtMax().toNanos(), surroundings::tryAgainSoon);
+    this.forwarded = new Forwards(order, settings, surroundings::tryAgainSoon);
   }
 
   /** Serves a request of a client of this node. */
@@ -428,7 +428,7 @@ public final class RequestDesk {
   /** Lets time pass: tries again what waits, and gives up what is late. */
   public void tick(Now now) {
     goOn(now);
-    forwarded.endOldDoubts(now);
+    forwarded.endOldDoubts(surroundings::isSilent, now.monotonicNanos());
     refusedLines.expire(now.monotonicNanos());
     answers.tick();
     tryAgain(now);

@@ -24,9 +24,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -51,20 +53,27 @@ class PipelineSimulationTest {
 
   private record Event(long atNanos, long ticket, Runnable action) {}
 
+  private record Read(long connection, int number, long seen) {}
+
   private static final class World {
     final Random random;
     final PriorityQueue<Event> events =
         new PriorityQueue<>(
             Comparator.comparingLong(Event::atNanos).thenComparingLong(Event::ticket));
     final List<Place> places = new ArrayList<>();
-    final TreeMap<Long, Integer> lastEvaluated = new TreeMap<>();
+    final TreeMap<Long, NavigableSet<Integer>> writes = new TreeMap<>();
+    final List<Read> reads = new ArrayList<>();
     long nanos;
     long tickets;
     int primary;
     int evaluated;
     int failed;
+    int failedWrites;
     int answered;
     int forwards;
+
+    /** Until when no answer or refusal arrives, though all are heard of. */
+    long stalledUntilNanos;
 
     /** A bug on purpose: nodes treat what was forwarded to them like requests of clients. */
     boolean passesOn;
@@ -103,21 +112,35 @@ class PipelineSimulationTest {
 
     void evaluate(SegmentRequest request) {
       int number = Integer.parseInt(new String(request.arguments().get(2), StandardCharsets.UTF_8));
-      Integer before = lastEvaluated.put(request.connection(), number);
-      assertTrue(before == null || before < number, number + " was evaluated after " + before);
+      int before = writesOf(request.connection()).last();
+      assertTrue(before < number, number + " was evaluated after " + before);
+      writesOf(request.connection()).add(number);
       evaluated++;
     }
 
+    /** The numbers of those that were evaluated, and 0. */
+    NavigableSet<Integer> writesOf(long connection) {
+      return writes.computeIfAbsent(connection, unused -> new TreeSet<>(List.of(0)));
+    }
+
+    /** Only in the end is it known which writes were turned away. */
+    void judgeReads() {
+      for (Read read : reads) {
+        long latest = writesOf(read.connection()).lower(read.number());
+        assertEquals(latest, read.seen(), "what a read saw");
+      }
+    }
+
     void ask(Place place, long connection, int number) {
-      boolean reads = number % REQUESTS_A_READ == 0;
-      String command = reads ? "GET" : "SET";
+      boolean isRead = number % REQUESTS_A_READ == 0;
+      String command = isRead ? "GET" : "SET";
       List<byte[]> words = List.of(bytes(command), bytes("k"), bytes(Integer.toString(number)));
       place.desk.serve(
           new SegmentRequest(SEGMENT, words, Levels.DEFAULT, connection),
           reply -> {
-            count(reply);
+            count(reply, isRead);
             if (reply instanceof Reply.Number(long seen)) {
-              assertEquals(number - 1, seen, "what a read saw");
+              reads.add(new Read(connection, number, seen));
             }
           },
           now());
@@ -127,11 +150,12 @@ class PipelineSimulationTest {
       }
     }
 
-    private void count(Reply reply) {
+    private void count(Reply reply, boolean ofRead) {
       answered++;
       if (reply instanceof Reply.Failure failure) {
         assertEquals(ErrorCode.TRYAGAIN, failure.code());
         failed++;
+        failedWrites += ofRead ? 0 : 1;
       }
     }
 
@@ -178,7 +202,7 @@ class PipelineSimulationTest {
         world.evaluate(request);
         answer = Reply.OK;
       } else {
-        answer = new Reply.Number(world.lastEvaluated.getOrDefault(request.connection(), 0));
+        answer = new Reply.Number(world.writesOf(request.connection()).last());
       }
       world.in(world.random.nextLong(MILLI), () -> reply.receive(answer));
       return new Taken();
@@ -194,6 +218,9 @@ class PipelineSimulationTest {
       int target = (int) to.low();
       long arrives =
           Math.max(linkFreeNanos[target], world.nanos + world.random.nextLong(300 * MICRO));
+      if (!(message instanceof Forward)) {
+        arrives = Math.max(arrives, world.stalledUntilNanos);
+      }
       linkFreeNanos[target] = arrives;
       Place other = world.places.get(target);
       world.in(arrives - world.nanos, () -> other.receive(node(index), message));
@@ -255,25 +282,40 @@ class PipelineSimulationTest {
 
   @Test
   void writesOfAConnectionKeepTheirOrderWhileThePrimaryMoves() {
+    assertEquals(0, turnedAway(Duration.ZERO));
+  }
+
+  /** As a node does that has just begun, when the busiest segments come to it. */
+  @Test
+  void noneIsTurnedAwayBecauseNodesAnswerHalfASecondLate() {
+    assertEquals(0, turnedAway(Duration.ofMillis(500)));
+  }
+
+  /** Plays all seeds; in each, answers stall for so long while the clients ask. */
+  private static int turnedAway(Duration stall) {
     int failed = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       World world = new World(seed);
       try {
         world.places.forEach(Place::tick);
         world.movePrimary();
+        world.in(5 * MILLI, () -> world.stalledUntilNanos = world.nanos + stall.toNanos());
         for (long connection = 1; connection <= CONNECTIONS; connection++) {
           world.ask(world.places.get(world.random.nextInt(NODES)), connection, /* number= */ 1);
         }
         world.run(Duration.ofSeconds(3).toNanos());
+        world.judgeReads();
         assertEquals(CONNECTIONS * REQUESTS, world.answered, "answers");
         assertEquals(
-            CONNECTIONS * REQUESTS - READS, world.evaluated + world.failed, "each write once");
+            CONNECTIONS * REQUESTS - READS,
+            world.evaluated + world.failedWrites,
+            "each write once");
       } catch (AssertionError wrong) {
         throw new AssertionError("seed " + seed + ": " + wrong.getMessage(), wrong);
       }
       failed += world.failed;
     }
-    assertTrue(failed < SEEDS * CONNECTIONS * REQUESTS / 1000, failed + " turned away");
+    return failed;
   }
 
   @Test

@@ -23,13 +23,14 @@ import org.junit.jupiter.api.Test;
 class RequestDeskPipelineTest {
   private static final NodeId SELF = FakeSurroundings.SELF;
   private static final NodeId OTHER = new NodeId(0, 3);
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final Duration DETOUR = Duration.ofMillis(200);
 
   private final FakeSurroundings surroundings = new FakeSurroundings();
   private final RequestDesk desk =
       new RequestDesk(
           surroundings,
-          new DeskSettings(Duration.ofSeconds(5), DETOUR, 10, /* partBytes= */ 1 << 20),
+          new DeskSettings(PATIENCE, DETOUR, 10, /* partBytes= */ 1 << 20),
           100,
           4,
           new LoopCounter());
@@ -109,12 +110,22 @@ class RequestDeskPipelineTest {
   }
 
   @Test
-  void aNodeThatDoesNotSayWhetherItRefusesHoldsUpNobodyForLong() {
+  void aNodeThatFallsSilentHoldsUpNobodyForLong() {
+    assertIsWaitedFor(DETOUR, /* silent= */ true);
+  }
+
+  @Test
+  void aNodeThatIsHeardOfIsWaitedForLongerButLeavesOthersTime() {
+    assertIsWaitedFor(PATIENCE.dividedBy(2), /* silent= */ false);
+  }
+
+  private void assertIsWaitedFor(Duration time, boolean silent) {
     List<String> stuck = pipeline("SET k 1");
     surroundings.primary = SELF;
     desk.adopted(7, SELF, now());
+    surroundings.silent = silent;
     pipeline("SET k 2");
-    pass(DETOUR.minusNanos(1));
+    pass(time.minusNanos(1));
     assertEquals(0, surroundings.taken.size());
     pass(Duration.ofNanos(1));
     assertEquals(1, surroundings.taken.size());
