@@ -131,8 +131,9 @@ final class Forwards {
   }
 
   /**
-   * A node that does not say whether it refuses holds up no one for long. The order is kept all the
-   * same: what it refuses after all is not tried again.
+   * A node that does not say whether it refuses holds up no one for long. What it refuses after all
+   * is not tried again, for later requests have gone before. Nothing keeps it from evaluating what
+   * reaches it only then: that is out of order.
    */
   void endOldDoubts(Predicate<NodeId> silent, long nowNanos) {
     if (order.doubts()) {
