@@ -17,7 +17,6 @@ final class Attempt implements ReplyReceiver {
   private final long turn;
   private boolean answered;
   private boolean resumes;
-  private boolean overtaken;
   private List<Reply> gathered = List.of();
   private @Nullable Line line;
 
@@ -82,16 +81,6 @@ final class Attempt implements ReplyReceiver {
   /** Goes on after a refusal; see {@link #resumes()}. */
   void goOn(boolean asFirst) {
     resumes = asFirst;
-  }
-
-  /** Whether later requests of its line have gone before it. */
-  boolean isOvertaken() {
-    return overtaken;
-  }
-
-  /** Later requests of its line do not wait for it any longer: refused, it is not tried again. */
-  void letOthersPass() {
-    overtaken = true;
   }
 
   long deadlineNanos() {

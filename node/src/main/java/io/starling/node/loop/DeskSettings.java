@@ -35,14 +35,6 @@ public record DeskSettings(Duration patience, Duration detourMax, int waitingMax
     return detourMax;
   }
 
-  /**
-   * The same for a node that is slow, but heard of. What it refuses later than that is an error for
-   * its client; and those who have waited must have time left to be served.
-   */
-  Duration doubtOfHeardMax() {
-    return patience.dividedBy(2);
-  }
-
   public DeskSettings {
     if (patience.isNegative() || patience.isZero() || waitingMax < 1 || partBytes < 1) {
       throw new IllegalArgumentException(

@@ -35,7 +35,6 @@ final class Forwards {
 
   private final PipelineOrder order;
   private final long doubtMaxNanos;
-  private final long doubtOfHeardMaxNanos;
   private final Runnable tryAgainSoon;
   private final Map<Long, Forwarded> byId = new LinkedHashMap<>();
 
@@ -55,7 +54,6 @@ final class Forwards {
   Forwards(PipelineOrder order, DeskSettings settings, Runnable tryAgainSoon) {
     this.order = order;
     this.doubtMaxNanos = settings.doubtMax().toNanos();
-    this.doubtOfHeardMaxNanos = settings.doubtOfHeardMax().toNanos();
     this.tryAgainSoon = tryAgainSoon;
   }
 
@@ -122,7 +120,6 @@ final class Forwards {
       Attempt attempt = each.attempt();
       if (attempt.request().segment() == segment
           && attempt.line() == null
-          && !attempt.isOvertaken()
           && !attempt.isOnDetour()
           && receivers.test(each.to())) {
         order.doubt(attempt, nowNanos);
@@ -131,22 +128,13 @@ final class Forwards {
   }
 
   /**
-   * A node that does not say whether it refuses holds up no one for long. What it refuses after all
-   * is not tried again, for later requests have gone before. Nothing keeps it from evaluating what
-   * reaches it only then: that is out of order.
+   * Whether others have waited for a request in doubt for as long as they do for a silent node.
+   * They must not pass it unless it is given up: it may yet reach a node that is the primary again,
+   * and be evaluated behind them.
    */
-  void endOldDoubts(Predicate<NodeId> silent, long nowNanos) {
-    if (order.doubts()) {
-      for (Forwarded each : byId.values()) {
-        Line line = each.attempt().line();
-        if (line != null
-            && line.waitsInVain(nowNanos, doubtMaxNanos)
-            && (line.waitsInVain(nowNanos, doubtOfHeardMaxNanos) || silent.test(each.to()))) {
-          each.attempt().letOthersPass();
-          settle(each.attempt());
-        }
-      }
-    }
+  boolean holdsUpOthers(Forwarded forwarded, long nowNanos) {
+    Line line = forwarded.attempt().line();
+    return line != null && line.waitsInVain(nowNanos, doubtMaxNanos);
   }
 
   private void over(Attempt attempt) {
@@ -154,10 +142,6 @@ final class Forwards {
       writes.computeIfPresent(
           Origin.of(attempt.request()), (origin, count) -> count == 1 ? null : count - 1);
     }
-    settle(attempt);
-  }
-
-  private void settle(Attempt attempt) {
     if (order.settle(attempt)) {
       tryAgainSoon.run();
     }

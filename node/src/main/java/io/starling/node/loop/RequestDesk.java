@@ -95,7 +95,7 @@ public final class RequestDesk {
   private final int idStep;
   private final LoopCounter forwards;
 
-  private final Deque<Attempt> underWay = new ArrayDeque<>();
+  private final TakenRequests underWay = new TakenRequests();
 
   /** Reads whose detour came to nothing. */
   private final Deque<Attempt> returned = new ArrayDeque<>();
@@ -151,11 +151,7 @@ public final class RequestDesk {
 
   private void attempt(Attempt attempt, Now now) {
     switch (surroundings.submit(attempt.request(), attempt, now)) {
-      case Taken taken -> {
-        if (!attempt.isAnswered()) {
-          underWay.addLast(attempt);
-        }
-      }
+      case Taken taken -> underWay.add(attempt);
       case NotServed notServed -> takeElsewhere(attempt, notServed, now);
     }
   }
@@ -291,11 +287,7 @@ public final class RequestDesk {
       return;
     }
     switch (surroundings.submit(message.request(), attempt, now)) {
-      case Taken taken -> {
-        if (!attempt.isAnswered()) {
-          underWay.addLast(attempt);
-        }
-      }
+      case Taken taken -> underWay.add(attempt);
       case NotServed notServed -> sendBack(from, message.id(), notServed, attempt, now);
     }
   }
@@ -386,9 +378,6 @@ public final class RequestDesk {
     if (attempt.isOnDetour()) {
       attempt.endDetour();
       takeUp(attempt, now);
-    } else if (attempt.isOvertaken()) {
-      turnAway(
-          attempt, Reply.failure(ErrorCode.TRYAGAIN, "its segment has moved to another primary"));
     } else if (primary != null && !primary.equals(by)) {
       attempt.goOn(/* asFirst= */ true);
       takeUp(attempt, now);
@@ -428,32 +417,23 @@ public final class RequestDesk {
   /** Lets time pass: tries again what waits, and gives up what is late. */
   public void tick(Now now) {
     goOn(now);
-    forwarded.endOldDoubts(surroundings::isSilent, now.monotonicNanos());
+    endOldDoubts(now);
     refusedLines.expire(now.monotonicNanos());
     answers.tick();
     tryAgain(now);
-    expireUnderWay(now);
+    underWay.expire(now.monotonicNanos());
     expireForwarded(now);
   }
 
-  /** Lets go of all that is answered: one that waits long must not keep others in memory. */
-  private void expireUnderWay(Now now) {
-    if (underWay.isEmpty()) {
-      return;
+  private void endOldDoubts(Now now) {
+    if (order.doubts()) {
+      giveUpForwarded(
+          each ->
+              forwarded.holdsUpOthers(each, now.monotonicNanos())
+                  && surroundings.isSilent(each.to()),
+          now,
+          "its primary has fallen silent");
     }
-    underWay.removeIf(Attempt::isAnswered);
-    List<Attempt> late =
-        underWay.stream().filter(attempt -> attempt.isLate(now.monotonicNanos())).toList();
-    late.forEach(RequestDesk::giveUp);
-  }
-
-  private static void giveUp(Attempt attempt) {
-    attempt.receive(
-        attempt.mayWrite()
-            ? Reply.failure(
-                ErrorCode.UNKNOWN,
-                "the write may or may not be applied: no majority has confirmed it in time")
-            : Reply.failure(ErrorCode.TRYAGAIN, "what was read was not confirmed in time"));
   }
 
   /** Looks at all: one that waited for a primary first is late before those forwarded earlier. */
@@ -472,7 +452,7 @@ public final class RequestDesk {
    */
   int[] outstandingBySegment(int segments) {
     int[] counts = new int[segments];
-    for (Collection<Attempt> some : List.of(order.waiting(), underWay)) {
+    for (Collection<Attempt> some : List.of(order.waiting(), underWay.all())) {
       for (Attempt attempt : some) {
         int segment = attempt.request().segment();
         if (segment < segments && !attempt.isAnswered()) {
@@ -486,7 +466,7 @@ public final class RequestDesk {
   /** Requests that have no reply yet. */
   public int outstanding() {
     return order.waiting().size()
-        + underWay.size()
+        + underWay.all().size()
         + forwarded.count()
         + returned.size()
         + awaitingWord;

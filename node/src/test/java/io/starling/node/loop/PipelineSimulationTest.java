@@ -153,7 +153,7 @@ class PipelineSimulationTest {
     private void count(Reply reply, boolean ofRead) {
       answered++;
       if (reply instanceof Reply.Failure failure) {
-        assertEquals(ErrorCode.TRYAGAIN, failure.code());
+        assertEquals(ErrorCode.CLUSTERDOWN, failure.code());
         failed++;
         failedWrites += ofRead ? 0 : 1;
       }
@@ -289,6 +289,17 @@ class PipelineSimulationTest {
   @Test
   void noneIsTurnedAwayBecauseNodesAnswerHalfASecondLate() {
     assertEquals(0, turnedAway(Duration.ofMillis(500)));
+  }
+
+  /** What was held up reaches a node that has been the primary before, and is it again. */
+  @Test
+  void noneIsOvertakenWhileALinkStallsForMostOfTheTimeThatARequestHas() {
+    assertEquals(0, turnedAway(Duration.ofMillis(1_200)));
+  }
+
+  @Test
+  void thoseThatRunOutOfTimeAreNotAppliedAndTheRestKeepTheirOrder() {
+    assertTrue(turnedAway(Duration.ofMillis(2_500)) > 0);
   }
 
   /** Plays all seeds; in each, answers stall for so long while the clients ask. */

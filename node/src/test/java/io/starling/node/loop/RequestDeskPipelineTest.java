@@ -111,26 +111,34 @@ class RequestDeskPipelineTest {
 
   @Test
   void aNodeThatFallsSilentHoldsUpNobodyForLong() {
-    assertIsWaitedFor(DETOUR, /* silent= */ true);
-  }
-
-  @Test
-  void aNodeThatIsHeardOfIsWaitedForLongerButLeavesOthersTime() {
-    assertIsWaitedFor(PATIENCE.dividedBy(2), /* silent= */ false);
-  }
-
-  private void assertIsWaitedFor(Duration time, boolean silent) {
-    List<String> stuck = pipeline("SET k 1");
-    surroundings.primary = SELF;
-    desk.adopted(7, SELF, now());
-    surroundings.silent = silent;
-    pipeline("SET k 2");
-    pass(time.minusNanos(1));
+    List<String> stuck = writeBeforeAndAfterTheRoleComesHere();
+    surroundings.silent = true;
+    pass(DETOUR.minusNanos(1));
     assertEquals(0, surroundings.taken.size());
     pass(Duration.ofNanos(1));
     assertEquals(1, surroundings.taken.size());
+    assertEquals(List.of("UNKNOWN"), stuck, "it may yet be applied, behind the other");
     desk.answered(new NotServedHere(100), now());
-    assertEquals(List.of("TRYAGAIN"), stuck, "tried again, it would undo what came later");
+    assertEquals(1, surroundings.taken.size(), "tried again, it would undo what came later");
+  }
+
+  @Test
+  void aNodeThatIsHeardOfIsWaitedForUntilItRefuses() {
+    writeBeforeAndAfterTheRoleComesHere();
+    pass(PATIENCE.minusNanos(1));
+    assertEquals(0, surroundings.taken.size());
+    desk.answered(new NotServedHere(100), now());
+    desk.tryAgain(now());
+    assertEquals(2, surroundings.taken.size());
+  }
+
+  /** The replies to the first. */
+  private List<String> writeBeforeAndAfterTheRoleComesHere() {
+    List<String> first = pipeline("SET k 1");
+    surroundings.primary = SELF;
+    desk.adopted(7, SELF, now());
+    pipeline("SET k 2");
+    return first;
   }
 
   @Test
