@@ -355,6 +355,11 @@ public final class NodeLoop {
     }
 
     @Override
+    public void heard(NodeId node, Now now) {
+      shard.heard(node, now);
+    }
+
+    @Override
     public boolean isSilent(NodeId node) {
       return shard.isSilent(node, now());
     }

@@ -67,6 +67,9 @@ public final class RequestDesk {
     /** Whether nothing was heard of a node for as long as a lease lasts. */
     boolean isSilent(NodeId node);
 
+    /** A node has answered. With one that shares no segment with this, nothing else is said. */
+    void heard(NodeId node, Now now);
+
     /** Tells a node that takes this one for the primary of a segment which one is. */
     void tellWhoLeads(NodeId asker, int segment);
 
@@ -338,6 +341,7 @@ public final class RequestDesk {
     if (found == null) {
       return;
     }
+    surroundings.heard(found.to(), now);
     switch (message) {
       case Answer answer -> {
         if (!found.attempt().isOnDetour()) {

@@ -105,7 +105,7 @@ public final class Shard {
 
   /** Takes a message about a chain of configurations. */
   public void receive(NodeId from, AgreementMessage message, Now now) {
-    begin(from, now);
+    heard(from, now);
     Replica replica = replicas.get(message.segment());
     if (replica != null) {
       replica.receive(from, message);
@@ -117,7 +117,7 @@ public final class Shard {
 
   /** Takes a message of another replica. */
   public void receive(NodeId from, ReplicaMessage message, Now now) {
-    begin(from, now);
+    heard(from, now);
     Replica replica = replicas.get(message.segment());
     if (replica != null) {
       replica.receive(from, message);
@@ -129,7 +129,7 @@ public final class Shard {
 
   /** Takes a heartbeat or its answer. */
   public void receive(NodeId from, LeaseMessage message, Now now) {
-    begin(from, now);
+    heard(from, now);
     switch (message) {
       case LeaseRequest request -> {
         learnedLists.learn(from, request);
@@ -185,7 +185,8 @@ public final class Shard {
     replicas.all().forEach(replica -> replica.disconnected(peer));
   }
 
-  private void begin(NodeId from, Now now) {
+  /** A message of a node has come, for this shard or not. */
+  public void heard(NodeId from, Now now) {
     context.step(now);
     context.peers().heard(from, now.monotonicNanos());
   }

@@ -77,6 +77,11 @@ final class FakeSurroundings implements RequestDesk.Surroundings {
   }
 
   @Override
+  public void heard(NodeId node, Now now) {
+    silent = false;
+  }
+
+  @Override
   public boolean isSilent(NodeId node) {
     return silent;
   }

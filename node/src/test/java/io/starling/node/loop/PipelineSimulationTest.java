@@ -209,6 +209,9 @@ class PipelineSimulationTest {
     }
 
     @Override
+    public void heard(NodeId node, Now now) {}
+
+    @Override
     public boolean isSilent(NodeId node) {
       return false;
     }

@@ -68,6 +68,18 @@ class RequestDeskPatienceTest {
   }
 
   @Test
+  void aNewcomerHearsOfAPrimaryByItsAnswersAlone() {
+    surroundings.silent = true;
+    serve("SET k v");
+    List<String> second = serve("SET l v");
+    pass(PATIENCE.minusMillis(1));
+    desk.answered(new Answer(surroundings.forward(0).id(), Reply.OK), now());
+    pass(Duration.ofMillis(2));
+    desk.answered(new Answer(surroundings.forward(1).id(), Reply.OK), now());
+    assertEquals(List.of("answered"), second);
+  }
+
+  @Test
   void oneThatWaitedBeforeItWasForwardedIsGivenUpInItsOwnTime() {
     surroundings.silent = true;
     surroundings.linked = false;

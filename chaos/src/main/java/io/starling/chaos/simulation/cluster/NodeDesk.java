@@ -135,6 +135,11 @@ final class NodeDesk implements RequestDesk.Surroundings {
   }
 
   @Override
+  public void heard(NodeId node, Now now) {
+    process.shard().heard(node, now);
+  }
+
+  @Override
   public boolean isSilent(NodeId node) {
     return process.shard().isSilent(node, machine.now());
   }
