@@ -3,14 +3,15 @@ package io.starling.antientropy.sync;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
-import java.util.TreeMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** The leaf that is being shown to a target, and what was shown of it so far. */
 final class OpenLeaf {
   private final int leaf;
   private final Version marker;
   private final Version authority;
-  private final TreeMap<Key, Version> shown = new TreeMap<>();
+  private final Map<Key, Version> shown = new LinkedHashMap<>();
   private boolean missed;
 
   OpenLeaf(int leaf, Version marker, Version authority) {
