@@ -55,6 +55,7 @@ final class CompareCommand implements Callable<Integer> {
       defaultValue = "one-node,three-nodes,footprint",
       description =
           "What to measure. Also: moves (a fourth node joins three with a million entries),"
+              + " moves-of-many (with five times as many),"
               + " moves-under-load (what clients notice), moves-of-written (of the segments that"
               + " all writes go to).")
   private List<String> parts = List.of();
@@ -155,6 +156,10 @@ final class CompareCommand implements Callable<Integer> {
         GrowthSpeed speed = new GrowthSpeed(rounds, held, program, hazelcast(), progress);
         yield stage -> speed.run(stage.room());
       }
+      case "moves-of-many" -> {
+        GrowthSpeed speed = new GrowthSpeed(rounds, held, program, hazelcast(), progress);
+        yield stage -> speed.runWithMany(stage.room());
+      }
       case "moves-under-load" -> {
         LoadedGrowth growth = new LoadedGrowth(program, held, load, progress);
         yield stage -> growth.run(stage.room());
@@ -167,7 +172,7 @@ final class CompareCommand implements Callable<Integer> {
           throw new IllegalArgumentException(
               "--part: there is no "
                   + name
-                  + ": one-node, three-nodes, footprint, moves,"
+                  + ": one-node, three-nodes, footprint, moves, moves-of-many,"
                   + " moves-under-load or moves-of-written");
     };
   }

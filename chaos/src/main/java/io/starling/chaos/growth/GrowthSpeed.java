@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How fast copies come to a node that joins, without any load of clients, beside other servers. */
@@ -22,6 +23,9 @@ public final class GrowthSpeed {
   /** So few that a join takes what it takes whatever it brings. */
   private static final Entries FEW = new Entries(10_000);
 
+  /** With so many times the entries it is they that take most of the time. */
+  private static final int MANY_TIMES = 5;
+
   private final int rounds;
   private final Entries entries;
   private final PrintWriter progress;
@@ -29,6 +33,9 @@ public final class GrowthSpeed {
 
   /** Those with three copies, which are grown with {@link #FEW} entries as well. */
   private final List<Grower> alike = new ArrayList<>();
+
+  /** What it takes without a server. */
+  private final List<Grower> bounds = new ArrayList<>();
 
   /**
    * @param rounds in each of which all servers take their turn
@@ -55,9 +62,10 @@ public final class GrowthSpeed {
     growers.add(new RedisGrower(DEFAULT_PIPELINE, "default"));
     growers.add(new RedisGrower(WHOLE_SLOT, "all of a slot at once"));
     if (hazelcast != null) {
-      growers.add(BareGrower.ofEntries(hazelcast));
-      growers.add(BareGrower.ofFiles(hazelcast));
+      bounds.add(BareGrower.ofEntries(hazelcast));
+      bounds.add(BareGrower.ofFiles(hazelcast));
     }
+    growers.addAll(bounds);
   }
 
   /**
@@ -91,6 +99,14 @@ public final class GrowthSpeed {
             table(growers, entries, room),
             FEW.count(),
             table(alike, FEW, room));
+  }
+
+  /** As {@link #run}, with several times the entries, and without those that keep fewer copies. */
+  public String runWithMany(Path room) throws IOException, InterruptedException {
+    Entries many = new Entries(Math.multiplyExact(MANY_TIMES, entries.count()));
+    List<Grower> compared = Stream.concat(alike.stream(), bounds.stream()).toList();
+    return "**A fourth node joins three that hold %,d entries.** Medians of %d rounds.%n%n%s"
+        .formatted(many.count(), rounds, table(compared, many, room));
   }
 
   private String table(List<Grower> all, Entries held, Path room)

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** Grows a cluster of Hazelcast with one map, which it keeps in memory only. */
 final class HazelcastGrower implements Grower {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-  private static final Duration FILL_MAX = Duration.ofMinutes(3);
+  private static final Duration FILL_MAX = Duration.ofMinutes(10);
 
   private final Hazelcast hazelcast;
   private final int backups;
@@ -38,7 +38,7 @@ final class HazelcastGrower implements Grower {
 
   @Override
   public Growth grow(Entries entries, Path directory) throws IOException, InterruptedException {
-    List<String> member = hazelcast.member(Hazelcast.LARGE_HEAP);
+    List<String> member = hazelcast.member(Hazelcast.heapFor(entries.count()));
     Address counts = new Address("127.0.0.1", FreePorts.find(1).getFirst());
     try (ClusterUnderTest three =
         ClusterUnderTest.start(

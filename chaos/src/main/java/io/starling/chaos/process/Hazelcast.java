@@ -18,13 +18,15 @@ public record Hazelcast(Path java, Path jar, Path sources, Path self) {
   /** Room for the heap of a member with a hundred thousand entries. */
   public static final String SMALL_HEAP = "-Xmx1g";
 
-  /** Room for the heap of a member with a million entries. */
-  public static final String LARGE_HEAP = "-Xmx2g";
+  /** Room for the heap of a member with a million entries of 200 B, or more: twice their size. */
+  public static String heapFor(int entries) {
+    return "-Xmx" + Math.max(2048, entries * 800L >> 20) + "m";
+  }
 
   /**
    * The JVM, its options and the class path of a member; what it is to run follows.
    *
-   * @param heap one of the two
+   * @param heap {@link #SMALL_HEAP} or {@link #heapFor}
    */
   public List<String> member(String heap) {
     return program(heap, jar.toString());
