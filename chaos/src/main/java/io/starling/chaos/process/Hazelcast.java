@@ -20,7 +20,7 @@ public record Hazelcast(Path java, Path jar, Path sources, Path self) {
 
   /** Room for the heap of a member with a million entries of 200 B, or more: twice their size. */
   public static String heapFor(int entries) {
-    return "-Xmx" + Math.max(2048, entries * 800L >> 20) + "m";
+    return "-Xmx" + Math.max(2048, (entries * 800L) >> 20) + "m";
   }
 
   /**
