@@ -14,20 +14,24 @@ public final class LatencyBuckets {
   private final AtomicLongArray counts = new AtomicLongArray(BOUNDED + 1);
   private final LoopCounter nanos = new LoopCounter();
 
-  /** By how many doublings the first bound is above 2 microseconds. */
-  private final int shift;
+  private final long firstBoundNanos;
 
   LatencyBuckets() {
-    this(0);
+    this(boundNanos(0));
   }
 
-  private LatencyBuckets(int shift) {
-    this.shift = shift;
+  private LatencyBuckets(long firstBoundNanos) {
+    this.firstBoundNanos = firstBoundNanos;
+  }
+
+  /** Buckets for what takes milliseconds: 5, 10, 20 and 40 of them are among the bounds. */
+  static LatencyBuckets ofMillis() {
+    return new LatencyBuckets(156_250);
   }
 
   /** Buckets for what takes seconds: from a millisecond to some two hours. */
   public static LatencyBuckets ofSeconds() {
-    return new LatencyBuckets(9);
+    return new LatencyBuckets(boundNanos(9));
   }
 
   /**
@@ -56,14 +60,14 @@ public final class LatencyBuckets {
 
   /** The upper bound of a bucket of these, in nanoseconds. */
   long boundOf(int bucket) {
-    return boundNanos(bucket) << shift;
+    return firstBoundNanos << bucket;
   }
 
   private int bucketOf(long tookNanos) {
-    if (tookNanos <= boundNanos(0)) {
+    if (tookNanos <= firstBoundNanos) {
       return 0;
     }
-    int bucket = Long.SIZE - Long.numberOfLeadingZeros((tookNanos - 1) / 2_000L) - shift;
-    return Math.clamp(bucket, 0, BOUNDED);
+    int bucket = Long.SIZE - Long.numberOfLeadingZeros((tookNanos - 1) / firstBoundNanos);
+    return Math.min(bucket, BOUNDED);
   }
 }

@@ -41,6 +41,6 @@ public record LoopMetrics(
         new LoopCounter(),
         new LatencyBuckets(),
         new CoAccess(),
-        new LatencyBuckets());
+        LatencyBuckets.ofMillis());
   }
 }
