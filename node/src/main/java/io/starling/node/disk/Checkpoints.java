@@ -3,7 +3,6 @@ package io.starling.node.disk;
 import io.starling.node.loop.StoreThread;
 import io.starling.storage.journal.Checkpoint;
 import io.starling.storage.journal.MappedJournal;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -11,10 +10,10 @@ import java.util.random.RandomGenerator;
  * Keeps the journal short: makes the stores durable from time to time, and cuts the journal then.
  *
  * <p>Who writes to a page that is on its way to the disk waits, and the loops write to mapped
- * pages. So the stores are synced one by one, with a rest after each, in which copies that are
- * being filled get their turn. And since the members of a segment write the same to their journals,
- * each node waits for another length of it: they would all be slow in the same second otherwise,
- * and no majority in time.
+ * pages. So the stores are synced one by one, no sooner than they must ({@link CheckpointPace}) and
+ * with a rest after each, in which copies that are being filled get their turn. And since the
+ * members of a segment write the same to their journals, each node waits for another length of it:
+ * they would all be slow in the same second otherwise, and no majority in time.
  *
  * <p>Belongs to the thread that syncs the journal, but for what it has the thread of the stores do.
  */
@@ -23,6 +22,9 @@ final class Checkpoints {
 
   /** No store is so large that the next one has to wait for longer. */
   private static final long REST_NANOS_MAX = 50_000_000;
+
+  /** Of what the journal may grow by: it grows by that much more while the stores are synced. */
+  private static final int SPREAD_PART = 4;
 
   private final MappedJournal journal;
   private final Checkpoint checkpoint;
@@ -35,6 +37,9 @@ final class Checkpoints {
 
   /** The position up to which the stores are durable; none: negative. */
   private volatile long storedUpTo = NONE;
+
+  /** The disk is short; or the journal is that of a process that died, as this one may soon. */
+  private volatile boolean pressing;
 
   /**
    * @param random another one on each node
@@ -53,7 +58,8 @@ final class Checkpoints {
     this.cutFromMax = cutFromMax;
     // What processes before this one left goes with the first record that comes after it.
     this.cutAt = journal.firstPosition();
-    this.cutFrom = grownBytes() > 0 ? grownBytes() + 1 : drawn();
+    this.pressing = grownBytes() > 0;
+    this.cutFrom = pressing ? grownBytes() + 1 : drawn();
   }
 
   private long drawn() {
@@ -68,9 +74,14 @@ final class Checkpoints {
    * @param syncMetadata called before the journal is cut
    */
   void goOn(long lengthMax, Runnable syncMetadata) {
+    if (grownBytes() >= lengthMax) {
+      pressing = true;
+    }
     if (!underWay && grownBytes() >= Math.min(lengthMax, cutFrom)) {
       underWay = true;
-      storeThread.execute(() -> syncNext(checkpoint.begin()));
+      long growthBytes = Math.max(1, cutFromMax.getAsLong() / SPREAD_PART);
+      CheckpointPace pace = new CheckpointPace(System.nanoTime(), journal.position(), growthBytes);
+      storeThread.execute(() -> syncNext(checkpoint.begin(), pace));
     } else if (storedUpTo >= 0) {
       syncMetadata.run();
       checkpoint.cut(storedUpTo);
@@ -78,14 +89,17 @@ final class Checkpoints {
       cutFrom = drawn();
       storedUpTo = NONE;
       underWay = false;
+      pressing = false;
     }
   }
 
-  private void syncNext(Checkpoint.Round round) {
+  private void syncNext(Checkpoint.Round round, CheckpointPace pace) {
     long begin = System.nanoTime();
-    if (round.syncNext()) {
-      LockSupport.parkNanos(Math.min(System.nanoTime() - begin, REST_NANOS_MAX));
-      storeThread.execute(() -> syncNext(round));
+    Runnable next = () -> syncNext(round, pace);
+    if (!pressing && pace.isAhead(round.done(), journal.position(), begin)) {
+      storeThread.executeAfter(REST_NANOS_MAX, next);
+    } else if (round.syncNext()) {
+      storeThread.executeAfter(Math.min(System.nanoTime() - begin, REST_NANOS_MAX), next);
     } else {
       storedUpTo = round.position();
     }

@@ -308,11 +308,6 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     return Math.max(0, usable - 2 * settings.reserveBytes());
   }
 
-  /** Bytes that the journal has grown by since it was last cut. */
-  public long journalBytes() {
-    return checkpoints.grownBytes();
-  }
-
   /** Syncs and closes everything; the next start then need not repair anything. */
   @Override
   public void close() {

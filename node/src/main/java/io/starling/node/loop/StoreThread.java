@@ -1,7 +1,7 @@
 package io.starling.node.loop;
 
 import io.netty.util.concurrent.EventExecutor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 public final class StoreThread implements AutoCloseable {
   private static final long CLOSE_MILLIS_MAX = 10_000;
 
-  private final ThreadPoolExecutor thread;
+  private final ScheduledThreadPoolExecutor thread;
   private final AtomicLong workingNanos = new AtomicLong();
   private final Consumer<RuntimeException> failed;
 
@@ -30,17 +30,14 @@ public final class StoreThread implements AutoCloseable {
   public StoreThread(String name, Consumer<RuntimeException> failed) {
     this.failed = failed;
     this.thread =
-        new ThreadPoolExecutor(
+        new ScheduledThreadPoolExecutor(
             1,
-            1,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
             work -> {
               Thread made = new Thread(work, name);
               made.setDaemon(true);
               return made;
-            });
+            },
+            new ThreadPoolExecutor.DiscardPolicy());
   }
 
   /**
@@ -59,9 +56,12 @@ public final class StoreThread implements AutoCloseable {
 
   /** Runs something that may wait for the disk; after what came before. */
   public void execute(Runnable work) {
-    if (!thread.isShutdown()) {
-      thread.execute(() -> run(work));
-    }
+    executeAfter(0, work);
+  }
+
+  /** The same after a rest, in which others have their turn. */
+  public void executeAfter(long restNanos, Runnable work) {
+    var unused = thread.schedule(() -> run(work), restNanos, TimeUnit.NANOSECONDS);
   }
 
   private void run(Runnable work) {
@@ -84,6 +84,7 @@ public final class StoreThread implements AutoCloseable {
 
   /** Interrupts nobody: a channel that is interrupted closes. */
   private void end() {
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     thread.shutdown();
     thread.getQueue().clear();
   }

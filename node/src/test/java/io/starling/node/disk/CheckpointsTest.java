@@ -1,6 +1,7 @@
 package io.starling.node.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.loop.StoreThread;
@@ -10,6 +11,7 @@ import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.segment.StoreCatalogue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +26,11 @@ import org.junit.jupiter.api.io.TempDir;
 final class CheckpointsTest {
   private static final int GROWTH_MAX = 4_000;
   private static final int RECORD_MAX = 100;
+  private static final long ROOMY = Long.MAX_VALUE;
+  private static final Duration A_WHILE = Duration.ofMillis(500);
+
+  /** By the clock alone the last of four stores has its turn after 22 seconds. */
+  private static final Duration SOON = Duration.ofSeconds(15);
 
   @TempDir private Path directory;
 
@@ -51,43 +58,105 @@ final class CheckpointsTest {
     assertTrue(lengths.size() >= 4, lengths::toString);
   }
 
+  @Test
+  void theLastStoreWaitsUntilTheJournalHasGrown() throws InterruptedException {
+    try (Disk disk = new Disk(0, 4)) {
+      disk.writeUntilBegun();
+      assertFalse(disk.isCutWithin(A_WHILE, ROOMY));
+
+      long grown = disk.checkpoints.grownBytes();
+      while (disk.checkpoints.grownBytes() < grown + GROWTH_MAX / 4) {
+        disk.write();
+      }
+      assertTrue(disk.isCutWithin(SOON, ROOMY));
+    }
+  }
+
+  @Test
+  void nothingWaitsOnADiskThatHasBecomeShort() throws InterruptedException {
+    try (Disk disk = new Disk(0, 4)) {
+      disk.writeUntilBegun();
+      assertTrue(disk.isCutWithin(SOON, RECORD_MAX));
+    }
+  }
+
+  /** A node that is killed again and again would never get rid of it otherwise. */
+  @Test
+  void nothingWaitsWithTheJournalOfAnEarlierProcess() throws InterruptedException {
+    try (Disk earlier = new Disk(0, 0)) {
+      earlier.write();
+    }
+    try (Disk disk = new Disk(0, 4)) {
+      disk.writeUntilBegun();
+      assertTrue(disk.isCutWithin(SOON, ROOMY));
+    }
+  }
+
   private long grownUntilTheStoresAreSynced(int node) throws InterruptedException {
-    Path own = directory.resolve("node" + node);
-    try (MappedJournal journal =
-            MappedJournal.open(
-                own.resolve("journal"), new JournalSettings(1 << 20), bytes -> true);
-        StoreCatalogue stores =
-            StoreCatalogue.open(
-                own.resolve("segments"), PreviousStop.CLEAN, bytes -> true, (segment, key) -> {})) {
+    try (Disk disk = new Disk(node, 1)) {
+      disk.writeUntilBegun();
+      long grown = disk.checkpoints.grownBytes();
+      assertTrue(disk.isCutWithin(SOON, ROOMY));
+      assertEquals(0, disk.checkpoints.grownBytes());
+      return grown;
+    }
+  }
+
+  /** The journal and the stores of a node. */
+  private final class Disk implements AutoCloseable {
+    private final CountDownLatch begun = new CountDownLatch(1);
+    private final MappedJournal journal;
+    private final StoreCatalogue stores;
+    private final Checkpoints checkpoints;
+
+    Disk(int node, int segments) {
+      Path own = directory.resolve("node" + node);
+      journal =
+          MappedJournal.open(own.resolve("journal"), new JournalSettings(1 << 20), bytes -> true);
+      stores =
+          StoreCatalogue.open(
+              own.resolve("segments"), PreviousStop.CLEAN, bytes -> true, (segment, key) -> {});
       var unused = journal.replay((position, record) -> {});
-      stores.create(3).sync();
-      CountDownLatch begun = new CountDownLatch(1);
-      Checkpoints checkpoints =
+      for (int segment = 0; segment < segments; segment++) {
+        stores.create(segment).sync();
+      }
+      checkpoints =
           new Checkpoints(
               journal,
               new Checkpoint(journal, stores, begun::countDown),
               thread,
               new SplittableRandom(node),
               () -> GROWTH_MAX);
-      while (begun.getCount() > 0) {
-        write(journal);
-        checkpoints.goOn(Long.MAX_VALUE, () -> {});
-        awaitThread();
-      }
-      long grown = checkpoints.grownBytes();
-      CountDownLatch cut = new CountDownLatch(1);
-      while (cut.getCount() > 0) {
-        awaitThread();
-        checkpoints.goOn(Long.MAX_VALUE, cut::countDown);
-      }
-      assertEquals(0, checkpoints.grownBytes());
-      return grown;
     }
-  }
 
-  private static void write(MappedJournal journal) {
-    long position = journal.appendReset(3);
-    assertTrue(journal.sync() >= position);
+    void write() {
+      long position = journal.appendReset(0);
+      assertTrue(journal.sync() >= position);
+    }
+
+    void writeUntilBegun() throws InterruptedException {
+      while (begun.getCount() > 0) {
+        write();
+        checkpoints.goOn(ROOMY, () -> {});
+        awaitThread();
+      }
+    }
+
+    boolean isCutWithin(Duration time, long lengthMax) throws InterruptedException {
+      long deadline = System.nanoTime() + time.toNanos();
+      CountDownLatch cut = new CountDownLatch(1);
+      while (cut.getCount() > 0 && System.nanoTime() - deadline < 0) {
+        awaitThread();
+        checkpoints.goOn(lengthMax, cut::countDown);
+      }
+      return cut.getCount() == 0;
+    }
+
+    @Override
+    public void close() {
+      stores.close();
+      journal.close();
+    }
   }
 
   /** What the thread was given before is done then. */

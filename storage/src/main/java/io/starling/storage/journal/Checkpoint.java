@@ -2,7 +2,6 @@ package io.starling.storage.journal;
 
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreCatalogue;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -41,17 +40,23 @@ public final class Checkpoint {
   public Round begin() {
     long position = journal.position();
     loops.awaitTurns();
-    return new Round(position, List.<SegmentStore>copyOf(stores.stores().values()).iterator());
+    return new Round(position, List.<SegmentStore>copyOf(stores.stores().values()));
   }
 
   /** The stores that hold what the journal held when this began, one after the other. */
   public static final class Round {
     private final long position;
-    private final Iterator<SegmentStore> left;
+    private final List<SegmentStore> stores;
+    private int synced;
 
-    private Round(long position, Iterator<SegmentStore> left) {
+    private Round(long position, List<SegmentStore> stores) {
       this.position = position;
-      this.left = left;
+      this.stores = stores;
+    }
+
+    /** The part of the stores that is synced, 0 to 1. */
+    public double done() {
+      return stores.isEmpty() ? 1 : (double) synced / stores.size();
     }
 
     /**
@@ -61,10 +66,11 @@ public final class Checkpoint {
      * @throws java.io.UncheckedIOException if the disk failed
      */
     public boolean syncNext() {
-      if (!left.hasNext()) {
+      if (synced == stores.size()) {
         return false;
       }
-      left.next().sync();
+      stores.get(synced).sync();
+      synced++;
       return true;
     }
 
