@@ -155,7 +155,8 @@ public final class Arena implements AutoCloseable {
         jvmOptions(options, staging),
         staging.parted() ? SECRET : null,
         nodeOptions(options, staging),
-        options.formerJar().map(OwnProgram::entry).orElse(entry));
+        options.formerJar().map(OwnProgram::entry).orElse(entry),
+        /* ownSessions= */ true);
   }
 
   private static List<String> nodeOptions(ClusterOptions options, Staging staging) {

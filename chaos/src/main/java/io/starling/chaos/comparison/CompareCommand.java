@@ -92,6 +92,13 @@ final class CompareCommand implements Callable<Integer> {
   private double load;
 
   @Option(
+      names = "--one-session",
+      description =
+          "For moves-under-load: nodes and load are one group for the scheduler of Linux, so that"
+              + " the compiler of a node gives way to the other nodes too.")
+  private boolean oneSession;
+
+  @Option(
       names = "--directory",
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
@@ -161,7 +168,8 @@ final class CompareCommand implements Callable<Integer> {
         yield stage -> speed.runWithMany(stage.room());
       }
       case "moves-under-load" -> {
-        LoadedGrowth growth = new LoadedGrowth(program, held, load, progress);
+        LoadedGrowth growth =
+            new LoadedGrowth(oneSession ? program.inOneSession() : program, held, load, progress);
         yield stage -> growth.run(stage.room());
       }
       case "moves-of-written" -> {

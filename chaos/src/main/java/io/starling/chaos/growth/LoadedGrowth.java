@@ -68,7 +68,7 @@ public final class LoadedGrowth {
       String rounds = rounds(cluster, ofFour.perSecond(), room);
       return """
       Clients of the cluster port use %,d entries of %d B, half of their requests writes, at **%.0f %% of the highest \
-      load**. Latency counts from when a request was due; load and nodes share the machine. A second in which a \
+      load**. Latency counts from when a request was due; load and nodes share the machine, %s. A second in which a \
       phase begins or ends counts for the moves.
 
       **A fourth node joins three.** %s
@@ -81,6 +81,7 @@ public final class LoadedGrowth {
               entries.count(),
               Entries.VALUE_BYTES,
               100 * part,
+              program.ownSessions() ? "each in a session of its own" : "in one session",
               ofThree.text(),
               growth,
               ofFour.text(),

@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server as a process of this machine, in a process group of its own, so that a signal reaches
- * all that it started. Its output goes to a file beside its data, appended over restarts.
+ * One server as a process of this machine, as a rule in a process group of its own, so that a
+ * signal reaches all that it started. Its output goes to a file beside its data, appended over
+ * restarts.
  */
 public final class ServerProcess implements AutoCloseable {
   /** Has a command end with this program, however that does: killed, or for want of memory. */
@@ -63,7 +64,9 @@ public final class ServerProcess implements AutoCloseable {
     }
     Files.createDirectories(server.data());
     List<String> command = new ArrayList<>(prefix);
-    command.add("setsid");
+    if (server.hasOwnSession()) {
+      command.add("setsid");
+    }
     command.addAll(machine.prefix());
     command.addAll(DIES_WITH_THIS);
     command.addAll(server.command(!ranBefore));
@@ -227,7 +230,8 @@ public final class ServerProcess implements AutoCloseable {
       return;
     }
     try {
-      HostCommand.run("kill", "-" + name, "--", "-" + process.pid());
+      HostCommand.run(
+          "kill", "-" + name, "--", (server.hasOwnSession() ? "-" : "") + process.pid());
     } catch (IOException gone) {
       if (process.isAlive()) {
         throw new IllegalStateException("could not signal " + server.name(), gone);

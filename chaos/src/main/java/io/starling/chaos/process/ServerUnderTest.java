@@ -18,6 +18,15 @@ public interface ServerUnderTest {
    */
   List<String> command(boolean firstStart);
 
+  /**
+   * Whether it runs in a session of its own, where signals reach all that it has started. Linux may
+   * share out the processors by session: a thread then gives way only to those of its own server
+   * (sched(7), "The autogroup feature").
+   */
+  default boolean hasOwnSession() {
+    return true;
+  }
+
   /** Where it listens for clients. */
   Address address(ClientPort port);
 

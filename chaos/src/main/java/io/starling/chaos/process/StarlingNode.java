@@ -33,6 +33,7 @@ public final class StarlingNode implements ServerUnderTest {
    * @param flags put behind those of the node
    * @param former what a node is started with the first time, named like {@code entry}: each
    *     restart upgrades it
+   * @param ownSessions see {@link ServerUnderTest#hasOwnSession}
    */
   public record Program(
       Path java,
@@ -40,7 +41,8 @@ public final class StarlingNode implements ServerUnderTest {
       List<String> jvmOptions,
       @Nullable String secret,
       List<String> flags,
-      List<String> former) {
+      List<String> former,
+      boolean ownSessions) {
     public Program {
       entry = List.copyOf(entry);
       former = List.copyOf(former);
@@ -51,7 +53,12 @@ public final class StarlingNode implements ServerUnderTest {
     /** With default settings. */
     public Program(
         Path java, List<String> entry, List<String> jvmOptions, @Nullable String secret) {
-      this(java, entry, jvmOptions, secret, List.of(), entry);
+      this(java, entry, jvmOptions, secret, List.of(), entry, /* ownSessions= */ true);
+    }
+
+    /** The same in the session of the caller, as {@code starling dev} runs its nodes. */
+    public Program inOneSession() {
+      return new Program(java, entry, jvmOptions, secret, flags, former, /* ownSessions= */ false);
     }
   }
 
@@ -179,6 +186,11 @@ public final class StarlingNode implements ServerUnderTest {
     }
     command.addAll(program.flags());
     return command;
+  }
+
+  @Override
+  public boolean hasOwnSession() {
+    return program.ownSessions();
   }
 
   @Override

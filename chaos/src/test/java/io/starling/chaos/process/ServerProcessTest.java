@@ -21,7 +21,11 @@ final class ServerProcessTest {
   @TempDir private Path directory;
 
   /** Writes a line, notes each start in its data, then waits for ever. */
-  private record Shell(Path data) implements ServerUnderTest {
+  private record Shell(Path data, boolean hasOwnSession) implements ServerUnderTest {
+    Shell(Path data) {
+      this(data, /* hasOwnSession= */ true);
+    }
+
     @Override
     public String name() {
       return "shell";
@@ -89,6 +93,26 @@ final class ServerProcessTest {
   }
 
   @Test
+  void signalsAServerThatStaysInThisSession() throws Exception {
+    ServerUnderTest guest = new Shell(directory.resolve("shell"), /* hasOwnSession= */ false);
+    try (ClusterUnderTest cluster = start(guest)) {
+      ServerProcess shell = cluster.processes().getFirst();
+      ProcessHandle child = onlyGrandchild();
+      try {
+        assertEquals(session(ProcessHandle.current().pid()), session(shell.pid()));
+        assertTrue(shell.terminate(SOON));
+      } finally {
+        child.destroyForcibly();
+      }
+    }
+  }
+
+  /** The sixth field of proc_pid_stat(5). */
+  private static String session(long pid) throws IOException {
+    return Files.readString(Path.of("/proc/" + pid + "/stat")).split(" ", -1)[5];
+  }
+
+  @Test
   void wipesOnlyWhatDoesNotRun() throws Exception {
     try (ClusterUnderTest cluster = start()) {
       ServerProcess shell = cluster.processes().getFirst();
@@ -146,11 +170,13 @@ final class ServerProcessTest {
   }
 
   private ClusterUnderTest start() throws IOException, InterruptedException {
+    return start(new Shell(directory.resolve("shell")));
+  }
+
+  private static ClusterUnderTest start(ServerUnderTest server)
+      throws IOException, InterruptedException {
     return ClusterUnderTest.start(
-        List.of(new Shell(directory.resolve("shell"))),
-        ClusterUnderTest.Formation.BY_ITSELF,
-        null,
-        SOON);
+        List.of(server), ClusterUnderTest.Formation.BY_ITSELF, null, SOON);
   }
 
   /** Whose parent is a shell that was started from here. */

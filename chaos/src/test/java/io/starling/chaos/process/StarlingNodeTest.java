@@ -22,7 +22,8 @@ final class StarlingNodeTest {
     List<String> former = List.of("-jar", "former.jar");
     List<String> current = List.of("-jar", "current.jar");
     StarlingNode.Program program =
-        new StarlingNode.Program(Path.of("java"), current, List.of(), null, List.of(), former);
+        new StarlingNode.Program(
+            Path.of("java"), current, List.of(), null, List.of(), former, /* ownSessions= */ true);
     ServerUnderTest node =
         StarlingNode.servers(program, List.of("127.0.0.1"), Path.of("data")).getFirst();
     assertTrue(node.command(/* firstStart= */ true).containsAll(former));
