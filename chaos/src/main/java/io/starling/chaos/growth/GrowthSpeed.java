@@ -77,7 +77,7 @@ public final class GrowthSpeed {
    */
   public String run(Path room) throws IOException, InterruptedException {
     return """
-    **A fourth node joins three** that hold %,d entries with keys of 16 B and values of %d B, without load. \
+    **A fourth node joins three** that hold %,d entries with keys of 16 B and values of %d B, without load for %d s. \
     Medians of %d rounds, taken in turn, each on servers of its own. What counts are copies of entries that are \
     on the newcomer in the end (a quarter of all copies there are), and the time from when it is one of the \
     cluster (or from when its first copy is seen) until the last of them has come and counts; MB are those of \
@@ -95,6 +95,7 @@ public final class GrowthSpeed {
         .formatted(
             entries.count(),
             Entries.VALUE_BYTES,
+            Grower.REST.toSeconds(),
             rounds,
             table(growers, entries, room),
             FEW.count(),

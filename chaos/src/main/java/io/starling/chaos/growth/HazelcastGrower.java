@@ -48,6 +48,7 @@ final class HazelcastGrower implements Grower {
             START_TIMEOUT)) {
       List<Address> addresses = three.addresses(ClientPort.ANY_KEY);
       fill(addresses, entries);
+      Thread.sleep(REST);
       List<String> starter =
           List.of(
               hazelcast.sources().resolve("HazelcastNewcomer.java").toString(),

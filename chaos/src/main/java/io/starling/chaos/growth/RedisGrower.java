@@ -57,6 +57,7 @@ final class RedisGrower implements Grower {
                 START_TIMEOUT);
         ServerProcess newcomer = new ServerProcess(masters.get(3))) {
       entries.fill(three.addresses(ClientPort.CLUSTER));
+      Thread.sleep(REST);
       newcomer.start();
       join(masters);
       List<ServerProcess> all = new ArrayList<>(three.processes());

@@ -20,6 +20,7 @@ final class StarlingGrower implements Grower {
   @Override
   public Growth grow(Entries entries, Path directory) throws IOException, InterruptedException {
     try (StarlingCluster cluster = StarlingCluster.start(program, entries, directory)) {
+      Thread.sleep(REST);
       cluster.startNewcomer();
       return cluster.watch(Watch.CLOSELY).untilCalm().growth();
     }
