@@ -141,7 +141,8 @@ public final class PeerMessageSeeds {
         PeerDecoder.RECORD,
         ReplicaCodec.encode(
             new SegmentRecord(
-                chain, new CopyMarks(3, true, VERSION, new CopyMarks.Staged(4, 2), VERSION))));
+                chain,
+                new CopyMarks(3, true, VERSION, new CopyMarks.Staged(4, 2), VERSION, true))));
   }
 
   private static KeyedEntry entry(String key, Entry entry) {

@@ -17,6 +17,9 @@ public record Configuration(int segment, long epoch, NodeId primary, List<NodeId
   /** Most members that a configuration may have. */
   public static final int MEMBERS_MAX = 15;
 
+  /** A forced configuration skips more than this many epochs; a decided one skips none. */
+  public static final long FORCED_EPOCH_GAP = 1_000_000;
+
   public Configuration {
     members = List.copyOf(new TreeSet<>(members));
     if (segment < 0 || epoch < 1) {
@@ -36,6 +39,28 @@ public record Configuration(int segment, long epoch, NodeId primary, List<NodeId
   /** The next configuration, with other members. */
   public Configuration withMembers(NodeId nextPrimary, List<NodeId> nextMembers) {
     return new Configuration(segment, epoch + 1, nextPrimary, nextMembers);
+  }
+
+  /**
+   * The configuration that an operator forces after this one has lost its majority.
+   *
+   * <p>Its epoch is far above any that the lost majority can have reached unseen. It also grows
+   * with the number of removed nodes, so it supersedes a configuration that an earlier recovery
+   * forced on a node that was then lost too.
+   *
+   * @param removedNodes how many nodes have ever been removed from the cluster
+   * @throws ArithmeticException if the epoch would not fit the 32 bits that stored entries have for
+   *     it
+   */
+  public Configuration forced(NodeId nextPrimary, List<NodeId> nextMembers, int removedNodes) {
+    long gaps = Math.max(epoch / FORCED_EPOCH_GAP + 2, 2L * removedNodes);
+    return new Configuration(
+        segment, Math.toIntExact(gaps * FORCED_EPOCH_GAP), nextPrimary, nextMembers);
+  }
+
+  /** Whether a configuration was {@link #forced} between an earlier epoch and this one. */
+  public boolean wasForcedSince(long earlierEpoch) {
+    return epoch - earlierEpoch > FORCED_EPOCH_GAP;
   }
 
   public boolean hasMember(NodeId node) {

@@ -1,5 +1,6 @@
 package io.starling.node.disk;
 
+import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.CopyMarks;
 import io.starling.node.replication.SegmentRecord;
 import io.starling.storage.directory.DataDirectory;
@@ -173,10 +174,10 @@ final class Recovery {
             }
             case Quarantined quarantined -> {
               LOG.warn(
-                  "segment {}: {}; it is fetched again from other members",
+                  "Segment {}: files quarantined ({}); refilling from other members, if any has a copy",
                   segment,
                   quarantined.reason());
-              mark(segment, marks -> CopyMarks.EMPTY.asSuspect());
+              mark(segment, marks -> CopyMarks.LOST);
             }
           }
         });
@@ -203,13 +204,30 @@ final class Recovery {
         .all()
         .forEach(
             (segment, record) -> {
-              if (record.marks().base() > 0
-                  && record.chain().known().hasMember(directory.nodeId())
-                  && stores.find(segment).isEmpty()) {
-                LOG.warn("segment {}: its store is missing; fetched again", segment);
-                mark(segment, marks -> CopyMarks.EMPTY.asSuspect());
+              if (hadCopy(record) && stores.find(segment).isEmpty()) {
+                LOG.warn(
+                    "Segment {}: files missing; refilling from other members, if any has a copy",
+                    segment);
+                mark(segment, marks -> CopyMarks.LOST);
               }
             });
+  }
+
+  /** Only a founder is a member before it has a copy. A staged learner may already be a member. */
+  private boolean hadCopy(SegmentRecord record) {
+    Configuration known = record.chain().known();
+    return known.hasMember(directory.nodeId())
+        ? record.marks().base() > 0 || known.members().size() > 1 || known.wasForcedSince(0)
+        : record.marks().isStagedFor(known.epoch() + 1);
+  }
+
+  /**
+   * Durably marks a copy as lost. Must precede the replacement of its files: after a crash in
+   * between, the empty store would look intact.
+   */
+  void markLost(int segment) {
+    mark(segment, marks -> CopyMarks.LOST);
+    long unused = metadata.sync();
   }
 
   private void mark(int segment, UnaryOperator<CopyMarks> change) {

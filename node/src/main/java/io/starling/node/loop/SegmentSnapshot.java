@@ -4,6 +4,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.MoveProgress;
 import io.starling.node.replication.Replica;
+import io.starling.node.replication.TotalLoss;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param open whether this node is the primary and its epoch is open
  * @param serving whether this node would evaluate a command
  * @param wedged whether the next configuration is being decided
+ * @param lost whether this node is the primary and all copies are lost
  * @param keys entries with a value in the own copy
  * @param expiring those of them that have a deadline
  * @param bytes that the own copy takes
@@ -33,6 +35,7 @@ public record SegmentSnapshot(
     boolean open,
     boolean serving,
     boolean wedged,
+    boolean lost,
     long keys,
     long expiring,
     long bytes,
@@ -58,6 +61,7 @@ public record SegmentSnapshot(
         replica.isOpen(),
         replica.isServing(),
         replica.isWedged(),
+        TotalLoss.isPending(replica),
         copy == null ? 0 : copy.keyCount(),
         copy == null ? 0 : copy.expiringCount(),
         copy == null ? 0 : copy.usedBytes(),

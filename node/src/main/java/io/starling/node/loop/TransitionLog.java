@@ -68,6 +68,11 @@ final class TransitionLog {
       case RampFailed e ->
           LOG.warn(
               "segment {} epoch {}: {} shall not lead, {}", segment, epoch, e.newcomer(), e.why());
+      case ReplicaEvent.MostCopiesLost e ->
+          LOG.error(
+              "Segment {} lost a majority of its copies and opens from the rest: writes that only"
+                  + " the lost copies held are gone",
+              segment);
       case Damaged e -> LOG.warn("segment {} epoch {}: {}", segment, epoch, e.what());
     }
   }

@@ -26,6 +26,7 @@ final class ChainEdge implements ChainOutput {
 
   @Override
   public void persist(ChainState state, Runnable then) {
+    record.markIfForced(state.known(), context.self());
     record.write(
         state,
         () -> {

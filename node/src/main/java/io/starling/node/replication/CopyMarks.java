@@ -14,8 +14,11 @@ import io.starling.storage.entry.Version;
  *     its primary wants it
  * @param undone the floor that the copy has given up on its way to being equal ({@link
  *     UndoneFlush}); {@link Version#ZERO} if none
+ * @param lost whether the files of the copy were lost and it has not been refilled since; a lost
+ *     copy is also suspect
  */
-public record CopyMarks(long base, boolean suspect, Version floor, Staged staged, Version undone) {
+public record CopyMarks(
+    long base, boolean suspect, Version floor, Staged staged, Version undone, boolean lost) {
   /**
    * That a copy outside of the configuration may become part of it (ARCHITECTURE.md 3.8).
    *
@@ -29,22 +32,30 @@ public record CopyMarks(long base, boolean suspect, Version floor, Staged staged
 
   /** A copy that holds nothing yet. */
   public static final CopyMarks EMPTY =
-      new CopyMarks(0, false, Version.ZERO, Staged.NEVER, Version.ZERO);
+      new CopyMarks(0, false, Version.ZERO, Staged.NEVER, Version.ZERO, false);
+
+  /** A copy whose files are gone. */
+  public static final CopyMarks LOST = EMPTY.asLost();
+
+  CopyMarks asLost() {
+    return new CopyMarks(base, true, floor, staged, undone, true);
+  }
 
   CopyMarks equalTo(long epoch) {
-    return new CopyMarks(epoch, false, floor, staged, Version.ZERO);
+    return new CopyMarks(epoch, false, floor, staged, Version.ZERO, false);
   }
 
   CopyMarks withFloor(Version higher) {
-    return new CopyMarks(base, suspect, higher, staged, undone);
+    return new CopyMarks(base, suspect, higher, staged, undone, lost);
   }
 
   CopyMarks stagedAs(Staged now) {
-    return new CopyMarks(base, suspect, floor, now, undone);
+    return new CopyMarks(base, suspect, floor, now, undone, lost);
   }
 
   CopyMarks undoing(Version flush) {
-    return new CopyMarks(base, suspect, floor, staged, flush.isAfter(undone) ? flush : undone);
+    return new CopyMarks(
+        base, suspect, floor, staged, flush.isAfter(undone) ? flush : undone, lost);
   }
 
   /** Whether the copy may become that of a member in this epoch. */
@@ -59,7 +70,7 @@ public record CopyMarks(long base, boolean suspect, Version floor, Staged staged
 
   /** The same copy after something happened that may have lost acknowledged data. */
   public CopyMarks asSuspect() {
-    return new CopyMarks(base, true, floor, staged, undone);
+    return new CopyMarks(base, true, floor, staged, undone, lost);
   }
 
   /**
@@ -67,6 +78,6 @@ public record CopyMarks(long base, boolean suspect, Version floor, Staged staged
    * forgotten others may still hold, though they were not equal to the last primary yet.
    */
   public CopyMarks asDamaged() {
-    return new CopyMarks(0, true, floor, staged, undone);
+    return new CopyMarks(0, true, floor, staged, undone, lost);
   }
 }

@@ -5,6 +5,7 @@ import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.CopyMarks.Staged;
 import io.starling.storage.entry.Version;
+import io.starling.storage.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,19 @@ final class DurableRecord {
   void writeFirst(Runnable then) {
     durableEpoch = NONE;
     write(chain, then);
+  }
+
+  /**
+   * Marks the copy if the configuration about to be written was forced, so that both reach the disk
+   * in one record. A surviving member may lack acknowledged writes: being suspect makes the primary
+   * merge all survivors. A node that was not a member has no complete copy.
+   */
+  void markIfForced(Configuration next, NodeId self) {
+    Configuration previous = chain.known();
+    if (next.wasForcedSince(previous.epoch()) && next.hasMember(self)) {
+      writtenMarks = previous.hasMember(self) ? writtenMarks.asSuspect() : writtenMarks.asLost();
+      marks = writtenMarks;
+    }
   }
 
   void write(ChainState state, Runnable then) {
@@ -133,7 +147,7 @@ final class DurableRecord {
 
   /** The copy is to be replaced by an empty one; in force at once. */
   void markLost(Runnable then) {
-    marks = CopyMarks.EMPTY.asSuspect();
+    marks = CopyMarks.LOST;
     writtenMarks = marks;
     write(then);
   }

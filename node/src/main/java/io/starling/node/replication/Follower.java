@@ -271,7 +271,8 @@ final class Follower implements Role {
                 marks.base(),
                 marks.suspect() || replica.repair().isNeeded() || UndoneFlush.isHalfDone(replica),
                 copy == null ? Version.ZERO : copy.floor(),
-                copy == null ? 0 : copy.root()));
+                copy == null ? 0 : copy.root(),
+                marks.lost()));
   }
 
   @Override

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * GATHERING -> PULLING:   a majority of unsuspected copies is known; or all members, if none exists,
- *                         but for those whose loss an operator accepts
+ *                         but for those whose loss an operator accepts. If every copy is lost,
+ *                         only after an operator has accepted that ({@link TotalLoss})
  * PULLING   -> GATHERING: a while after a pull broke off, for it may be for want of room
  * PULLING   -> led:       the own copy is the merge of them all
  * </pre>
@@ -52,6 +53,7 @@ final class Opening implements Role {
   private final Deque<Held> toPull = new ArrayDeque<>();
   private boolean gathering = true;
   private boolean brokenOff;
+  private boolean totalLossAccepted;
 
   /** Whether the own copy is being marked, before a pull that undoes a flush. */
   private boolean marking;
@@ -79,7 +81,9 @@ final class Opening implements Role {
   public List<NodeId> lendersToAsk() {
     long patience = 4 * context.settings().lease().grantedNanos();
     boolean hopeless =
-        (gathering || brokenOff) && context.nanos() - replica.adoptedAtNanos() > patience;
+        (gathering || brokenOff)
+            && !awaitsAcceptance()
+            && context.nanos() - replica.adoptedAtNanos() > patience;
     return hopeless || replica.isWedged() ? List.of() : configuration.othersThan(context.self());
   }
 
@@ -152,12 +156,38 @@ final class Opening implements Role {
     long unsuspected =
         summaries.values().stream().filter(summary -> !summary.suspect()).count()
             + (isOwnSuspect() ? 0 : 1);
-    boolean all = configuration.othersThan(context.self()).stream().allMatch(this::isKnownOrLost);
     if (unsuspected >= configuration.majority()) {
       merge(/* suspectsCount= */ false);
-    } else if (all) {
+    } else if (hasHeardAll() && !awaitsAcceptance()) {
+      if (!totalLossAccepted && lostCopies() >= configuration.majority()) {
+        context
+            .output()
+            .happened(
+                new ReplicaEvent.MostCopiesLost(configuration.segment(), configuration.epoch()));
+      }
       merge(/* suspectsCount= */ true);
     }
+  }
+
+  private boolean hasHeardAll() {
+    return configuration.othersThan(context.self()).stream().allMatch(this::isKnownOrLost);
+  }
+
+  private long lostCopies() {
+    return summaries.values().stream().filter(CopySummary::lost).count()
+        + (replica.marks().lost() ? 1 : 0);
+  }
+
+  /** Whether every copy is lost, so that opening would present the segment as empty. */
+  boolean awaitsAcceptance() {
+    return gathering && !totalLossAccepted && lostCopies() == summaries.size() + 1 && hasHeardAll();
+  }
+
+  /** See {@link TotalLoss#accept}. */
+  boolean acceptTotalLoss() {
+    boolean pending = awaitsAcceptance();
+    totalLossAccepted |= pending;
+    return pending;
   }
 
   private boolean isOwnSuspect() {

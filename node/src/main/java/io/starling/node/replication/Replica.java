@@ -81,7 +81,7 @@ public final class Replica {
 
   /** The replica of a segment that this node hears of for the first time. */
   public static Replica learned(ReplicaContext context, Configuration decided) {
-    Replica replica = new Replica(context, SegmentRecord.learned(decided), false);
+    Replica replica = new Replica(context, SegmentRecord.learned(decided, context.self()), false);
     replica.record.writeFirst(replica::epochBecameDurable);
     return replica;
   }
@@ -166,7 +166,7 @@ public final class Replica {
   /** Evaluates a request, or says why not and where to go. */
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply) {
     heat.used(context.nanos());
-    boolean fromAnyCopy = request.levels().read() == ReadLevel.ONE;
+    boolean fromAnyCopy = request.levels().read() == ReadLevel.ONE && !marks().lost();
     SegmentCopy own = copy;
     if (fromAnyCopy && !isServing() && own != null && isMember() && !request.mayWrite()) {
       CommandView view = CommandView.toRead(own, context.now().wallMillis());

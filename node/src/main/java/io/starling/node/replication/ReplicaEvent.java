@@ -66,6 +66,9 @@ public sealed interface ReplicaEvent {
   /** The newcomer answers reads badly, so that it shall not lead the segment. */
   record RampFailed(int segment, long epoch, NodeId newcomer, String why) implements ReplicaEvent {}
 
+  /** The segment opens from a minority of its copies, which may lack acknowledged writes. */
+  record MostCopiesLost(int segment, long epoch) implements ReplicaEvent {}
+
   /** Entries of this copy were found damaged; told once for all that are repaired together. */
   record Damaged(int segment, long epoch, String what) implements ReplicaEvent {}
 }

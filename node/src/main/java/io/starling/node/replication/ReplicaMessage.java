@@ -50,8 +50,15 @@ public sealed interface ReplicaMessage {
   }
 
   /** Answer to {@link Gather}, or to a sender whose epoch is right. */
-  record CopySummary(int segment, long epoch, long base, boolean suspect, Version floor, long root)
-      implements ReplicaMessage {}
+  record CopySummary(
+      int segment, long epoch, long base, boolean suspect, Version floor, long root, boolean lost)
+      implements ReplicaMessage {
+    /** The summary of a copy that is not {@linkplain CopyMarks#lost lost}. */
+    public CopySummary(
+        int segment, long epoch, long base, boolean suspect, Version floor, long root) {
+      this(segment, epoch, base, suspect, floor, root, false);
+    }
+  }
 
   /** A sealed primary to those who will hold the segment: do you hold your copy still? */
   record PresenceWanted(int segment, long epoch, long number) implements ReplicaMessage {}

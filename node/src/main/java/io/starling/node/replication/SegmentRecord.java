@@ -2,6 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.storage.id.NodeId;
 
 /**
  * All that a node durably knows of one segment besides its entries; written as one record, so that
@@ -12,8 +13,10 @@ import io.starling.gossip.agreement.Configuration;
  */
 public record SegmentRecord(ChainState chain, CopyMarks marks) {
   /** The record of a segment that this node has only heard of. */
-  static SegmentRecord learned(Configuration decided) {
-    return new SegmentRecord(ChainState.of(decided), CopyMarks.EMPTY);
+  static SegmentRecord learned(Configuration decided, NodeId self) {
+    boolean forcedOnSelf = decided.wasForcedSince(0) && decided.hasMember(self);
+    return new SegmentRecord(
+        ChainState.of(decided), forcedOnSelf ? CopyMarks.LOST : CopyMarks.EMPTY);
   }
 
   /** Which segment it is about. */

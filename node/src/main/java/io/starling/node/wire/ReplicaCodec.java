@@ -113,6 +113,7 @@ public final class ReplicaCodec {
         .setSuspect(message.suspect())
         .setFloor(WriteCodec.toProto(message.floor()))
         .setRoot(message.root())
+        .setLost(message.lost())
         .build();
   }
 
@@ -157,7 +158,8 @@ public final class ReplicaCodec {
             m.getBase(),
             m.getSuspect(),
             WriteCodec.fromProto(m.getFloor()),
-            m.getRoot());
+            m.getRoot(),
+            m.getLost());
       }
       case PRESENCE_WANTED -> new PresenceWanted(segment, epoch, proto.getPresenceWanted());
       case PRESENCE_TOLD -> new PresenceTold(segment, epoch, proto.getPresenceTold());
@@ -192,6 +194,7 @@ public final class ReplicaCodec {
             CopyMarksProto.newBuilder()
                 .setBase(marks.base())
                 .setSuspect(marks.suspect())
+                .setLost(marks.lost())
                 .setFloor(WriteCodec.toProto(marks.floor()))
                 .setStagedEpoch(marks.staged().epoch())
                 .setStagedTerm(marks.staged().term())
@@ -216,7 +219,8 @@ public final class ReplicaCodec {
               marks.getSuspect(),
               WriteCodec.fromProto(marks.getFloor()),
               new Staged(marks.getStagedEpoch(), marks.getStagedTerm()),
-              WriteCodec.fromProto(marks.getUndone())));
+              WriteCodec.fromProto(marks.getUndone()),
+              marks.getLost()));
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException("no record of a segment", malformed);
     }

@@ -57,7 +57,7 @@ class RoomOfOthersTest {
   private static SegmentSnapshot copy(int segment, int other, long bytes) {
     Configuration known = new Configuration(segment, 1, id(1), List.of(id(1), id(other)));
     return new SegmentSnapshot(
-        known, true, true, true, true, true, false, 1, 0, bytes, List.of(), List.of(), null);
+        known, true, true, true, true, true, false, false, 1, 0, bytes, List.of(), List.of(), null);
   }
 
   private static int lacksFor(double usedByThird, SegmentSnapshot... copies) {

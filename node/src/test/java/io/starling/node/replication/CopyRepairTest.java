@@ -293,7 +293,7 @@ class CopyRepairTest {
     backup.store(0).fail();
     assertEquals(Reply.OK, primary.call(0, "SET", "key-7", "changed"));
     group.ticks(200);
-    assertEquals(CopyMarks.EMPTY.asSuspect(), backup.records.get(0).marks());
+    assertEquals(CopyMarks.LOST, backup.records.get(0).marks());
     backup.roomToDropCopies = true;
     group.ticks(200);
     assertNull(backup.replica(0).copy());

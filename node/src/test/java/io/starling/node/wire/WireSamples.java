@@ -96,7 +96,8 @@ final class WireSamples {
                 epochs(),
                 Arbitraries.of(true, false),
                 versions(),
-                Arbitraries.longs())
+                Arbitraries.longs(),
+                Arbitraries.of(true, false))
             .as(CopySummary::new),
         Combinators.combine(segments(), epochs(), syncMessages()).as(Sync::new),
         Combinators.combine(segments(), epochs(), epochs()).as(Barrier::new),
@@ -220,7 +221,8 @@ final class WireSamples {
                 Arbitraries.of(true, false),
                 versions(),
                 Combinators.combine(epochs(), epochs()).as(CopyMarks.Staged::new),
-                versions())
+                versions(),
+                Arbitraries.of(true, false))
             .as(CopyMarks::new);
     return Combinators.combine(chains, marks).as(SegmentRecord::new);
   }
