@@ -34,6 +34,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <chronicle-map.version>2026.1</chronicle-map.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.22.1</jackson.version>
@@ -215,6 +216,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.siegmar</groupId>
+        <artifactId>fastcsv</artifactId>
+        <version>${fastcsv.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -1,5 +1,6 @@
 package io.starling.node.cli;
 
+import io.starling.node.input.InputException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine;
@@ -19,11 +20,26 @@ final class PlainFailures implements IParameterExceptionHandler, IExecutionExcep
   public int handleParseException(ParameterException failure, String[] arguments) {
     CommandLine command = failure.getCommandLine();
     PrintWriter err = command.getErr();
-    err.println(failure.getMessage());
+    err.println(withoutSecrets(failure));
     UnmatchedArgumentException.printSuggestions(failure, err);
     err.printf("See: %s --help%n", command.getCommandSpec().qualifiedName());
     err.flush();
     return ExitCode.USAGE;
+  }
+
+  /** The value of a misspelled option, or a stray word, may be a password. */
+  private static String withoutSecrets(ParameterException failure) {
+    if (failure instanceof UnmatchedArgumentException unmatched
+        && !unmatched.getUnmatched().isEmpty()) {
+      String first = unmatched.getUnmatched().getFirst();
+      if (first.startsWith("-")) {
+        return "Unknown option: '" + first.replaceFirst("(?s)^(--[^=\\s]*|-.).*", "$1") + "'";
+      }
+      return failure.getCommandLine().getCommandSpec().optionsMap().containsKey("--password")
+          ? "Unmatched argument (not shown). Put a value that has spaces in quotes."
+          : "Unmatched argument: '" + first + "'";
+    }
+    return String.valueOf(failure.getMessage()).replaceAll("(--(?:password|secret)=).*", "$1...'");
   }
 
   @Override
@@ -32,6 +48,7 @@ final class PlainFailures implements IParameterExceptionHandler, IExecutionExcep
     switch (failure) {
       case CommandFailedException failed -> err.println(failed.getMessage());
       case StartRefusedException refused -> err.println(refused.getMessage());
+      case InputException unusable -> err.println(unusable.getMessage());
       case IOException broken -> err.println(broken);
       default -> failure.printStackTrace(err);
     }

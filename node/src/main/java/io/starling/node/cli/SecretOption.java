@@ -1,7 +1,7 @@
 package io.starling.node.cli;
 
-import java.io.IOException;
-import java.nio.file.Files;
+import io.starling.node.input.InputException;
+import io.starling.node.settings.Secret;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -14,12 +14,18 @@ final class SecretOption {
       description = "The shared secret; needed for nodes on other machines.")
   private @Nullable Path file;
 
+  /** Read once: the file may be a pipe. */
+  private @Nullable Secret secret;
+
   /** The secret; null if none was given. */
   @Nullable String text() throws CommandFailedException {
-    try {
-      return file == null ? null : Files.readString(file).strip();
-    } catch (IOException e) {
-      throw new CommandFailedException("could not read " + file + ": " + e.getMessage());
+    if (secret == null && file != null) {
+      try {
+        secret = Secret.read(file);
+      } catch (InputException e) {
+        throw new CommandFailedException("--secret-file " + e.getMessage());
+      }
     }
+    return secret == null ? null : secret.text();
   }
 }

@@ -1,13 +1,15 @@
 package io.starling.node.cli;
 
+import io.starling.node.input.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** {@code --validate} of a plan, and what belongs to it. */
 final class ValidateOptions {
+  private static final int PLAN_BYTES_MAX = 32 << 20;
+
   @Option(
       names = "--validate",
       required = true,
@@ -34,11 +36,12 @@ final class ValidateOptions {
   /** The text of the plan file; empty if none was named. */
   Optional<String> plan() throws CommandFailedException {
     try {
-      return file.isEmpty() ? Optional.empty() : Optional.of(Files.readString(Path.of(file)));
+      return file.isEmpty()
+          ? Optional.empty()
+          : Optional.of(TextFile.read(Path.of(file), PLAN_BYTES_MAX));
     } catch (IOException e) {
       throw new CommandFailedException(
-          "could not read %s (%s): `starling plan --json` prints such a plan"
-              .formatted(file, e.getClass().getSimpleName()));
+          "could not read %s; `starling plan --json` prints such a plan".formatted(e.getMessage()));
     }
   }
 

@@ -1,13 +1,15 @@
 package io.starling.node.settings;
 
-import java.io.IOException;
+import io.starling.node.input.InputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads secrets, each given as a text or as a file, and checks that the files of TLS are there. */
 final class SecurityReader {
-  private static final int SECRET_FILE_BYTES_MAX = 4096;
+  private static final Logger LOG = LoggerFactory.getLogger(SecurityReader.class);
 
   private final SettingSources sources;
 
@@ -16,40 +18,74 @@ final class SecurityReader {
   }
 
   SecuritySettings read() {
-    String secret = secret(Setting.SECRET, Setting.SECRET_FILE);
-    String password = secret(Setting.PASSWORD, Setting.PASSWORD_FILE);
+    Secret secret = secret(Setting.SECRET, Setting.SECRET_FILE, SecuritySettings.SECRET_LENGTH_MIN);
+    Secret own = secret(Setting.PASSWORD, Setting.PASSWORD_FILE, 1);
+    Secret password = own == null ? secret : own;
     return new SecuritySettings(
-        secret,
-        password == null ? secret : password,
+        secret == null ? null : secret.text(),
+        password == null ? null : password.text(),
         tls(Setting.TLS_CERT, Setting.TLS_KEY, Setting.TLS_CLIENT_CA),
-        tls(Setting.PEER_TLS_CERT, Setting.PEER_TLS_KEY, Setting.PEER_TLS_CA));
+        tls(Setting.PEER_TLS_CERT, Setting.PEER_TLS_KEY, Setting.PEER_TLS_CA),
+        secret == null ? null : secret.legacy(),
+        password == null ? null : password.legacy());
   }
 
-  private @Nullable String secret(Setting asText, Setting asFile) {
+  private @Nullable Secret secret(Setting asText, Setting asFile, int lengthMin) {
     SettingValue text = sources.value(asText);
+    SettingValue name = sources.value(asFile);
+    if (name.present() && Secret.mayBeSecret(name.text())) {
+      throw new InvalidSettingException(
+          asFile, "no such file (name not shown); give the path of a file, not the secret itself");
+    }
     Path file = file(asFile);
     if (text.present() && file != null) {
       throw new InvalidSettingException(
           asFile,
           asText.settingName() + " is set as well, by " + text.origin() + ": keep one of the two");
     }
-    return file != null ? firstLine(asFile, file) : text.present() ? text.text() : null;
+    if (file != null) {
+      return accepted(
+          firstLine(asFile, file),
+          lengthMin,
+          file + " has a byte order mark or other invisible characters");
+    }
+    return text.present()
+        ? accepted(
+            new Secret(text.text(), sources.legacy(asText)),
+            lengthMin,
+            text.origin()
+                + ": the "
+                + asText.settingName()
+                + " has quotes or invisible characters around it")
+        : null;
   }
 
-  private static String firstLine(Setting setting, Path file) {
+  /** Keeps the legacy reading if a node could have run with it, and warns. */
+  private static Secret accepted(Secret secret, int lengthMin, String cause) {
+    String legacy = secret.legacy();
+    if (legacy == null || legacy.length() < lengthMin) {
+      return new Secret(secret.text(), null);
+    }
+    if (secret.text().length() < lengthMin) {
+      LOG.warn("{}. They remain part of the value, which is too short without them.", cause);
+      return new Secret(legacy, null);
+    }
+    LOG.warn(
+        "{}. Earlier versions read them as part of the value; both readings are accepted. Remove them once all nodes are upgraded and no client sends them.",
+        cause);
+    return secret;
+  }
+
+  private static Secret firstLine(Setting setting, Path file) {
     try {
-      if (Files.size(file) > SECRET_FILE_BYTES_MAX) {
-        throw new InvalidSettingException(
-            setting, file + " is too large: it holds one line, the secret");
-      }
-      String line = Files.readString(file).lines().findFirst().orElse("").strip();
-      if (line.isEmpty()) {
+      Secret secret = Secret.read(file);
+      if (secret.text().isEmpty() && secret.legacy() == null) {
         throw new InvalidSettingException(
             setting, file + " is empty: its first line is the secret");
       }
-      return line;
-    } catch (IOException e) {
-      throw new InvalidSettingException(setting, "cannot read " + file + ": " + e.getMessage());
+      return secret;
+    } catch (InputException e) {
+      throw new InvalidSettingException(setting, String.valueOf(e.getMessage()));
     }
   }
 

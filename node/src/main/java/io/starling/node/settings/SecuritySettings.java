@@ -11,13 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param clientTls TLS of both client ports; null: plain text
  * @param peerTls mutual TLS between nodes, its authorities always given; null: plain text, every
  *     frame authenticated by the secret
+ * @param legacySecret also accepted in place of the secret; see {@link Secret#legacy}
+ * @param legacyPassword also accepted in place of the password
  */
 public record SecuritySettings(
     @Nullable String secret,
     @Nullable String password,
     @Nullable TlsFiles clientTls,
-    @Nullable TlsFiles peerTls) {
-  private static final int SECRET_LENGTH_MIN = 16;
+    @Nullable TlsFiles peerTls,
+    @Nullable String legacySecret,
+    @Nullable String legacyPassword) {
+  static final int SECRET_LENGTH_MIN = 16;
   private static final int LENGTH_MAX = 1024;
 
   public SecuritySettings {
@@ -35,6 +39,15 @@ public record SecuritySettings(
           Setting.PEER_TLS_CA,
           "nodes check each other's certificates: give --peer-tls-ca FILE as well");
     }
+  }
+
+  /** Settings without legacy readings. */
+  public SecuritySettings(
+      @Nullable String secret,
+      @Nullable String password,
+      @Nullable TlsFiles clientTls,
+      @Nullable TlsFiles peerTls) {
+    this(secret, password, clientTls, peerTls, null, null);
   }
 
   /** No secret, no password, no TLS: for a loopback address only. */

@@ -1,8 +1,11 @@
 package io.starling.node.settings;
 
+import java.io.File;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The texts of all settings after the sources were laid over each other: flag over environment over
@@ -10,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * nothing.
  */
 public final class SettingSources {
+  private static final Logger LOG = LoggerFactory.getLogger(SettingSources.class);
+
   private final EnumMap<Setting, SettingValue> values = new EnumMap<>(Setting.class);
+  private final EnumMap<Setting, String> legacy = new EnumMap<>(Setting.class);
 
   private SettingSources() {}
 
@@ -28,16 +34,39 @@ public final class SettingSources {
       sources.put(setting, SettingValue.defaultOf(setting));
     }
     file.values().forEach(sources::put);
+    sources.legacy.putAll(file.legacy());
     for (Setting setting : Setting.values()) {
       sources.put(setting, environment.get(setting.variable()), setting.variable());
     }
     flags.forEach((setting, text) -> sources.put(setting, text, setting.flag()));
+    sources.legacy.forEach(sources::keepLegacyPath);
     return sources;
+  }
+
+  /** A node must not start empty beside the directory that an earlier version filled. */
+  private void keepLegacyPath(Setting setting, String path) {
+    if (setting.placeholder().matches("DIR|FILE") && new File(path).exists()) {
+      String origin = value(setting).origin();
+      LOG.warn(
+          "{}: using the existing path {}, whose name includes quotes or invisible characters, as earlier versions did. To end this, stop the node and move it to {}",
+          origin,
+          new File(path).getAbsolutePath(),
+          value(setting).text());
+      put(setting, new SettingValue(path, origin));
+    }
+  }
+
+  /**
+   * How earlier versions read the value in effect; null if they read it the same, or not at all.
+   */
+  @Nullable String legacy(Setting setting) {
+    return legacy.get(setting);
   }
 
   private void put(Setting setting, @Nullable String text, String origin) {
     if (text != null && !text.isBlank()) {
       put(setting, new SettingValue(text.strip(), origin));
+      legacy.remove(setting);
     }
   }
 
@@ -65,14 +94,19 @@ public final class SettingSources {
         out.append(
             "# %s is as the cluster was founded; %s if this node founds it%n"
                 .formatted(setting.settingName(), value.text()));
-      } else if (setting.secret()) {
+      } else if (isHidden(setting, value)) {
         out.append(
             "# %s is set by %s, not shown%n".formatted(setting.settingName(), value.origin()));
       } else {
-        String line = setting.settingName() + " = " + value.text();
+        String line = setting.settingName() + " = " + SettingLine.quote(value.text());
         out.append("%-44s # %s%n".formatted(line, value.origin()));
       }
     }
     return out.toString();
+  }
+
+  private static boolean isHidden(Setting setting, SettingValue value) {
+    boolean secretFile = setting == Setting.SECRET_FILE || setting == Setting.PASSWORD_FILE;
+    return setting.secret() || (secretFile && Secret.mayBeSecret(value.text()));
   }
 }

@@ -42,7 +42,7 @@ class SettingsFileTest {
 
   @Test
   void aLineWithoutAnEqualsSignIsRefused() {
-    assertEquals("f line 1: write it as name = value, not: port 1", refusal("port 1"));
+    assertEquals("f line 2: write it as name = value", refusal("zone = a", "port 1"));
   }
 
   @Test

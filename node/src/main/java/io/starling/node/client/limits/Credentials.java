@@ -3,6 +3,7 @@ package io.starling.node.client.limits;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Credentials {
   /** Nobody is asked for a password. */
-  public static final Credentials OPEN = new Credentials(null);
+  public static final Credentials OPEN = new Credentials(List.of());
 
   private static final byte[] DEFAULT_USER = "default".getBytes(StandardCharsets.US_ASCII);
 
-  private final byte @Nullable [] digest;
+  private final List<byte[]> digests;
 
-  private Credentials(byte @Nullable [] digest) {
-    this.digest = digest;
+  private Credentials(List<byte[]> digests) {
+    this.digests = digests;
   }
 
   /** Everybody must show this password, which is not empty. */
@@ -26,19 +27,31 @@ public final class Credentials {
     if (password.length == 0) {
       throw new IllegalArgumentException("an empty password keeps nobody out");
     }
-    return new Credentials(sha256(password));
+    return new Credentials(List.of(sha256(password)));
+  }
+
+  /** The same, and a second reading of the password is accepted too, unless it is null. */
+  public static Credentials ofPassword(String password, @Nullable String legacy) {
+    Credentials one = ofPassword(password.getBytes(StandardCharsets.UTF_8));
+    return legacy == null
+        ? one
+        : new Credentials(
+            List.of(one.digests.getFirst(), sha256(legacy.getBytes(StandardCharsets.UTF_8))));
   }
 
   /** Whether a password is needed. */
   public boolean required() {
-    return digest != null;
+    return !digests.isEmpty();
   }
 
   /** Whether these are right. Takes the same time however much of the password is. */
   public boolean accept(byte[] user, byte[] password) {
     boolean known = MessageDigest.isEqual(DEFAULT_USER, user);
-    byte[] wanted = digest;
-    boolean right = wanted == null || MessageDigest.isEqual(wanted, sha256(password));
+    byte[] shown = sha256(password);
+    boolean right = digests.isEmpty();
+    for (byte[] wanted : digests) {
+      right |= MessageDigest.isEqual(wanted, shown);
+    }
     return right && known;
   }
 

@@ -1,0 +1,109 @@
+package io.starling.node.settings;
+
+import io.starling.node.input.TextFile;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Explains how to convert a redis.conf. It is not loaded, because ignoring a directive such as
+ * {@code user} or {@code rename-command} would silently drop a protection.
+ */
+final class RedisConf {
+  private static final Pattern DIRECTIVE =
+      Pattern.compile("([A-Za-z][A-Za-z0-9-]*+)\\s++([^=:].*)");
+  private static final Map<String, Setting> RENAMED =
+      Map.of(
+          "dir",
+          Setting.DATA,
+          "requirepass",
+          Setting.PASSWORD,
+          "appendfsync",
+          Setting.DURABILITY,
+          "tls-port",
+          Setting.PORT,
+          "tls-cert-file",
+          Setting.TLS_CERT,
+          "tls-key-file",
+          Setting.TLS_KEY,
+          "tls-ca-cert-file",
+          Setting.TLS_CLIENT_CA,
+          "cluster-announce-ip",
+          Setting.ADVERTISE);
+  private static final Set<String> SAME =
+      Set.of(
+          "bind",
+          "port",
+          "maxmemory",
+          "maxmemory-policy",
+          "maxclients",
+          "timeout",
+          "client-query-buffer-limit");
+  private static final Set<String> COMMON =
+      Set.of(
+          "appendonly",
+          "save",
+          "daemonize",
+          "protected-mode",
+          "masterauth",
+          "include",
+          "user",
+          "cluster-enabled");
+
+  private RedisConf() {}
+
+  /** The setting that replaces a Redis directive. */
+  static Optional<Setting> equivalent(String directive) {
+    return SAME.contains(directive)
+        ? Setting.named(directive)
+        : Optional.ofNullable(RENAMED.get(directive));
+  }
+
+  /** The advice for a file that consists of Redis directives; empty for any other file. */
+  static Optional<String> advice(List<String> lines) {
+    Map<Setting, String> converted = new LinkedHashMap<>();
+    Set<String> dropped = new LinkedHashSet<>();
+    for (String line : lines.stream().map(TextFile::trim).toList()) {
+      Matcher directive = DIRECTIVE.matcher(line);
+      if (directive.matches()) {
+        String name = directive.group(1).toLowerCase(Locale.ROOT);
+        equivalent(name)
+            .ifPresentOrElse(
+                setting ->
+                    converted.put(setting, convert(setting, SettingLine.value(directive.group(2)))),
+                () -> dropped.add(name));
+      } else if (!SettingLine.isIgnored(line)) {
+        return Optional.empty();
+      }
+    }
+    if (converted.isEmpty() && Collections.disjoint(dropped, COMMON)) {
+      return Optional.empty();
+    }
+    StringJoiner text = new StringJoiner(System.lineSeparator());
+    text.add(
+        "this looks like a redis.conf. Starling reads name = value; the equivalent lines are:");
+    converted.forEach((setting, value) -> text.add("  " + setting.settingName() + " = " + value));
+    if (!dropped.isEmpty()) {
+      text.add("Not converted: " + String.join(", ", dropped));
+    }
+    return Optional.of(text.toString());
+  }
+
+  private static String convert(Setting setting, String value) {
+    return switch (setting) {
+      case PASSWORD -> "(the value of requirepass, not shown)";
+      case DURABILITY -> value.equalsIgnoreCase("always") ? "sync" : "everysec";
+      case TIMEOUT -> value.matches("\\d+") ? value + "s" : value;
+      case BIND -> value.split("\\s", 2)[0].replaceFirst("^-", "").replaceFirst("^\\*$", "0.0.0.0");
+      default -> SettingLine.quote(value);
+    };
+  }
+}
