@@ -407,6 +407,7 @@
               <include>io/starling/node/load/**/*.class</include>
               <include>io/starling/node/migration/**/*.class</include>
               <include>io/starling/node/progress/**/*.class</include>
+              <include>io/starling/node/recovery/**/*.class</include>
               <include>io/starling/node/replication/**/*.class</include>
               <include>io/starling/node/room/**/*.class</include>
               <include>io/starling/node/routing/**/*.class</include>
