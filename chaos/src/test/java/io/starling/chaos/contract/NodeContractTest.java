@@ -1,0 +1,123 @@
+package io.starling.chaos.contract;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Starts this build on the data directories of each release, and uses it as that release was used.
+ */
+class NodeContractTest {
+  private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+  @TempDir Path scratch;
+
+  @TestFactory
+  List<DynamicTest> opensAStoppedDirectoryAndKeepsEveryInterface() throws IOException {
+    return Release.forEach(
+        release -> {
+          try (ContractNode node = new ContractNode(release.unpack("stopped", scratch))) {
+            assertRestored(release, node);
+            assertAll(
+                () -> awaitKept(release, "routes", node, () -> AdminFacts.routes(node)),
+                () -> awaitKept(release, "redis-names", node, () -> RedisFacts.names(node)),
+                () -> release.assertKept("exit-codes", CommandLineFacts.exitCodes(node)),
+                () -> assertReplies(release.read("redis-plain-port"), node.port),
+                () -> assertReplies(release.read("redis-cluster-port"), node.clusterPort),
+                () -> assertAnswersPeers(release, node));
+          }
+        });
+  }
+
+  @TestFactory
+  List<DynamicTest> opensAKilledDirectory() throws IOException {
+    assumeTrue(Files.isReadable(BOOT_ID), "without a boot id every crash counts as a reboot");
+    return Release.forEach(
+        release -> openCrashed(release, "killed", Files.readString(BOOT_ID).strip()));
+  }
+
+  @TestFactory
+  List<DynamicTest> replaysTheJournalAfterAPowerCut() throws IOException {
+    return Release.forEach(release -> openCrashed(release, "journal-only", "an earlier boot"));
+  }
+
+  @TestFactory
+  List<DynamicTest> restartsADrainingClusterAndKeepsEveryMetric() throws IOException {
+    return Release.forEach(
+        release -> {
+          try (ContractNode first = new ContractNode(release.unpack("member-1", scratch));
+              ContractNode second =
+                  new ContractNode(release.unpack("member-2", scratch), first.asSeed());
+              ContractNode draining =
+                  new ContractNode(release.unpack("draining", scratch), first.asSeed())) {
+            first.awaitReady();
+            second.awaitReady();
+            draining.await(
+                "the drain to resume", () -> draining.ownStatus().get("health").equals("DRAINING"));
+            assertIterableEquals(release.read("keys"), RedisFacts.contents(first));
+            first.await("equal copies", () -> CommandLineFacts.run("verify ADMIN", first) == 0);
+            awaitKept(
+                release,
+                "metrics",
+                first,
+                () ->
+                    Stream.of(AdminFacts.metrics(first), AdminFacts.metrics(second))
+                        .flatMap(Set::stream)
+                        .toList());
+          }
+        });
+  }
+
+  private void openCrashed(Release release, String fixture, String bootId) throws Exception {
+    Path data = release.unpack(fixture, scratch);
+    Files.writeString(data.resolve("boot"), bootId);
+    try (ContractNode node = new ContractNode(data)) {
+      assertRestored(release, node);
+      assertEquals(0, node.stop(), "exit code after SIGTERM");
+    }
+  }
+
+  private static void assertRestored(Release release, ContractNode node) throws Exception {
+    node.awaitReady();
+    assertIterableEquals(release.read("keys"), RedisFacts.contents(node));
+    awaitKept(release, "node-state", node, () -> AdminFacts.persistentState(node));
+  }
+
+  private static void assertReplies(List<String> transcript, int port) throws IOException {
+    assertIterableEquals(transcript, RedisFacts.replay(port, transcript));
+  }
+
+  private static void assertAnswersPeers(Release release, ContractNode node) throws Exception {
+    List<String> expected = release.read("peer-kinds");
+    release.assertKept(
+        "peer-kinds",
+        ProtocolOnePeer.answeredKinds(
+            node, release.read("peer-messages"), kinds -> kinds.containsAll(expected)));
+  }
+
+  /** For facts that appear with a node's periodic reports, up to some seconds after its start. */
+  private static void awaitKept(
+      Release release, String fixture, ContractNode node, Callable<Collection<String>> facts)
+      throws Exception {
+    List<String> expected = release.read(fixture);
+    try {
+      node.await(fixture, () -> facts.call().containsAll(expected));
+    } catch (AssertionError timeout) {
+      release.assertKept(fixture, facts.call());
+      throw timeout;
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.starling.chaos.contract;
+
+import io.starling.chaos.fuzz.PeerMessageSamples;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Records the fixtures of the release whose jar is on the class path; see docs/upgrades.md. */
+public final class RecordRelease {
+  private static final String ADVERTISE = "--advertise=recorded.invalid";
+
+  /** Types whose constants or components are visible to users, or stored by name. */
+  private static final Pattern VISIBLE_NAMES =
+      Pattern.compile(
+          ".*\\.(admin\\.\\w+Report(\\$\\w+)?|ErrorCode|NodeHealth|SegmentState|MoveCause|MovePhase|Leave)");
+
+  /** Long enough for the figures that a node derives from its first seconds of load. */
+  private static final Duration WARM_UP = Duration.ofSeconds(2);
+
+  private final Release release;
+  private final Path scratch;
+
+  private RecordRelease(Release release, Path scratch) {
+    this.release = release;
+    this.scratch = scratch;
+  }
+
+  /**
+   * Takes the fixture directory, which holds the two Redis transcripts, and an empty scratch
+   * directory.
+   */
+  public static void main(String[] arguments) throws Exception {
+    RecordRelease recorder =
+        new RecordRelease(new Release(Path.of(arguments[0])), Path.of(arguments[1]));
+    Files.writeString(recorder.scratch.resolve("hosts"), "127.0.0.1 recorded.invalid\n");
+    recorder.declarations();
+    recorder.singleNode();
+    recorder.interfaces();
+    recorder.drainingCluster();
+  }
+
+  private void declarations() throws Exception {
+    release.write("command-line", CommandLineFacts.syntax());
+    release.write("forecast-api", TypeFacts.forecastApi());
+    release.write("peer-schema", TypeFacts.peerSchema());
+    release.write("peer-messages", PeerMessageSamples.all());
+    release.write(
+        "names",
+        TypeFacts.serverClasses().stream()
+            .filter(
+                type ->
+                    VISIBLE_NAMES.matcher(type.getName()).matches()
+                        && !type.getName().contains(".wire."))
+            .map(type -> String.join(" ", TypeFacts.names(type)))
+            .filter(names -> !names.isEmpty())
+            .sorted()
+            .toList());
+  }
+
+  private void singleNode() throws Exception {
+    try (ContractNode node = new ContractNode(scratch.resolve("single"), "--replicas=1")) {
+      node.awaitReady();
+
+      node.call(
+          "/api/event-add", "{'name':'sale','from':4102444800000,'to':4102448400000,'factor':3}");
+      node.call("/api/pause-moves", "{}"); // Also syncs the event.
+      Path segments = node.data.resolve("segments");
+      Path staleSegments = copyFiles(segments, scratch.resolve("stale"));
+      fill(node);
+      node.await("the pause", () -> AdminFacts.persistentState(node).contains("moves paused true"));
+      release.write("node-state", AdminFacts.persistentState(node));
+      release.write("keys", RedisFacts.contents(node));
+      node.kill();
+      release.pack("killed", node.data);
+      // As after a power cut before any page of a store reached the disk: only the journal has the
+      // keys.
+      Path currentSegments = Files.move(segments, scratch.resolve("current"));
+      Files.move(staleSegments, segments);
+      release.pack("journal-only", node.data);
+      Files.move(segments, staleSegments);
+      Files.move(currentSegments, segments);
+    }
+    try (ContractNode node = new ContractNode(scratch.resolve("single"))) {
+      node.awaitReady();
+      node.stop();
+      release.pack("stopped", node.data);
+    }
+  }
+
+  private static Path copyFiles(Path from, Path to) throws IOException {
+    Files.createDirectory(to);
+    try (Stream<Path> files = Files.list(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    }
+    return to;
+  }
+
+  private void interfaces() throws Exception {
+    try (ContractNode node = new ContractNode(release.unpack("stopped", scratch))) {
+      node.awaitReady();
+      Thread.sleep(WARM_UP);
+      release.write("routes", AdminFacts.routes(node));
+      release.write("redis-names", RedisFacts.names(node));
+      release.write("exit-codes", CommandLineFacts.exitCodes(node));
+      release.write(
+          "redis-plain-port", RedisFacts.replay(node.port, release.read("redis-plain-port")));
+      release.write(
+          "redis-cluster-port",
+          RedisFacts.replay(node.clusterPort, release.read("redis-cluster-port")));
+      long start = System.nanoTime();
+      release.write(
+          "peer-kinds",
+          ProtocolOnePeer.answeredKinds(
+              node,
+              release.read("peer-messages"),
+              kinds -> System.nanoTime() - start > WARM_UP.toNanos()));
+    }
+  }
+
+  /** Leaves the third node in the middle of a drain: the node that was to replace it has died. */
+  private void drainingCluster() throws Exception {
+    try (ContractNode first = new ContractNode(scratch.resolve("member-1"), ADVERTISE);
+        ContractNode second =
+            new ContractNode(scratch.resolve("member-2"), ADVERTISE, first.asSeed());
+        ContractNode third =
+            new ContractNode(
+                scratch.resolve("draining"), ADVERTISE, "--stop-timeout=2s", first.asSeed())) {
+      List<ContractNode> members = List.of(first, second, third);
+      third.await("its copies", () -> third.ownStatus().get("copies").equals(8));
+      for (ContractNode member : members) {
+        member.awaitReady();
+        member.call("/api/pause-moves", "{}");
+      }
+      fill(first);
+      Thread.sleep(WARM_UP);
+      release.write("metrics", AdminFacts.metrics(first));
+      try (ContractNode replacement =
+          new ContractNode(scratch.resolve("replacement"), ADVERTISE, first.asSeed())) {
+        third.await("four nodes", () -> ((List<?>) third.status().get("nodes")).size() == 4);
+        replacement.kill();
+        third.call("/api/drain", "{}");
+      }
+      third.await("the drain", () -> third.ownStatus().get("health").equals("DRAINING"));
+      third.stop();
+      first.kill();
+      second.kill();
+      for (ContractNode member : members) {
+        release.pack(member.data.getFileName().toString(), member.data);
+      }
+    }
+  }
+
+  /** Writes every kind of entry: flushed, deleted, expired, expiring, batched, empty and large. */
+  private static void fill(ContractNode node) throws IOException {
+    try (RespConnection redis = RespConnection.authenticated(node.port)) {
+      redis.call("SET flushed 1");
+      redis.call("FLUSHALL");
+      for (int i = 0; i < 32; i++) {
+        redis.call("SET key:" + i + " " + ("value" + i).repeat(1 + i));
+      }
+      for (String command :
+          List.of(
+              "SET expired 1 PX 1",
+              "SET expiring 1 PXAT 4102444800000",
+              "DEL key:3",
+              "APPEND key:4 more",
+              "SET key:5 shorter",
+              "MSET {batch}a 1 {batch}b 2 {batch}c 3",
+              "DEL {batch}b",
+              "INCRBY counter 42",
+              "SET empty ",
+              "SET größe \0\r\n",
+              "SET large " + "0123456789".repeat(30_000))) {
+        redis.call(command);
+      }
+    }
+  }
+}
