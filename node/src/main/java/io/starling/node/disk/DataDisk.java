@@ -22,11 +22,14 @@ import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreCatalogue;
 import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFullException;
+import io.starling.storage.segment.StoreMaintenance;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -59,6 +62,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   private final StoreThread storeThread;
   private final StoreThread fileThread;
   private final Checkpoints checkpoints;
+  private final Map<Integer, StoreMaintenance> maintenanceByLoop = new ConcurrentHashMap<>();
+  private volatile boolean recovered;
 
   private DataDisk(
       DiskSettings settings,
@@ -70,13 +75,22 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     this.metadata = metadata;
     this.segments = new RecordedSegments(metadata);
     this.failure = new FailureMark(settings.directory(), directory.nodeId());
-    this.errors = new DiskErrors(failure.isThere());
+    this.errors = new DiskErrors(failure.isDiskError());
     Recovery recovery = new Recovery(directory, metadata, segments, settings, failure);
     recovery.markSuspects();
     directory.beginUse();
     this.room = surroundings.room();
     this.space = DiskSpace.of(settings.directory(), settings.reserveBytes());
     this.journal = MappedJournal.open(directory.journal(), settings.journal(), space);
+    AtomicBoolean failed = new AtomicBoolean();
+    Consumer<RuntimeException> onFailure =
+        cause -> {
+          if (!failed.getAndSet(true)) {
+            distrust();
+            surroundings.diskFailed().accept(cause);
+          }
+        };
+    this.fileThread = new StoreThread("starling-files", onFailure);
     // The journal may for a moment want room for more than there was at any time.
     AtomicReference<DiskSpace> forStores =
         new AtomicReference<>(DiskSpace.of(settings.directory(), 0));
@@ -87,10 +101,10 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
               // What a failed sync left counts as little as what a loss of power leaves.
               failure.isThere() ? PreviousStop.MACHINE_STOPPED : directory.previousStop(),
               bytes -> forStores.get().hasRoomFor(bytes),
-              surroundings.damage());
-    } catch (UncheckedIOException e) {
-      // Stores that were put aside before it are empty now, and nobody has noted that.
-      failure.leave();
+              new StoreCatalogue.Hooks(
+                  surroundings.damage(), recovery::markLost, this::inBackground));
+    } catch (RuntimeException e) {
+      failure.leaveForFailedStart();
       throw e;
     }
     this.log = new FloorRecords(journal, metadata);
@@ -99,17 +113,11 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     directory.recovered();
     failure.remove();
     forStores.set(space);
-    AtomicBoolean failed = new AtomicBoolean();
-    Consumer<RuntimeException> onFailure =
-        failure -> {
-          if (!failed.getAndSet(true)) {
-            distrust();
-            surroundings.diskFailed().accept(failure);
-          }
-        };
+    recovered = true;
+
     this.thread = new DiskThread(new Syncs(), settings.syncInterval().toNanos(), onFailure);
     this.storeThread = new StoreThread("starling-stores", onFailure);
-    this.fileThread = new StoreThread("starling-files", onFailure);
+    storeThread.execute(new ReplacedFiles(stores, storeThread)::run);
     this.checkpoints =
         new Checkpoints(
             journal,
@@ -117,6 +125,15 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
             storeThread,
             new SplittableRandom(directory.nodeId().low()),
             () -> settings.checkpointBytesFor(room.usedBytes()));
+  }
+
+  /** Recovery has no loop to stall, and may need the space of a replaced file at once. */
+  private void inBackground(Runnable fileOperation) {
+    if (recovered) {
+      fileThread.execute(fileOperation);
+    } else {
+      fileOperation.run();
+    }
   }
 
   /**
@@ -300,6 +317,13 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   public void dropCopy(int segment) {
     long unused = log.appendReset(segment);
     stores.drop(segment, fileThread::execute);
+  }
+
+  @Override
+  public void maintainStores(int loop, int loopCount, long nowNanos) {
+    maintenanceByLoop
+        .computeIfAbsent(loop, unused -> stores.maintenance(segment -> segment % loopCount == loop))
+        .step(nowNanos);
   }
 
   /** Bytes that copies on their way in may take: what is free, less what is kept for writes. */

@@ -1,5 +1,6 @@
 package io.starling.node.disk;
 
+import io.starling.storage.directory.DataDirectory;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,14 +15,14 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A disk that has failed may take no mark, and be repaired while the machine runs on. The next
  * start would find the boot id that it knows, and trust what was never synced. So there is a mark
- * in the memory of the machine as well, which lasts exactly as long as that boot id.
+ * in the memory of the machine as well, in {@code /dev/shm}. If that has been replaced, as in a new
+ * container, {@link DataDirectory} reports a stop of the machine.
  */
 final class FailureMark {
   private static final Logger LOG = LoggerFactory.getLogger(FailureMark.class);
   private static final String NAME = "sync-failed";
 
-  /** Of Linux; elsewhere there is only the disk. */
-  private static final Path MEMORY = Path.of("/dev/shm");
+  private static final String FAILED_START = "start";
 
   private final List<Path> places;
 
@@ -30,14 +31,32 @@ final class FailureMark {
    */
   FailureMark(Path directory, NodeId node) {
     this.places =
-        List.of(directory.resolve(NAME), MEMORY.resolve("starling-" + node.toHex() + "-" + NAME));
+        List.of(
+            directory.resolve(NAME),
+            DataDirectory.SHARED_MEMORY.resolve("starling-" + node.toHex() + "-" + NAME));
   }
 
   /** Leaves it wherever it can: what the disk seems to take now may never get there. */
   void leave() {
+    write("");
+  }
+
+  /** A start failed after it may have repaired stores, and before it recorded that. */
+  void leaveForFailedStart() {
+    if (!isThere()) {
+      write(FAILED_START);
+    }
+  }
+
+  /** Whether there is a mark that blames the disk. */
+  boolean isDiskError() {
+    return places.stream().map(Path::toFile).anyMatch(file -> file.exists() && file.length() == 0);
+  }
+
+  private void write(String content) {
     for (Path place : places) {
       try {
-        Files.writeString(place, "");
+        Files.writeString(place, content);
       } catch (IOException ill) {
         LOG.error("no mark can be left at {}: {}", place, ill.toString());
       }

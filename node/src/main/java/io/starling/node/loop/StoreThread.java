@@ -1,11 +1,14 @@
 package io.starling.node.loop;
 
 import io.netty.util.concurrent.EventExecutor;
+import io.starling.storage.segment.StoreUnavailableException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A thread of a node for what stores need and what takes long: one makes them durable, which have
@@ -13,10 +16,12 @@ import java.util.function.Consumer;
  * metadata, for which clients and other nodes wait, are synced beside them by the {@link
  * DiskThread}.
  *
- * <p>The queue holds a task for each copy that is being filled or was dropped, of which there are
- * only so many, and one for the checkpoint.
+ * <p>The queue holds a task for each copy that is being filled, resized or dropped, of which there
+ * are only so many, and one for the checkpoint.
  */
 public final class StoreThread implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StoreThread.class);
+  private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long CLOSE_MILLIS_MAX = 10_000;
 
   private final ScheduledThreadPoolExecutor thread;
@@ -68,6 +73,9 @@ public final class StoreThread implements AutoCloseable {
     long start = System.nanoTime();
     try {
       work.run();
+    } catch (StoreUnavailableException unavailable) {
+      LOG.warn("Store sync postponed: {}", unavailable.getMessage());
+      executeAfter(RETRY_NANOS, work);
     } catch (RuntimeException failure) {
       giveUp(failure);
     } catch (Error error) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * lock        held while a process has the directory; names that process
  * identity    format and node id, written once
  * boot        the boot id of the machine when the directory was last used
+ * shm         the id of /dev/shm at that time; optional
  * clean-stop  there between a clean stop and the next start
  * history     what load was; nothing is lost with it but forecasts
  * decisions   what was decided to move lately, for people
@@ -24,8 +25,12 @@ import java.util.Optional;
  * copies as suspect and sync that; {@link #beginUse}; only then open journal and stores.
  */
 public final class DataDirectory implements AutoCloseable {
+  /** Outlives a process but not a boot. Linux only. */
+  public static final Path SHARED_MEMORY = Path.of("/dev/shm");
+
   private static final String LOCK = "lock";
   private static final String BOOT = "boot";
+  private static final String SHM = "shm";
   private static final String RECOVERING = "recovering";
   private static final String CLEAN_STOP = "clean-stop";
 
@@ -33,19 +38,18 @@ public final class DataDirectory implements AutoCloseable {
   private final DirectoryLock lock;
   private final NodeId nodeId;
   private final PreviousStop previousStop;
-  private final Optional<String> bootId;
+  private final Host host;
+
+  /** The ids of this boot and of this instance of shared memory, where they are known. */
+  private record Host(Optional<String> bootId, Optional<String> shmId) {}
 
   private DataDirectory(
-      Path path,
-      DirectoryLock lock,
-      NodeId nodeId,
-      PreviousStop previousStop,
-      Optional<String> bootId) {
+      Path path, DirectoryLock lock, NodeId nodeId, PreviousStop previousStop, Host host) {
     this.path = path;
     this.lock = lock;
     this.nodeId = nodeId;
     this.previousStop = previousStop;
-    this.bootId = bootId;
+    this.host = host;
   }
 
   /**
@@ -57,11 +61,17 @@ public final class DataDirectory implements AutoCloseable {
    * @throws UncheckedIOException if it cannot be read or written
    */
   public static DataDirectory open(Path path, NodeId idIfNew, BootId boot) {
+    return open(path, idIfNew, boot, SHARED_MEMORY);
+  }
+
+  static DataDirectory open(Path path, NodeId idIfNew, BootId boot, Path sharedMemory) {
     try {
       Files.createDirectories(path);
+      AccessCheck.run(path);
       DirectoryLock lock = DirectoryLock.take(path, path.resolve(LOCK));
       try {
-        return opened(path, lock, idIfNew, boot.current());
+        return opened(
+            path, lock, idIfNew, new Host(boot.current(), SharedMemoryId.of(sharedMemory)));
       } catch (IOException | RuntimeException e) {
         lock.release();
         throw e;
@@ -71,17 +81,17 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static DataDirectory opened(
-      Path path, DirectoryLock lock, NodeId idIfNew, Optional<String> bootId) throws IOException {
+  private static DataDirectory opened(Path path, DirectoryLock lock, NodeId idIfNew, Host host)
+      throws IOException {
     Optional<NodeId> known = Identity.read(path);
     if (known.isEmpty()) {
       Identity.write(path, idIfNew);
-      return new DataDirectory(path, lock, idIfNew, PreviousStop.NONE, bootId);
+      return new DataDirectory(path, lock, idIfNew, PreviousStop.NONE, host);
     }
-    return new DataDirectory(path, lock, known.get(), previousStop(path, bootId), bootId);
+    return new DataDirectory(path, lock, known.get(), previousStop(path, host), host);
   }
 
-  private static PreviousStop previousStop(Path path, Optional<String> bootId) throws IOException {
+  private static PreviousStop previousStop(Path path, Host host) throws IOException {
     if (Files.exists(path.resolve(CLEAN_STOP))) {
       return PreviousStop.CLEAN;
     }
@@ -90,8 +100,11 @@ public final class DataDirectory implements AutoCloseable {
       // Never used, or whoever used it nobody knows how long ago.
       return PreviousStop.MACHINE_STOPPED;
     }
-    boolean sameBoot = bootId.filter(Files.readString(boot)::equals).isPresent();
-    return sameBoot ? PreviousStop.PROCESS_DIED : PreviousStop.MACHINE_STOPPED;
+    boolean sameBoot = host.bootId().filter(Files.readString(boot)::equals).isPresent();
+    Path shm = path.resolve(SHM);
+    boolean sameShm =
+        !Files.exists(shm) || host.shmId().filter(Files.readString(shm)::equals).isPresent();
+    return sameBoot && sameShm ? PreviousStop.PROCESS_DIED : PreviousStop.MACHINE_STOPPED;
   }
 
   /** Who this node is. */
@@ -142,7 +155,8 @@ public final class DataDirectory implements AutoCloseable {
   public void beginUse() {
     try {
       boolean recovers = previousStop == PreviousStop.MACHINE_STOPPED;
-      DurableFiles.write(path.resolve(BOOT), recovers ? RECOVERING : bootId.orElse(""));
+      DurableFiles.write(path.resolve(BOOT), recovers ? RECOVERING : host.bootId().orElse(""));
+      DurableFiles.write(path.resolve(SHM), host.shmId().orElse(""));
       Files.createDirectories(journal());
       Files.createDirectories(segments());
       Files.deleteIfExists(path.resolve(CLEAN_STOP));
@@ -155,7 +169,7 @@ public final class DataDirectory implements AutoCloseable {
   /** What the machine's stop had left was judged, and the judgement is on disk. */
   public void recovered() {
     try {
-      DurableFiles.write(path.resolve(BOOT), bootId.orElse(""));
+      DurableFiles.write(path.resolve(BOOT), host.bootId().orElse(""));
     } catch (IOException e) {
       throw new UncheckedIOException("could not write to " + path, e);
     }

@@ -1,5 +1,6 @@
 package io.starling.storage.journal;
 
+import io.starling.storage.directory.Preallocation;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32C;
 import net.openhft.chronicle.core.cleaner.CleanerServiceLocator;
-import net.openhft.chronicle.hash.impl.util.jna.PosixFallocate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +61,7 @@ final class JournalFile {
     Files.deleteIfExists(path);
     RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
     try {
-      PosixFallocate.fallocate(file.getFD(), 0, length);
-      file.setLength(length);
+      Preallocation.extend(path, file, length);
       return new JournalFile(path, file, length);
     } catch (IOException | RuntimeException e) {
       file.close();

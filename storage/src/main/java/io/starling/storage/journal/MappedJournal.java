@@ -1,18 +1,20 @@
 package io.starling.storage.journal;
 
-import io.starling.storage.directory.DurableFiles;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
+import io.starling.storage.segment.CreateFailures;
 import io.starling.storage.segment.DiskSpace;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -41,6 +43,10 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
   private static final int PAGE = 4096;
 
   private final Path directory;
+
+  /** Kept open so that a sync needs no free descriptor. */
+  private final FileChannel directoryChannel;
+
   private final JournalSettings settings;
   private final DiskSpace space;
   private final ReentrantLock lock = new ReentrantLock();
@@ -62,8 +68,10 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
   private @Nullable IOException syncFailure;
 
   private MappedJournal(
-      Path directory, JournalSettings settings, DiskSpace space, List<JournalFile> inherited) {
+      Path directory, JournalSettings settings, DiskSpace space, List<JournalFile> inherited)
+      throws IOException {
     this.directory = directory;
+    this.directoryChannel = FileChannel.open(directory, StandardOpenOption.READ);
     this.settings = settings;
     this.space = space;
     this.inherited = inherited;
@@ -188,7 +196,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
       if (next != null && taken == null) {
         next.delete();
       }
-      throw new StoreFullException("the journal got no file: " + e.getMessage());
+      throw CreateFailures.report(directory, e);
     }
   }
 
@@ -200,7 +208,8 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
   /** The first file of a process may take of the reserve: not even removals go without one. */
   private JournalFile made(int length) throws IOException {
     if (active != null && !space.hasRoomFor(length)) {
-      throw new IOException("no room on the disk for " + length + " bytes");
+      throw new StoreFullException(
+          "the journal got no file: no room on the disk for " + length + " bytes");
     }
     JournalFile kept = spare;
     if (kept != null) {
@@ -302,7 +311,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
       // Names first: else the name of a file that was cut could come back with what a later use
       // has written into it, and would be taken for damage.
       if (names) {
-        DurableFiles.forceNames(directory);
+        directoryChannel.force(/* metaData= */ true);
       }
       for (JournalFile file : files) {
         file.force();
@@ -410,6 +419,9 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
           file.close();
         }
       }
+      directoryChannel.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("could not close " + directory, e);
     } finally {
       lock.unlock();
     }

@@ -1,5 +1,7 @@
 package io.starling.storage.mapfile;
 
+import io.starling.storage.directory.FileErrors;
+import io.starling.storage.directory.Preallocation;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -9,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
-import net.openhft.chronicle.hash.impl.util.jna.PosixFallocate;
 
 /**
  * The first page of a map's file. It says how the rest is laid out and never changes, so it gets a
@@ -23,7 +24,7 @@ import net.openhft.chronicle.hash.impl.util.jna.PosixFallocate;
  * </pre>
  */
 public final class FileHead {
-  private static final int LENGTH = 4096;
+  static final int LENGTH = 4096;
   private static final int FILE_LENGTH = LENGTH - 16;
   private static final int MAGIC = LENGTH - 8;
   private static final int CHECKSUM = LENGTH - 4;
@@ -31,36 +32,17 @@ public final class FileHead {
 
   private FileHead() {}
 
-  /**
-   * Gives a file that was just made its checksum and its copy.
-   *
-   * @throws IOException also if the disk has no room for the copy
-   */
-  public static void seal(Path path) throws IOException {
-    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-      ByteBuffer page = page(file.getChannel(), 0);
-      long unused = page.getLong(FILE_LENGTH) | page.getLong(MAGIC);
-      if (unused != 0) {
-        throw new IllegalStateException("the first page of " + path + " has no room left");
-      }
-      long length = file.length();
-      page.putLong(FILE_LENGTH, length).putInt(MAGIC, MAGIC_VALUE);
-      page.putInt(CHECKSUM, checksum(page));
-      write(page, file.getChannel(), length);
-      write(page, file.getChannel(), 0);
+  /** Adds the file length and the checksum to the first page of a map. */
+  static void seal(ByteBuffer page, long length) {
+    if ((page.getLong(FILE_LENGTH) | page.getLong(MAGIC)) != 0) {
+      throw new IllegalStateException("the first page of a map has no room for its checksum");
     }
-  }
-
-  /** The head of a file that was sealed. */
-  public static byte[] read(Path path) throws IOException {
-    try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
-      return page(file, 0).array();
-    }
+    page.putLong(FILE_LENGTH, length).putInt(MAGIC, MAGIC_VALUE);
+    page.putInt(CHECKSUM, checksum(page));
   }
 
   /**
-   * Makes a file as {@link #seal} leaves one whose head this is: with all its disk space, and
-   * nothing in it.
+   * Creates the file of an empty map with this head, and reserves its disk space.
    *
    * @throws IOException if there is a file, or no room on the disk
    */
@@ -69,8 +51,7 @@ public final class FileHead {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       ByteBuffer page = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
       long length = page.getLong(FILE_LENGTH);
-      PosixFallocate.fallocate(file.getFD(), 0, length + LENGTH);
-      file.setLength(length + LENGTH);
+      Preallocation.extend(path, file, length + LENGTH);
       write(page, file.getChannel(), length);
       write(page, file.getChannel(), 0);
     }
@@ -81,7 +62,8 @@ public final class FileHead {
    * is damaged is taken from its copy, a file that was cut gets zeros for what is missing.
    *
    * @return whether head and length were as they were made
-   * @throws IOException if head and copy are damaged, or the file cannot be read or written
+   * @throws DamagedFileException if head and copy are damaged, or the disk cannot read them
+   * @throws IOException if the file cannot be opened or written
    */
   public static boolean check(Path path) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
@@ -92,13 +74,13 @@ public final class FileHead {
       if (!sound) {
         head = page(channel, Math.max(0, found - LENGTH));
         if (!isSound(head)) {
-          throw new IOException("the head of " + path + " is damaged");
+          throw new DamagedFileException("the head of " + path + " is damaged", null);
         }
         write(head, channel, 0);
       }
       long length = head.getLong(FILE_LENGTH);
       if (found < length + LENGTH) {
-        PosixFallocate.fallocate(file.getFD(), 0, length + LENGTH);
+        Preallocation.extend(path, file, length + LENGTH);
       }
       if (found != length + LENGTH) {
         file.setLength(length + LENGTH);
@@ -139,7 +121,11 @@ public final class FileHead {
     ByteBuffer page = ByteBuffer.allocate(LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     int read = 0;
     while (page.hasRemaining() && read >= 0) {
-      read = file.read(page, position + page.position());
+      try {
+        read = file.read(page, position + page.position());
+      } catch (IOException badSector) {
+        throw new DamagedFileException(FileErrors.describe(badSector), badSector);
+      }
     }
     return page.clear();
   }

@@ -6,7 +6,8 @@ import net.openhft.chronicle.hash.impl.VanillaChronicleHash;
  * Goes from entry to entry of a slice along its index, in no particular order. What leads nowhere
  * is passed over.
  *
- * <p>Thread rule: the owner of the map, and not after the map was changed or closed.
+ * <p>Thread rule: the owner of the map, and not after the map was closed. If the slice changes
+ * between two calls of {@link #next}, entries may be missed or seen twice.
  */
 public final class SliceCursor implements StoredValue {
   private final MapGeometry geometry;

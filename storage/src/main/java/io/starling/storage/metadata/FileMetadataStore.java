@@ -1,6 +1,7 @@
 package io.starling.storage.metadata;
 
 import io.starling.storage.directory.DurableFiles;
+import io.starling.storage.directory.FileErrors;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,9 +38,6 @@ public final class FileMetadataStore implements MetadataStore {
   private static final String FILE_NAME = "metadata";
   private static final long REWRITE_LENGTH_MIN = 1 << 20;
   private static final int REWRITE_RATIO = 4;
-
-  /** With less than this free, a write that failed is taken to have failed for want of room. */
-  private static final long ROOM_BYTES_MIN = 1 << 20;
 
   /** Zeros that are written ahead at a time: some hundreds of syncs. */
   private static final int AHEAD_BYTES = 64 << 10;
@@ -200,7 +198,7 @@ public final class FileMetadataStore implements MetadataStore {
     try {
       writeFully(file, encoded(list));
     } catch (IOException e) {
-      if (!isForWantOfRoom(e)) {
+      if (!FileErrors.isDiskFull(e, directory)) {
         throw e;
       }
       file.truncate(end);
@@ -222,7 +220,7 @@ public final class FileMetadataStore implements MetadataStore {
     try {
       writeFully(file, ByteBuffer.allocate(AHEAD_BYTES));
     } catch (IOException e) {
-      if (!isForWantOfRoom(e)) {
+      if (!FileErrors.isDiskFull(e, directory)) {
         throw e;
       }
     }
@@ -230,24 +228,13 @@ public final class FileMetadataStore implements MetadataStore {
     file.position(end);
   }
 
-  /**
-   * All that an error of the disk says is a text in the language of the machine: so whether there
-   * is room is asked as well. A quota shows in the text only.
-   */
-  private boolean isForWantOfRoom(IOException e) throws IOException {
-    String message = String.valueOf(e.getMessage());
-    return message.contains("No space left")
-        || message.contains("quota exceeded")
-        || Files.getFileStore(directory).getUsableSpace() < ROOM_BYTES_MIN;
-  }
-
-  /** Without room for a second file the first one goes on growing. */
+  /** Without room or a descriptor for a second file the first one goes on growing. */
   private void rewriteIfRoom() throws IOException {
     FileChannel next;
     try {
       next = writtenAnew();
     } catch (IOException e) {
-      if (!isForWantOfRoom(e)) {
+      if (!FileErrors.isDiskFull(e, directory) && !FileErrors.isRetryableOpen(e, directory)) {
         throw e;
       }
       Files.deleteIfExists(unfinished(path));
@@ -255,8 +242,8 @@ public final class FileMetadataStore implements MetadataStore {
     }
     // From here on the name leads to the new file: whatever fails now ends the store.
     Files.move(unfinished(path), path, StandardCopyOption.ATOMIC_MOVE);
-    DurableFiles.forceNames(directory);
     file.close();
+    DurableFiles.forceNames(directory);
     file = next;
     reach = next.position();
   }

@@ -1,5 +1,7 @@
 package io.starling.storage.segment;
 
+import io.starling.storage.directory.FileErrors;
+import io.starling.storage.mapfile.DamagedFileException;
 import io.starling.storage.mapfile.EntryJudge;
 import io.starling.storage.mapfile.FileHead;
 import io.starling.storage.mapfile.Findings;
@@ -18,10 +20,26 @@ record AuditedTable(ChronicleTable table, Findings findings, boolean headRight) 
   /**
    * Opens a file in whatever state it is.
    *
-   * @throws IOException if it is beyond repair
-   * @throws InternalError if the disk does not read it
+   * @throws DamagedFileException if it is beyond repair, or the disk does not read it
+   * @throws IOException for any other cause, which says nothing about its content
    */
   static AuditedTable open(TableFiles files, Path path, DiskSpace space, EntryJudge judge)
+      throws IOException {
+    try {
+      return audit(files, path, space, judge);
+    } catch (DamagedFileException damaged) {
+      throw damaged;
+    } catch (InternalError pageFault) {
+      // A file that was restored as a sparse file faults on a full disk, too.
+      throw FileErrors.isDiskFull(pageFault, path)
+          ? new IOException(path + ": the disk is full", pageFault)
+          : new DamagedFileException(FileErrors.describe(pageFault), pageFault);
+    } catch (IOException | RuntimeException e) {
+      throw new IOException(path + ": " + FileErrors.describe(e), e);
+    }
+  }
+
+  private static AuditedTable audit(TableFiles files, Path path, DiskSpace space, EntryJudge judge)
       throws IOException {
     boolean headRight = FileHead.check(path);
     VanillaChronicleMap<byte[], byte[], ?> map = MapFile.open(path);

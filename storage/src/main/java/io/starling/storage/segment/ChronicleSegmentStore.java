@@ -9,6 +9,7 @@ import io.starling.storage.mapfile.StoredValue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +21,7 @@ import org.jspecify.annotations.Nullable;
  * When mapped memory fails, every call from then on throws {@link StoreFailedException}, and other
  * stores are not affected.
  *
- * <p>Growth copies the table into a file half as large again, at about a microsecond an entry: a
- * small one at once, which stops its loop for some 10 ms, a large one little by little ({@link
- * Growth}).
+ * <p>A table grows and shrinks by being copied into another file ({@link ChronicleTable}).
  */
 public final class ChronicleSegmentStore implements SegmentStore {
   /** Values above this lie in parts. */
@@ -252,6 +251,40 @@ public final class ChronicleSegmentStore implements SegmentStore {
     if (at != null) {
       at.table().close();
     }
+  }
+
+  /** Does one bounded step of growing or shrinking. Returns whether there was work. */
+  boolean maintain(long nowNanos) {
+    ValueParts at = parts;
+    try {
+      return isUsable()
+          && (entries.maintain(nowNanos) || (at != null && at.table().maintain(nowNanos)));
+    } catch (InternalError e) {
+      // The next read or write reports it to the owner, who replaces the store.
+      failure = e;
+      return false;
+    }
+  }
+
+  /** Whether a file that a resize has replaced is still on disk. Any thread. */
+  public boolean hasReplacedFiles() {
+    return tableFiles().anyMatch(TableFile::hasReplacedFile);
+  }
+
+  /**
+   * Syncs the store if that lets replaced files be deleted. Blocks and fails like {@link #sync}.
+   */
+  public void deleteReplacedFiles() {
+    if (hasReplacedFiles()) {
+      sync();
+      // This sync has not waited for the owner's turn to end, so no checkpoint may rely on it.
+      tableFiles().forEach(TableFile::markDirty);
+    }
+  }
+
+  private Stream<TableFile> tableFiles() {
+    ValueParts at = parts;
+    return at == null ? Stream.of(entries.file()) : Stream.of(entries.file(), at.table().file());
   }
 
   /** Closes the store, and has its files deleted. */

@@ -12,32 +12,43 @@ import net.openhft.chronicle.map.MapEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes to bytes in a Chronicle map that moves into a larger file when it is full.
+ * Bytes to bytes in a Chronicle map that moves into a larger file as it fills, and into a smaller
+ * one after it has been emptied.
  *
- * <p>To copy a large one takes longer than a loop may stand still. So one of many slices begins
- * before it is full, and is copied little by little as entries come in ({@link Growth}). Only if it
- * is full earlier, because one slice got more than its share, the rest is copied at once.
+ * <p>Copying a large table at once would stall its event loop. Its {@link Resize} therefore starts
+ * before it is full, and advances with each put and each call of {@link #maintain}. Only if a slice
+ * overflows first is the rest copied at once.
  */
 final class ChronicleTable {
   private static final int GROWTH_ATTEMPTS_MAX = 8;
 
-  /** With fewer slices it is copied at once, which takes some dozen milliseconds at most. */
+  /** A table with fewer slices and fewer bytes is copied at once, in a few milliseconds. */
   private static final int GRADUAL_SLICES_MIN = 4;
 
-  /**
-   * So full, in percent, a table begins to grow. One that was made for what it holds is less so
-   * ({@link TableShape#holding}); at some 90 the first slice is full.
-   */
-  private static final int GRADUAL_FROM_PERCENT = 82;
+  private static final long GRADUAL_BYTES_MIN = 4 << 20;
+
+  /** Growth starts at this fill, just above that of {@link TableShape#holding}. */
+  private static final double ENTRIES_GROW_AT = 0.82;
+
+  /** One write puts hundreds of parts, so each may pay for less copying. */
+  private static final double PARTS_GROW_AT = 0.68;
+
+  /** The work of one call of {@link #maintain}: one or two milliseconds. */
+  private static final long MAINTENANCE_WORK = 1 << 20;
+
+  /** Shrinking frees space, so it may use the disk reserve except for this much. */
+  private static final long SHRINK_RESERVE_BYTES = 32 << 20;
 
   private final TableFiles files;
   private final DiskSpace space;
   private final TableFile file;
   private FixedTable table;
-  private @Nullable Growth growth;
+  private @Nullable Resize resize;
+  private ShrinkPolicy shrinking;
   private boolean growsGradually;
 
-  private ChronicleTable(TableFiles files, DiskSpace space, FixedTable table) {
+  private ChronicleTable(TableFiles files, DiskSpace space, FixedTable table, boolean presized) {
+    this.shrinking = new ShrinkPolicy(presized);
     this.files = files;
     this.space = space;
     this.file = new TableFile(files.directory(), table.path());
@@ -68,7 +79,7 @@ final class ChronicleTable {
     /** The table, found from now on by whoever opens the directory. */
     ChronicleTable named() {
       table.publish();
-      return new ChronicleTable(files, space, table);
+      return new ChronicleTable(files, space, table, /* presized= */ true);
     }
 
     void discard() {
@@ -83,12 +94,13 @@ final class ChronicleTable {
       Path path,
       ChronicleMap<byte[], byte[]> map,
       Findings findings) {
-    return new ChronicleTable(files, space, FixedTable.open(path, map, findings));
+    return new ChronicleTable(
+        files, space, FixedTable.open(path, map, findings), /* presized= */ false);
   }
 
   /** Looks at every entry once and forgets those that are not wanted. */
   void retain(Predicate<MapEntry<byte[], byte[]>> wanted) {
-    giveGrowthUp();
+    cancelResize();
     table.retain(wanted);
   }
 
@@ -122,15 +134,48 @@ final class ChronicleTable {
     file.markDirty();
     if (!table.putLookedUp(key, keyHash, value, found)) {
       putInLarger(key, keyHash, value);
-    } else if (growth != null) {
-      goOn(growth, key, keyHash, value);
-    } else if (growsGradually && isNearlyFull()) {
-      beginAhead(table.shape().chunks(key.length, value.size()));
+    } else if (resize != null) {
+      follow(resize, key, keyHash, value);
+    } else if (growsGradually && table.fill() > growAt()) {
+      startGrowth(table.shape().chunks(key.length, value.size()));
+    }
+    shrinking.observe(table);
+  }
+
+  /**
+   * Prepares for puts of this many bytes in all, so that a small table grows once, not many times.
+   *
+   * @throws StoreFullException if the disk has no room for a larger file
+   */
+  void reserve(int bytes) {
+    TableShape shape = table.shape();
+    if (resize == null && table.takenBytes() + bytes > shape.capacityBytes()) {
+      growAtOnce(Math.ceilDiv(bytes, shape.chunkSize()), 1);
     }
   }
 
+  /** Does one bounded step of a resize, or starts to shrink. Returns whether there was work. */
+  boolean maintain(long nowNanos) {
+    if (resize != null) {
+      advance(resize, MAINTENANCE_WORK);
+      return true;
+    }
+    if (shrinking.isWindowOver(nowNanos)) {
+      growsGradually = isLarge(table);
+      shrinking
+          .endWindow(table, nowNanos)
+          .ifPresent(shape -> startResize(shape, this::hasRoomToShrink));
+    }
+    return resize != null;
+  }
+
+  private boolean hasRoomToShrink(long bytes) {
+    return space.hasRoomFor(bytes)
+        || DiskSpace.of(files.directory(), SHRINK_RESERVE_BYTES).hasRoomFor(bytes);
+  }
+
   private void putInLarger(byte[] key, long keyHash, HeapBytes value) {
-    if (growth != null && finished(growth) && table.put(key, keyHash, value)) {
+    if (resize != null && finished(resize) && table.put(key, keyHash, value)) {
       return;
     }
     int wantedChunks = table.shape().chunks(key.length, value.size());
@@ -140,99 +185,117 @@ final class ChronicleTable {
         return;
       }
     }
-    throw new StoreFullException("an entry of " + value.size() + " bytes fits nowhere in " + file);
+    throw new StoreUnavailableException(
+        "an entry of " + value.size() + " bytes fits nowhere in " + file);
   }
 
   private void growAtOnce(int wantedChunks, int firstAttempt) {
+    long chunks = table.chunkCount() + wantedChunks;
     for (int attempt = firstAttempt; attempt <= GROWTH_ATTEMPTS_MAX; attempt++) {
-      long chunks = table.chunkCount() + wantedChunks;
-      if (finished(begun(table.entryCount(), chunks, wantedChunks, attempt))) {
+      TableShape larger =
+          table
+              .shape()
+              .grownFor(files.segment(), table.entryCount(), chunks, wantedChunks, attempt);
+      if (finished(startResize(larger, space))) {
         return;
       }
     }
-    throw new StoreFullException("no larger shape was found for " + file);
+    throw new StoreUnavailableException("no larger shape was found for " + file);
   }
 
-  private Growth begun(long entries, long chunks, int largestChunks, int attempt) {
-    TableShape larger =
-        table.shape().grownFor(files.segment(), entries, chunks, largestChunks, attempt);
-    Growth begun = new Growth(table, FixedTable.create(files, space, larger));
-    growth = begun;
-    return begun;
+  private double growAt() {
+    return table.shape().holdsParts() ? PARTS_GROW_AT : ENTRIES_GROW_AT;
+  }
+
+  /** Starts to grow into the shape that the table would get if it were full. */
+  private void startGrowth(int largestChunks) {
+    long entries = (long) (table.entryCount() / growAt());
+    long chunks = (long) (table.chunkCount() / growAt());
+    startResize(table.shape().grownFor(files.segment(), entries, chunks, largestChunks, 1), space);
+  }
+
+  private Resize startResize(TableShape shape, DiskSpace room) {
+    resize = new Resize(table, PendingTable.start(files, room, shape));
+    return resize;
   }
 
   /** Copies what is left and moves. False if it does not fit: then nothing has changed. */
-  private boolean finished(Growth begun) {
-    if (!begun.finish()) {
-      giveGrowthUp();
-      return false;
-    }
-    moveInto(begun.into());
-    return true;
-  }
-
-  private boolean isNearlyFull() {
-    TableShape shape = table.shape();
-    long entriesMax = (long) shape.slices() * shape.entriesPerSlice();
-    long chunksMax = (long) shape.slices() * shape.chunksPerSlice();
-    return table.entryCount() * 100 > entriesMax * GRADUAL_FROM_PERCENT
-        || table.chunkCount() * 100 > chunksMax * GRADUAL_FROM_PERCENT;
-  }
-
-  /** Begins to grow, into what would be made if the table were full. */
-  private void beginAhead(int largestChunks) {
-    long entries = table.entryCount() * 100 / GRADUAL_FROM_PERCENT;
-    long chunks = table.chunkCount() * 100 / GRADUAL_FROM_PERCENT;
+  private boolean finished(Resize running) {
     try {
-      Growth unused = begun(entries, chunks, largestChunks, 1);
-    } catch (StoreFullException full) {
-      growsGradually = false;
+      boolean fits = running.finish();
+      if (fits) {
+        moveInto(running.target().get());
+      }
+      return fits;
+    } finally {
+      cancelResize();
     }
   }
 
-  private void goOn(Growth begun, byte[] key, long keyHash, HeapBytes value) {
-    if (!begun.follow(key, keyHash, value)) {
-      giveGrowthUp();
-      growsGradually = false;
-    } else if (begun.isWhole()) {
-      moveInto(begun.into());
+  private void follow(Resize running, byte[] key, long keyHash, HeapBytes value) {
+    if (running.put(key, keyHash, value)) {
+      advance(running, running.workFor(key.length + value.size()));
+    } else {
+      postponeResize();
     }
   }
 
-  private void giveGrowthUp() {
-    Growth begun = growth;
-    growth = null;
-    if (begun != null) {
-      begun.discard();
+  private void advance(Resize running, long work) {
+    try {
+      if (!running.advance(work)) {
+        shrinking.didNotFit();
+        postponeResize();
+      } else if (running.isComplete()) {
+        moveInto(running.target().get());
+      }
+    } catch (StoreFullException noFile) {
+      postponeResize();
+    }
+  }
+
+  /**
+   * The next attempt comes when the table is full, or with the next window of the shrink policy.
+   */
+  private void postponeResize() {
+    cancelResize();
+    growsGradually = false;
+  }
+
+  private void cancelResize() {
+    if (resize != null) {
+      resize.target().discard();
+      resize = null;
     }
   }
 
   private void moveInto(FixedTable target) {
-    growth = null;
+    resize = null;
     target.publish();
-    table.close();
-    file.moveTo(target.path());
+    files.background().execute(table::close);
     table = target;
+    file.moveTo(target.path(), files.background());
     growsGradually = isLarge(target);
+    shrinking = new ShrinkPolicy(/* presized= */ false);
   }
 
   private static boolean isLarge(FixedTable table) {
-    return table.shape().slices() >= GRADUAL_SLICES_MIN;
+    return table.shape().slices() >= GRADUAL_SLICES_MIN
+        || table.shape().capacityBytes() >= GRADUAL_BYTES_MIN;
   }
 
   /** Forgets the key. Nothing happens if it is not there. */
   void remove(byte[] key) {
     file.markDirty();
     table.remove(key);
-    if (growth != null) {
-      growth.remove(key);
+    if (resize != null) {
+      resize.remove(key);
     }
   }
 
   /** Forgets everything, in a small new file if there is room for one. */
   void clear(TableShape initial) {
     file.markDirty();
-    giveGrowthUp();
+    cancelResize();
     if (table.shape().equals(initial)) {
       // It is small: to empty it takes less than to make a file.
       table.clear();
@@ -253,7 +316,7 @@ final class ChronicleTable {
 
   /** Bytes that the entries take. */
   long takenBytes() {
-    return table.chunkCount() * table.shape().chunkSize();
+    return table.takenBytes();
   }
 
   int slices() {
@@ -265,19 +328,23 @@ final class ChronicleTable {
     return table.cursor(slice);
   }
 
+  TableFile file() {
+    return file;
+  }
+
   void sync() {
     file.sync();
   }
 
   void close() {
-    giveGrowthUp();
+    cancelResize();
     file.close();
     table.close();
   }
 
   void drop(Executor deleter) {
-    giveGrowthUp();
-    table.close();
+    cancelResize();
+    deleter.execute(table::close);
     file.drop(deleter);
   }
 }

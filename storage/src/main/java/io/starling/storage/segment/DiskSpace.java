@@ -1,5 +1,6 @@
 package io.starling.storage.segment;
 
+import io.starling.storage.directory.FileErrors;
 import java.nio.file.Path;
 
 /** Whether the disk has room for one more file. Asked before each file that is made. */
@@ -17,6 +18,6 @@ public interface DiskSpace {
    * @param reserveBytes that stay free, so that what must be written always can be
    */
   static DiskSpace of(Path directory, long reserveBytes) {
-    return bytes -> directory.toFile().getUsableSpace() - reserveBytes >= bytes;
+    return bytes -> FileErrors.usableBytes(directory) - reserveBytes >= bytes;
   }
 }

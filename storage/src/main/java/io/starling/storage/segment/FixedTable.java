@@ -50,7 +50,7 @@ final class FixedTable {
    */
   static FixedTable create(TableFiles files, DiskSpace space, TableShape shape) {
     Path path = files.next();
-    return new FixedTable(path, MapFile.create(path, shape, space, files.heads()), shape);
+    return new FixedTable(path, MapFile.create(path, shape, space, files), shape);
   }
 
   /** Takes over a map whose file was audited. */
@@ -228,21 +228,29 @@ final class FixedTable {
   }
 
   /**
-   * Takes all entries of a slice of another table, as they are, checksums and all. False if there
-   * is no room for one.
+   * Copies an entry of another table, checksum included, unless its key is present. False if there
+   * is no room.
    */
-  boolean copySlice(FixedTable source, int slice) {
-    SliceCursor at = source.cursor(slice);
-    HeapBytes copied = new HeapBytes();
-    boolean fits = true;
-    while (fits && at.next()) {
-      byte[] key = at.key();
-      byte[] value = new byte[at.valueLength()];
-      at.read(0, value, 0, value.length);
-      long keyHash = Hashing.xxh64().hashBytesToLong(key);
-      fits = finder.find(key, keyHash) || putLookedUp(key, keyHash, copied.set(value), false);
+  boolean copyIfAbsent(byte[] key, StoredValue source) {
+    long keyHash = Hashing.xxh64().hashBytesToLong(key);
+    if (finder.find(key, keyHash)) {
+      return true;
     }
-    return fits;
+    byte[] value = new byte[source.valueLength()];
+    source.read(0, value, 0, value.length);
+    return putLookedUp(key, keyHash, new HeapBytes().set(value), false);
+  }
+
+  /** Bytes that the entries take. */
+  long takenBytes() {
+    return chunks * shape.chunkSize();
+  }
+
+  /** The used fraction of the entry slots or of the chunks, whichever is higher. */
+  double fill() {
+    return Math.max(
+            (double) entries / shape.entriesPerSlice(), (double) chunks / shape.chunksPerSlice())
+        / shape.slices();
   }
 
   private void count(long keySize, long valueSize) {

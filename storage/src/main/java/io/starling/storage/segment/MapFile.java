@@ -1,6 +1,8 @@
 package io.starling.storage.segment;
 
+import io.starling.storage.mapfile.ChronicleHeader;
 import io.starling.storage.mapfile.FileHead;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import net.openhft.chronicle.hash.ChronicleHashClosedException;
 import net.openhft.chronicle.hash.Data;
+import net.openhft.chronicle.hash.impl.util.CanonicalRandomAccessFiles;
 import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.ChronicleMapBuilder;
 import net.openhft.chronicle.map.ExternalMapQueryContext;
@@ -30,29 +33,26 @@ final class MapFile {
    * @throws StoreFullException if there is no room for the file
    */
   static ChronicleMap<byte[], byte[]> create(
-      Path path, TableShape shape, DiskSpace space, MapHeads heads) {
+      Path path, TableShape shape, DiskSpace space, TableFiles files) {
     Path unfinished = TableFiles.unfinished(path);
     if (!space.hasRoomFor(shape.fileBytes())) {
       throw new StoreFullException(
           "no room on the disk for " + shape.fileBytes() + " bytes in " + path);
     }
-    ChronicleMap<byte[], byte[]> map = null;
     try {
-      byte[] head = heads.find(shape);
-      if (head != null) {
-        FileHead.lay(unfinished, head);
-        return open(unfinished);
+      byte[] head = files.heads().find(shape);
+      if (head == null) {
+        head = ChronicleHeader.of(builder(shape));
+        files.heads().note(shape, head);
       }
-      map = builder(shape).createPersistedTo(unfinished.toFile());
-      FileHead.seal(unfinished);
-      heads.note(shape, FileHead.read(unfinished));
-      return map;
+      FileHead.lay(unfinished, head);
+      return open(unfinished);
     } catch (IOException e) {
-      if (map != null) {
-        map.close();
+      StoreFullException refusal = CreateFailures.report(files.directory(), e);
+      if (Files.exists(unfinished)) {
+        TableFiles.delete(unfinished);
       }
-      TableFiles.delete(unfinished);
-      throw new StoreFullException("could not make " + path + ": " + e.getMessage());
+      throw refusal;
     }
   }
 
@@ -74,8 +74,13 @@ final class MapFile {
 
   /** Opens a file whose head has been checked; its slices are still to be audited. */
   static VanillaChronicleMap<byte[], byte[], ?> open(Path path) throws IOException {
-    return (VanillaChronicleMap<byte[], byte[], ?>)
-        builder(TableShape.ENTRIES).createPersistedTo(path.toFile());
+    File file = path.toFile().getCanonicalFile();
+    ChronicleMap<byte[], byte[]> map = builder(TableShape.ENTRIES).createPersistedTo(file);
+    // The library holds a descriptor to add tiers, which are off, and to lock the file, which the
+    // directory lock covers. A mapping outlives its descriptor, so stores need none.
+    CanonicalRandomAccessFiles.releaseSharedFileLock(file);
+    CanonicalRandomAccessFiles.release(file);
+    return (VanillaChronicleMap<byte[], byte[], ?>) map;
   }
 
   /** What is found in the file wins over what a builder says. */
@@ -112,7 +117,7 @@ final class MapFile {
     }
   }
 
-  private static ChronicleMapBuilder<byte[], byte[]> builder(TableShape shape) {
+  static ChronicleMapBuilder<byte[], byte[]> builder(TableShape shape) {
     return ChronicleMapBuilder.of(byte[].class, byte[].class)
         .actualSegments(shape.slices())
         .entriesPerSegment(shape.entriesPerSlice())

@@ -5,8 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Heads of files that were made lately, by shape: a file of the same shape needs nothing else. To
- * have Chronicle Map make one costs milliseconds, most of them waiting for the disk.
+ * Heads of files that were made lately, by shape: a file of the same shape needs nothing else.
  *
  * <p>Thread rule: safe in any thread; held for the time of a look.
  */

@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 
 /**
  * The segment stores in one directory.
@@ -31,7 +33,7 @@ public final class StoreCatalogue implements AutoCloseable {
   private final FileChannel names;
 
   private final DiskSpace space;
-  private final DamageListener damageListener;
+  private final Hooks hooks;
   private final AtomicLong generations;
   private final MapHeads heads = new MapHeads();
   private final ConcurrentSkipListMap<Integer, ChronicleSegmentStore> stores =
@@ -41,15 +43,11 @@ public final class StoreCatalogue implements AutoCloseable {
   private volatile boolean namesChanged;
 
   private StoreCatalogue(
-      Path directory,
-      FileChannel names,
-      DiskSpace space,
-      DamageListener damageListener,
-      long firstGeneration) {
+      Path directory, FileChannel names, DiskSpace space, Hooks hooks, long firstGeneration) {
     this.directory = directory;
     this.names = names;
     this.space = space;
-    this.damageListener = damageListener;
+    this.hooks = hooks;
     this.generations = new AtomicLong(firstGeneration);
   }
 
@@ -61,6 +59,12 @@ public final class StoreCatalogue implements AutoCloseable {
    */
   public static StoreCatalogue open(
       Path directory, PreviousStop stop, DiskSpace space, DamageListener damageListener) {
+    return open(directory, stop, space, new Hooks(damageListener, segment -> {}, Runnable::run));
+  }
+
+  /** The same with all hooks. */
+  public static StoreCatalogue open(
+      Path directory, PreviousStop stop, DiskSpace space, Hooks hooks) {
     ChronicleRuntime.prepare();
     try {
       Files.createDirectories(directory);
@@ -70,7 +74,7 @@ public final class StoreCatalogue implements AutoCloseable {
               directory,
               FileChannel.open(directory, StandardOpenOption.READ),
               space,
-              damageListener,
+              hooks,
               SegmentFiles.nextGeneration(directory));
       found.forEach((segment, files) -> catalogue.openOne(segment, files, stop));
       return catalogue;
@@ -86,8 +90,11 @@ public final class StoreCatalogue implements AutoCloseable {
   }
 
   private StoreOpener opener(int segment) {
-    TableFiles files = new TableFiles(directory, segment, TableFiles.ENTRIES, generations, heads);
-    return new StoreOpener(files, space, key -> damageListener.damaged(segment, key));
+    TableFiles files =
+        new TableFiles(
+            directory, segment, TableFiles.ENTRIES, generations, heads, hooks.background());
+    return new StoreOpener(
+        files, space, key -> hooks.damage().damaged(segment, key), hooks.beforeLoss());
   }
 
   /** How each store was found that was there when the directory was opened, by segment. */
@@ -98,6 +105,11 @@ public final class StoreCatalogue implements AutoCloseable {
   /** The stores there are, by segment; a view that follows every change. */
   public Map<Integer, ChronicleSegmentStore> stores() {
     return Collections.unmodifiableMap(stores);
+  }
+
+  /** The maintenance for the event loop that owns these segments. */
+  public StoreMaintenance maintenance(IntPredicate owned) {
+    return new StoreMaintenance(stores, owned);
   }
 
   /** The store of a segment, if there is one. */
@@ -202,6 +214,15 @@ public final class StoreCatalogue implements AutoCloseable {
       throw new UncheckedIOException("could not close " + directory, e);
     }
   }
+
+  /**
+   * What the stores need from their owner.
+   *
+   * @param beforeLoss gets the segment before a damaged or missing file is written off, so that the
+   *     loss can be recorded durably first
+   * @param background runs slow file operations in order, off the event loops
+   */
+  public record Hooks(DamageListener damage, IntConsumer beforeLoss, Executor background) {}
 
   /** Hears of entries that a scan found damaged, in the thread of the scan. */
   @FunctionalInterface

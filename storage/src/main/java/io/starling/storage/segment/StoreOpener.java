@@ -2,6 +2,7 @@ package io.starling.storage.segment;
 
 import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Key;
+import io.starling.storage.mapfile.DamagedFileException;
 import io.starling.storage.mapfile.FileHead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Opens the store of one segment in whatever state its files are.
@@ -19,6 +21,7 @@ import java.util.function.Consumer;
  * the machine went on -> open the newest files
  * the machine stopped -> open the oldest files, which were whole at the last sync
  * head damaged twice, or the disk does not read a file -> put it aside
+ * any other error -> fail, and leave the file in place
  * </pre>
  *
  * Either way every entry is checked, and the index written anew unless it agrees with them.
@@ -30,8 +33,14 @@ final class StoreOpener {
   private final TableFiles partFiles;
   private final DiskSpace space;
   private final Consumer<Key> damageListener;
+  private final IntConsumer beforeLoss;
 
-  StoreOpener(TableFiles entryFiles, DiskSpace space, Consumer<Key> damageListener) {
+  StoreOpener(
+      TableFiles entryFiles,
+      DiskSpace space,
+      Consumer<Key> damageListener,
+      IntConsumer beforeLoss) {
+    this.beforeLoss = beforeLoss;
     this.entryFiles = entryFiles;
     this.partFiles = entryFiles.ofKind(TableFiles.PARTS);
     this.space = space;
@@ -76,26 +85,12 @@ final class StoreOpener {
       deleteAllBut(written.parts(), found.parts());
       SegmentFiles chosen = chosen(written, !powerLost);
       try {
-        return opened(chosen, stop == PreviousStop.CLEAN);
-      } catch (IOException | RuntimeException | InternalError e) {
-        requireMeans(e);
+        return opened(chosen, stop);
+      } catch (DamagedFileException e) {
         return quarantined(chosen, "they could not be read: " + e.getMessage());
       }
     } catch (IOException e) {
       throw new UncheckedIOException("could not open segment " + entryFiles.segment(), e);
-    }
-  }
-
-  /**
-   * Nothing is wrong with a file that cannot be opened because a process has too much open. The
-   * system says so only in words.
-   */
-  private static void requireMeans(Throwable failure) throws IOException {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      String message = String.valueOf(cause.getMessage());
-      if (message.contains("Too many open files") || message.contains("Map failed")) {
-        throw new IOException("no file can be opened: see ulimit -n and vm.max_map_count", failure);
-      }
     }
   }
 
@@ -112,8 +107,10 @@ final class StoreOpener {
   private static boolean isBlank(Path path) {
     try {
       return FileHead.isBlank(path);
-    } catch (IOException damagedSector) {
+    } catch (DamagedFileException damagedSector) {
       return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException("could not open " + path, e);
     }
   }
 
@@ -132,7 +129,7 @@ final class StoreOpener {
     return new Opened(store, new StoreOpening.Recovered(0, 0, 0));
   }
 
-  private Opened opened(SegmentFiles chosen, boolean clean) throws IOException {
+  private Opened opened(SegmentFiles chosen, PreviousStop stop) throws IOException {
     EntryRecords records = new EntryRecords();
     PartRecords partRecords = new PartRecords();
     Path entriesPath = chosen.entries().getFirst();
@@ -146,19 +143,23 @@ final class StoreOpener {
         tables.add(partsTable);
         parts = new ValueParts(partsTable.table());
         partRecords = found;
-      } catch (IOException | RuntimeException | InternalError e) {
-        requireMeans(e);
+      } catch (DamagedFileException e) {
+        beforeLoss.accept(entryFiles.segment());
         putAside(List.of(path), TableFiles.PARTS);
       }
     }
     if (parts != null) {
       parts.sweep(records.largeValues().keySet());
+    } else if (chosen.parts().isEmpty()
+        && !records.largeValues().isEmpty()
+        && stop != PreviousStop.MACHINE_STOPPED) {
+      beforeLoss.accept(entryFiles.segment());
     }
     ChronicleSegmentStore store =
         new ChronicleSegmentStore(
             entryFiles, space, damageListener, entries.table(), parts, records.usedBytes());
     long incomplete = removeIncomplete(store, records, partRecords);
-    return new Opened(store, AuditedTable.opening(clean, tables, incomplete));
+    return new Opened(store, AuditedTable.opening(stop == PreviousStop.CLEAN, tables, incomplete));
   }
 
   /** Forgets the large values of which parts are missing, and counts them. */
@@ -195,6 +196,7 @@ final class StoreOpener {
   }
 
   private Opened quarantined(SegmentFiles found, String reason) throws IOException {
+    beforeLoss.accept(entryFiles.segment());
     ChronicleSegmentStore store = create();
     putAside(found.entries(), TableFiles.ENTRIES);
     putAside(found.parts(), TableFiles.PARTS);

@@ -1,9 +1,12 @@
 package io.starling.storage.segment;
 
+import io.starling.storage.directory.FileErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -55,15 +58,22 @@ final class TableFile {
   }
 
   /** The table lies in another file from now on. */
-  void moveTo(Path path) {
+  void moveTo(Path path, Executor deleter) {
     synchronized (lock) {
       if (synced == null) {
         synced = current;
       } else {
-        TableFiles.delete(current);
+        TableFiles.deleteLater(current, deleter);
       }
       current = path;
       dirty = true;
+    }
+  }
+
+  /** Whether a replaced file is waiting for a sync of the current one. Any thread. */
+  boolean hasReplacedFile() {
+    synchronized (lock) {
+      return !closed && synced != null;
     }
   }
 
@@ -71,6 +81,7 @@ final class TableFile {
    * Makes durable what was written before the call. Does nothing once closed.
    *
    * @throws UncheckedIOException if the disk failed
+   * @throws StoreUnavailableException if the file could not be opened; the call may be repeated
    */
   void sync() {
     for (int move = 0; move < MOVES_AWAITED_MAX; move++) {
@@ -111,20 +122,22 @@ final class TableFile {
     } catch (NoSuchFileException e) {
       return checkMoved(path, e);
     } catch (IOException e) {
-      dirty = true;
-      throw new UncheckedIOException("could not sync " + path, e);
+      throw syncFailure(path, e);
     }
+    // Deleting a large file is slow, and the owner must not wait for the lock meanwhile.
+    List<Runnable> deletions = new ArrayList<>();
     boolean deleted = false;
     boolean isCurrent;
     synchronized (lock) {
       if (!closed && current.equals(path) && synced != null) {
-        TableFiles.delete(synced);
+        TableFiles.deleteLater(synced, deletions::add);
         synced = null;
         deleted = true;
       }
       isCurrent = closed || current.equals(path);
     }
     if (deleted) {
+      deletions.forEach(Runnable::run);
       forceNames();
     }
     return isCurrent;
@@ -135,8 +148,15 @@ final class TableFile {
     try {
       disk.force(directory);
     } catch (IOException e) {
-      throw new UncheckedIOException("could not sync " + directory, e);
+      throw syncFailure(directory, e);
     }
+  }
+
+  private RuntimeException syncFailure(Path path, IOException failure) {
+    dirty = true;
+    return FileErrors.isRetryableOpen(failure, directory)
+        ? new StoreUnavailableException("cannot open " + FileErrors.describe(failure))
+        : new UncheckedIOException("could not sync " + path, failure);
   }
 
   private boolean checkMoved(Path path, NoSuchFileException missing) {

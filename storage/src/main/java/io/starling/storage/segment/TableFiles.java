@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -19,21 +20,28 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param kind the last part of the names
  * @param generations the next generation of the directory, shared by all its tables
  * @param heads of files of the directory, shared likewise
+ * @param background creates large files, and unmaps and deletes replaced ones
  */
 record TableFiles(
-    Path directory, int segment, String kind, AtomicLong generations, MapHeads heads) {
+    Path directory,
+    int segment,
+    String kind,
+    AtomicLong generations,
+    MapHeads heads,
+    Executor background) {
   static final String ENTRIES = "entries";
   static final String PARTS = "parts";
   static final String UNFINISHED = ".unfinished";
 
   /** A path that was not used before. */
   Path next() {
-    String name = String.format("%05d-%016x.%s", segment, generations.getAndIncrement(), kind);
+    String name =
+        String.format(Locale.ROOT, "%05d-%016x.%s", segment, generations.getAndIncrement(), kind);
     return directory.resolve(name);
   }
 
   TableFiles ofKind(String other) {
-    return new TableFiles(directory, segment, other, generations, heads);
+    return new TableFiles(directory, segment, other, generations, heads, background);
   }
 
   /** Where a file is filled before it gets its name. */

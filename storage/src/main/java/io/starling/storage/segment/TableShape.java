@@ -24,7 +24,13 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
 
   private static final int ENTRIES_PER_SLICE_MAX = 3072;
 
-  /** Of parts, which are copied a slice at a time: some 30 MB. */
+  /** For a table of parts that has been emptied: room for two. */
+  private static final TableShape PARTS_MIN = new TableShape(2048, 1, 64, 2 * 16);
+
+  /** Capacity after shrinking, in percent of the content: well short of growing again. */
+  private static final int SHRUNK_PERCENT = 180;
+
+  /** Enough for slices to fill evenly: some 30 MB. */
   private static final int PARTS_PER_SLICE_MAX = 1024;
 
   private static final int GROWTH_PERCENT_MIN = 130;
@@ -112,8 +118,7 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
     int percent = usual + 50 * (attempt - 1);
     long wantedEntries = Math.max(ENTRIES_PER_SLICE_MAX / 8, entries * percent / 100);
     int wantedSlices = slices;
-    int perSliceMax = chunkSize == PARTS.chunkSize ? PARTS_PER_SLICE_MAX : ENTRIES_PER_SLICE_MAX;
-    while (wantedEntries / wantedSlices > perSliceMax) {
+    while (wantedEntries / wantedSlices > entriesPerSliceMax()) {
       wantedSlices *= 2;
     }
     long share = Math.max(chunks, (long) chunksPerSlice * slices * 100 / usual) * percent / 100;
@@ -126,9 +131,39 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
         rounded(Math.toIntExact(Math.max(wantedChunks, wantedPerSlice))));
   }
 
+  /** The shape for a table of this kind that holds only this much. */
+  TableShape shrunkFor(long entries, long chunks) {
+    TableShape smallest = holdsParts() ? PARTS_MIN : ENTRIES;
+    long wantedEntries = entries * SHRUNK_PERCENT / 100;
+    long wantedChunks = chunks * SHRUNK_PERCENT / 100;
+    int wantedSlices = 1;
+    while (wantedEntries / wantedSlices > entriesPerSliceMax()) {
+      wantedSlices *= 2;
+    }
+    int chunksEach =
+        rounded(Math.toIntExact(Math.max(smallest.chunksPerSlice, wantedChunks / wantedSlices)));
+    int entriesEach =
+        rounded(Math.toIntExact(Math.max(smallest.entriesPerSlice, wantedEntries / wantedSlices)));
+    return new TableShape(chunkSize, wantedSlices, Math.min(entriesEach, chunksEach), chunksEach);
+  }
+
+  /** Whether this is the shape of a table of parts of large values. */
+  boolean holdsParts() {
+    return chunkSize == PARTS.chunkSize;
+  }
+
+  /** Bytes available to entries. */
+  long capacityBytes() {
+    return (long) chunkSize * chunksPerSlice * slices;
+  }
+
+  private int entriesPerSliceMax() {
+    return holdsParts() ? PARTS_PER_SLICE_MAX : ENTRIES_PER_SLICE_MAX;
+  }
+
   private int growthPercent(int segment) {
     int steps = segment % GROWTH_STEPS;
-    return (long) chunkSize * chunksPerSlice * slices <= SMALL_BYTES_MAX
+    return capacityBytes() <= SMALL_BYTES_MAX
         ? SMALL_GROWTH_PERCENT_MIN + SMALL_GROWTH_PERCENT_STEP * steps
         : GROWTH_PERCENT_MIN + GROWTH_PERCENT_STEP * steps;
   }

@@ -58,6 +58,7 @@ final class ValueParts {
    * @throws StoreFullException if there is no room; then nothing has changed
    */
   long write(byte[] value) {
+    table.reserve(value.length);
     long id = nextId++;
     // No field: it refers to the value, and each segment would keep its last one on the heap.
     HeapBytes part = new HeapBytes();

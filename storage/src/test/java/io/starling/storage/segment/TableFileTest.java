@@ -24,7 +24,9 @@ final class TableFileTest {
 
   @BeforeEach
   void make() {
-    names = new TableFiles(directory, 3, TableFiles.ENTRIES, new AtomicLong(), new MapHeads());
+    names =
+        new TableFiles(
+            directory, 3, TableFiles.ENTRIES, new AtomicLong(), new MapHeads(), Runnable::run);
     file = new TableFile(directory, made(), this::forceWhileTheTableMoves);
   }
 
@@ -59,7 +61,7 @@ final class TableFileTest {
   private void forceWhileTheTableMoves(Path path) {
     forced.add(path);
     if (!path.equals(directory)) {
-      Thread owner = Thread.ofPlatform().start(() -> file.moveTo(made()));
+      Thread owner = Thread.ofPlatform().start(() -> file.moveTo(made(), Runnable::run));
       moves.add(owner);
       while (owner.isAlive() && owner.getState() != Thread.State.BLOCKED) {
         Thread.onSpinWait();
