@@ -1,5 +1,6 @@
 package io.starling.node.cli;
 
+import java.util.Locale;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -30,6 +31,8 @@ public final class Starling implements Runnable {
    * <p>Exit codes: what the command returns; 1 if it failed; 2 if the command line is wrong.
    */
   public static void main(String[] arguments) {
+    // Libraries build file names with String.format, which uses the digits of the default locale.
+    Locale.setDefault(Locale.ROOT);
     // Chronicle Map reads these once, before the first map: no banner, and no message to its maker.
     System.setProperty("chronicle.announcer.disable", "true");
     System.setProperty("chronicle.analytics.disable", "true");

@@ -17,6 +17,7 @@ import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.client.keys.RedirectingRouting;
 import io.starling.node.client.keys.WholeKeyspace;
+import io.starling.node.client.limits.AcceptThrottle;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.TurnBudget;
@@ -61,6 +62,7 @@ public final class ClientPorts implements AutoCloseable {
   private final MemoryBudget memory = MemoryBudget.ofThisProcess();
   private final Map<EventLoop, TurnBudget> turns = new ConcurrentHashMap<>();
   private final ClientStatistics statistics;
+  private final AcceptThrottle accepts;
   private final List<Channel> listening = new ArrayList<>();
   private final Future<?> timeoutWatch;
 
@@ -77,6 +79,7 @@ public final class ClientPorts implements AutoCloseable {
       Supplier<ConnectionSettings> settings,
       RandomGenerator random) {
     this.loops = loops;
+    this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
     this.statistics = new ClientStatistics(node.metrics());
     InfoReport info = new InfoReport(node.facts(), statistics);
     for (PortMode mode : PortMode.values()) {
@@ -145,6 +148,7 @@ public final class ClientPorts implements AutoCloseable {
 
   private ServerBootstrap bootstrap(ClientListener listener) {
     return EventLoops.listening(loops)
+        .handler(accepts)
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
         .childOption(ChannelOption.TCP_NODELAY, true)

@@ -2,10 +2,13 @@ package io.starling.node.loop;
 
 import io.starling.node.replication.Now;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import jnr.ffi.LibraryLoader;
 import jnr.ffi.Pointer;
 import jnr.ffi.Runtime;
 import jnr.ffi.annotations.IgnoreError;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The clocks of this machine. The monotonic one is {@code CLOCK_BOOTTIME} where there is one:
@@ -13,12 +16,11 @@ import jnr.ffi.annotations.IgnoreError;
  * that ran out meanwhile must not look alive. Safe in any thread.
  */
 public final class NodeClock {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
   private static final int CLOCK_BOOTTIME = 7;
   private static final int TIMESPEC_BYTES = 16;
 
-  private final ThreadLocal<Pointer> timespec;
-  private final LibC libc;
-  private final boolean hasBootTime;
+  private final LongSupplier monotonic;
 
   /** The call that is needed; the name is that of the C library. */
   public interface LibC {
@@ -27,20 +29,40 @@ public final class NodeClock {
     int clock_gettime(int clock, Pointer timespec);
   }
 
-  private NodeClock(LibC libc, Runtime runtime) {
-    this.libc = libc;
-    this.timespec = ThreadLocal.withInitial(() -> allocate(runtime));
-    this.hasBootTime = libc.clock_gettime(CLOCK_BOOTTIME, timespec.get()) == 0;
+  private NodeClock(LongSupplier monotonic) {
+    this.monotonic = monotonic;
   }
 
   /** The clocks of the machine that this process runs on. */
   public static NodeClock system() {
-    LibC libc = LibraryLoader.create(LibC.class).load("c");
-    return new NodeClock(libc, Runtime.getRuntime(libc));
+    if (!"Linux".equals(System.getProperty("os.name"))) {
+      return portable();
+    }
+    try {
+      LibC libc = LibraryLoader.create(LibC.class).load("c");
+      ThreadLocal<Pointer> timespec =
+          ThreadLocal.withInitial(
+              () -> Runtime.getRuntime(libc).getMemoryManager().allocateDirect(TIMESPEC_BYTES));
+      return libc.clock_gettime(CLOCK_BOOTTIME, timespec.get()) == 0
+          ? new NodeClock(() -> bootTimeNanos(libc, timespec.get()))
+          : portable();
+    } catch (LinkageError noNativeCalls) {
+      LOG.debug("The C library cannot be called", noNativeCalls);
+      return portable();
+    }
   }
 
-  private static Pointer allocate(Runtime runtime) {
-    return runtime.getMemoryManager().allocateDirect(TIMESPEC_BYTES);
+  private static NodeClock portable() {
+    LOG.warn(
+        "CLOCK_BOOTTIME is not available; reads may be stale just after this machine resumes from suspend");
+    return new NodeClock(System::nanoTime);
+  }
+
+  private static long bootTimeNanos(LibC libc, Pointer buffer) {
+    if (libc.clock_gettime(CLOCK_BOOTTIME, buffer) != 0) {
+      throw new IllegalStateException("CLOCK_BOOTTIME was there and is no more");
+    }
+    return TimeUnit.SECONDS.toNanos(buffer.getLong(0)) + buffer.getLong(8);
   }
 
   /** Both times, now. */
@@ -50,13 +72,6 @@ public final class NodeClock {
 
   /** The monotonic time, in nanoseconds since some moment before this process began. */
   public long monotonicNanos() {
-    if (!hasBootTime) {
-      return System.nanoTime();
-    }
-    Pointer buffer = timespec.get();
-    if (libc.clock_gettime(CLOCK_BOOTTIME, buffer) != 0) {
-      throw new IllegalStateException("CLOCK_BOOTTIME was there and is no more");
-    }
-    return TimeUnit.SECONDS.toNanos(buffer.getLong(0)) + buffer.getLong(8);
+    return monotonic.getAsLong();
   }
 }

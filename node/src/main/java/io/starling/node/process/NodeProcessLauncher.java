@@ -10,6 +10,8 @@ import java.util.Optional;
 public final class NodeProcessLauncher implements NodeLauncher {
   @Override
   public RunningNode start(NodeSettings settings) throws StartRefusedException {
+    Prerequisites.check();
+    Prerequisites.chooseNativeDirectory(settings.data().directory());
     Optional<Scheduling> scheduling = Scheduling.ofThisProcess();
     scheduling.ifPresent(Scheduling::lowerCompiler);
     Node node = Node.start(settings);

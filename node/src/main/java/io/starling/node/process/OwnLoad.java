@@ -20,10 +20,8 @@ import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.room.NodeRoom;
 import io.starling.node.settings.BalanceSettings;
 import io.starling.node.settings.NodeSettings;
-import java.io.IOException;
+import java.io.File;
 import java.lang.management.ManagementFactory;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -37,7 +35,7 @@ final class OwnLoad {
   private final NodeRoom room;
   private final NodeLoops loops;
   private final TransportCounters peers;
-  private final FileStore disk;
+  private final File disk;
   private final Resources size;
   private final HistoryBook history = new HistoryBook();
   private final NodeForesight foresight;
@@ -61,13 +59,12 @@ final class OwnLoad {
       NodeLoops loops,
       TransportCounters peers,
       NodeSettings settings,
-      Announcements announced)
-      throws IOException {
+      Announcements announced) {
     this.metrics = metrics;
     this.room = room;
     this.loops = loops;
     this.peers = peers;
-    this.disk = Files.getFileStore(settings.data().directory());
+    this.disk = settings.data().directory().toFile();
     BalanceSettings balance = settings.balance();
     this.size = balance.capacity().of(OwnMachine.resources(disk));
     this.training =
@@ -146,10 +143,9 @@ final class OwnLoad {
 
   /** A disk that does not answer is as full as it was. */
   private long diskUsedBytes() {
-    try {
-      diskBytesThen = disk.getTotalSpace() - disk.getUsableSpace();
-    } catch (IOException unanswered) {
-      return diskBytesThen;
+    long total = disk.getTotalSpace();
+    if (total > 0) {
+      diskBytesThen = total - disk.getUsableSpace();
     }
     return diskBytesThen;
   }

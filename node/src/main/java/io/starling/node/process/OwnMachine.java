@@ -2,10 +2,10 @@ package io.starling.node.process;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.starling.gossip.status.Resources;
+import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
-import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -22,13 +22,12 @@ final class OwnMachine {
   /**
    * All of it.
    *
-   * @param disk that the data directory is on
-   * @throws IOException if the disk does not tell how large it is
+   * @param disk the data directory; a {@code FileStore} cannot be looked up without /proc
    */
-  static Resources resources(FileStore disk) throws IOException {
+  static Resources resources(File disk) {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     return new Resources(
-        Runtime.getRuntime().availableProcessors(),
+        Math.min(Runtime.getRuntime().availableProcessors(), CpuQuota.cores(Path.of("/"))),
         system.getTotalMemorySize(),
         disk.getTotalSpace(),
         2 * megabits() * BYTES_OF_A_MEGABIT);

@@ -3,35 +3,40 @@ package io.starling.node.process;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Scanner;
-import java.util.function.ToLongFunction;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What this process takes of the machine's memory. */
 final class ResidentMemory {
-  private static final Path STATM = Path.of("/proc/self/statm");
-  private static final int PAGE_BYTES = 4096;
+  private static final Path STATUS = Path.of("/proc/self/status");
 
   private ResidentMemory() {}
 
   /** In bytes, mapped files included; what the heap has reserved on systems that do not tell. */
   static long bytes() {
-    return read(Pages::resident);
+    return read("VmRSS");
   }
 
   /** The same without mapped files, which the system takes back when it is short of memory. */
   static long ownBytes() {
-    return read(pages -> pages.resident() - pages.ofFiles());
+    return read("RssAnon");
   }
 
-  private record Pages(long resident, long ofFiles) {}
-
-  private static long read(ToLongFunction<Pages> count) {
+  private static long read(String field) {
+    long heap = Runtime.getRuntime().totalMemory();
     try {
-      Scanner numbers = new Scanner(Files.readString(STATM));
-      long unused = numbers.nextLong();
-      return count.applyAsLong(new Pages(numbers.nextLong(), numbers.nextLong())) * PAGE_BYTES;
+      return parse(Files.readString(STATUS), field).orElse(heap);
     } catch (IOException unsupported) {
-      return Runtime.getRuntime().totalMemory();
+      return heap;
     }
+  }
+
+  /** A field of the status file, in bytes. Unlike statm, it does not depend on the page size. */
+  static OptionalLong parse(String status, String field) {
+    Matcher line = Pattern.compile("(?m)^" + field + ":\\s+(\\d+) kB$").matcher(status);
+    return line.find()
+        ? OptionalLong.of(1024 * Long.parseLong(line.group(1)))
+        : OptionalLong.empty();
   }
 }

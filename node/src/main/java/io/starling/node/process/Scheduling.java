@@ -65,7 +65,7 @@ final class Scheduling {
       return Files.isDirectory(THREADS)
           ? Optional.of(new Scheduling(LibraryLoader.create(LibC.class).load("c")))
           : Optional.empty();
-    } catch (UnsatisfiedLinkError e) {
+    } catch (LinkageError e) {
       LOG.debug("threads are scheduled as they were", e);
       return Optional.empty();
     }

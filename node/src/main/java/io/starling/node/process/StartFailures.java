@@ -2,9 +2,11 @@ package io.starling.node.process;
 
 import io.starling.node.cli.StartRefusedException;
 import io.starling.storage.directory.DirectoryInUseException;
+import io.starling.storage.directory.FileErrors;
 import io.starling.storage.directory.UnknownFormatException;
 import io.starling.storage.metadata.DamagedMetadataException;
 import io.starling.storage.segment.StoreFullException;
+import io.starling.storage.segment.StoreUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -24,6 +26,7 @@ final class StartFailures {
       case DirectoryInUseException inUse -> refusal(inUse, "");
       case UnknownFormatException unknown -> refusal(unknown, "");
       case DamagedMetadataException damaged -> refusal(damaged, "");
+      case StoreUnavailableException unavailable -> refusal(unavailable, "");
       case StoreFullException full -> refusal(full, ": make room there and start again");
       case IOException broken -> refusal(broken, reason(broken));
       case UncheckedIOException broken -> refusal(broken, reason(broken));
@@ -33,7 +36,7 @@ final class StartFailures {
   }
 
   private static StartRefusedException refusal(Exception failure, String more) {
-    return new StartRefusedException(failure.getMessage() + more);
+    return new StartRefusedException(FileErrors.describe(failure) + more);
   }
 
   /** What the system said, unless the message repeats it. */
@@ -43,7 +46,7 @@ final class StartFailures {
       return ": no permission for %s: run as its owner, or choose another with --data"
           .formatted(denied.getFile());
     }
-    String said = cause == null ? "" : String.valueOf(cause.getMessage());
+    String said = cause == null ? "" : FileErrors.describe(cause);
     return String.valueOf(failure.getMessage()).contains(said) ? "" : ": " + said;
   }
 }

@@ -69,7 +69,12 @@ record LimitParameter(
         () -> value.apply(settings.get().limits()),
         text -> read.apply(text).filter(number -> fits(settings.get().limits(), number)),
         reason,
-        number -> settings.updateAndGet(now -> now.withLimits(with.apply(now.limits(), number))));
+        number -> settings.updateAndGet(now -> changed(now, number)));
+  }
+
+  private ConnectionSettings changed(ConnectionSettings settings, Long number) {
+    return settings.withLimits(
+        DescriptorLimit.ofThisProcess().fit(with.apply(settings.limits(), number)));
   }
 
   /** The limits check themselves. */
