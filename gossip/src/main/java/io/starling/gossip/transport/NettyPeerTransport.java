@@ -46,8 +46,7 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
       throws IOException {
     this.loops = loops;
     this.nodeId = identity.nodeId();
-    PeerAddress advertised = new PeerAddress(settings.advertisedHost(), settings.bind().port());
-    this.local = new LocalPeer(identity, advertised, settings.secret(), random);
+    this.local = new LocalPeer(identity, settings.advertised(), settings.secret(), random);
     RefusalLog refusals = new RefusalLog();
     PeerTls tls = settings.tls();
     this.dialer =
@@ -77,7 +76,9 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
             listeners,
             this::arrived);
     this.server = acceptor.bind(loops, loopbackUnlessSecret(settings));
-    local.boundTo(((InetSocketAddress) server.localAddress()).getPort());
+    if (settings.advertised().port() == 0) {
+      local.boundTo(((InetSocketAddress) server.localAddress()).getPort());
+    }
   }
 
   /**

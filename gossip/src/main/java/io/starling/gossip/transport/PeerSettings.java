@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * Settings of the connections between nodes.
  *
  * @param bind the address to listen on
- * @param advertisedHost the name or address under which other nodes reach this one
+ * @param advertised where other nodes reach this one; port 0: the port that was bound
  * @param secret shared by all nodes of the cluster
  * @param tls certificates for mutual TLS, or null for none
  * @param queueBytesMax bytes that may wait for one peer; more is refused, but for small messages
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PeerSettings(
     PeerAddress bind,
-    String advertisedHost,
+    PeerAddress advertised,
     SharedSecret secret,
     @Nullable PeerTls tls,
     int queueBytesMax,
@@ -38,11 +38,16 @@ public record PeerSettings(
     }
   }
 
-  /** The usual limits. */
+  /** The usual limits, advertising the port that was bound. */
   public static PeerSettings of(PeerAddress bind, String advertisedHost, SharedSecret secret) {
+    return of(bind, new PeerAddress(advertisedHost, 0), secret);
+  }
+
+  /** The usual limits. */
+  public static PeerSettings of(PeerAddress bind, PeerAddress advertised, SharedSecret secret) {
     return new PeerSettings(
         bind,
-        advertisedHost,
+        advertised,
         secret,
         null,
         QUEUE_BYTES_MAX_DEFAULT,
@@ -53,18 +58,16 @@ public record PeerSettings(
   /** The same, with mutual TLS under everything. */
   public PeerSettings withTls(PeerTls certificates) {
     return new PeerSettings(
-        bind, advertisedHost, secret, certificates, queueBytesMax, handshakeTimeout, strangersMax);
+        bind, advertised, secret, certificates, queueBytesMax, handshakeTimeout, strangersMax);
   }
 
   /** The same, with another bound on the bytes that wait for one peer. */
   public PeerSettings withQueueBytesMax(int bytes) {
-    return new PeerSettings(
-        bind, advertisedHost, secret, tls, bytes, handshakeTimeout, strangersMax);
+    return new PeerSettings(bind, advertised, secret, tls, bytes, handshakeTimeout, strangersMax);
   }
 
   /** The same, with another time limit for the handshake and another bound on strangers. */
   public PeerSettings withStrangers(Duration timeout, int connectionsMax) {
-    return new PeerSettings(
-        bind, advertisedHost, secret, tls, queueBytesMax, timeout, connectionsMax);
+    return new PeerSettings(bind, advertised, secret, tls, queueBytesMax, timeout, connectionsMax);
   }
 }

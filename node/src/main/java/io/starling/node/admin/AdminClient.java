@@ -67,6 +67,10 @@ public final class AdminClient {
     try (OutputStream body = connection.getOutputStream()) {
       body.write(JSON.std.asBytes(parameters));
     }
+    return successfulBody(connection);
+  }
+
+  private String successfulBody(HttpURLConnection connection) throws IOException {
     int code = connection.getResponseCode();
     if (code != HttpURLConnection.HTTP_OK) {
       InputStream reason = connection.getErrorStream();
@@ -82,7 +86,10 @@ public final class AdminClient {
   }
 
   private String get(String path) throws IOException {
-    return body(open(path));
+    HttpURLConnection connection = open(path);
+    return connection.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND
+        ? body(connection)
+        : successfulBody(connection);
   }
 
   private String body(HttpURLConnection connection) throws IOException {

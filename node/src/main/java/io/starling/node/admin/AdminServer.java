@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
@@ -29,34 +30,45 @@ public final class AdminServer implements AutoCloseable {
   private final DisposableServer server;
   private final LoopResources loops;
   private final Workers workers;
+  private final AdminGate gate;
 
-  private AdminServer(DisposableServer server, LoopResources loops, Workers workers) {
+  private AdminServer(
+      DisposableServer server, LoopResources loops, Workers workers, AdminGate gate) {
+    this.gate = gate;
     this.server = server;
     this.loops = loops;
     this.workers = workers;
   }
 
+  /** Listens and serves all routes at once; see {@link #listen} and {@link #serve}. */
+  public static AdminServer start(
+      InetSocketAddress address, String ownName, @Nullable String secret, AdminPorts ports) {
+    AdminServer server = listen(address, List.of(ownName), secret);
+    server.serve(ports);
+    return server;
+  }
+
   /**
-   * Listens.
+   * Listens. Until {@link #serve} is called, every route but {@code /healthz} answers 503.
    *
    * @param address port 0 takes a free one
-   * @param ownName the host that this node advertises
+   * @param names the host names that requests may use
    * @param secret what a change from another machine must show; null: none is let in
    * @throws UncheckedIOException if the address cannot be had
    */
-  public static AdminServer start(
-      InetSocketAddress address, String ownName, @Nullable String secret, AdminPorts ports) {
+  public static AdminServer listen(
+      InetSocketAddress address, List<String> names, @Nullable String secret) {
     LoopResources loops = LoopResources.create("admin", 1, true);
     Workers workers = new Workers(threads("admin-reader"), threads("admin-worker"));
-    AdminSite site = new AdminSite(new RequestGuard(ownName, secret), ports);
+    AdminGate gate = new AdminGate(new RequestGuard(names, secret));
     try {
       DisposableServer server =
           AdminLimits.apply(HttpServer.create())
               .bindAddress(() -> address)
               .runOn(loops)
-              .handle((request, response) -> handle(site, workers, request, response))
+              .handle((request, response) -> handle(gate, workers, request, response))
               .bindNow();
-      return new AdminServer(server, loops, workers);
+      return new AdminServer(server, loops, workers, gate);
     } catch (RuntimeException e) {
       workers.dispose();
       loops.dispose();
@@ -90,6 +102,16 @@ public final class AdminServer implements AutoCloseable {
     }
   }
 
+  /** Sets the startup phase that 503 responses name. */
+  public void starting(String phase) {
+    gate.starting(phase);
+  }
+
+  /** Serves all routes from now on. */
+  public void serve(AdminPorts ports) {
+    gate.open(new AdminSite(ports));
+  }
+
   /** Where it listens. */
   public InetSocketAddress address() {
     return (InetSocketAddress) server.address();
@@ -106,7 +128,7 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private static Mono<Void> handle(
-      AdminSite site, Workers workers, HttpServerRequest request, HttpServerResponse response) {
+      AdminGate gate, Workers workers, HttpServerRequest request, HttpServerResponse response) {
     AdminResponse tooLarge = AdminLimits.refusalOfBody(request.requestHeaders());
     if (tooLarge != null) {
       return send(response.keepAlive(false), tooLarge);
@@ -116,16 +138,16 @@ public final class AdminServer implements AutoCloseable {
         .aggregate()
         .asString()
         .defaultIfEmpty("")
-        .flatMap(body -> answer(site, workers, toAdminRequest(request, body)))
+        .flatMap(body -> answer(gate, workers, toAdminRequest(request, body)))
         .flatMap(answer -> send(response, answer));
   }
 
-  private static Mono<AdminResponse> answer(AdminSite site, Workers workers, AdminRequest request) {
-    if (AdminSite.answersAtOnce(request)) {
-      return Mono.just(site.answer(request));
+  private static Mono<AdminResponse> answer(AdminGate gate, Workers workers, AdminRequest request) {
+    if (AdminGate.answersAtOnce(request)) {
+      return Mono.just(gate.answer(request));
     }
     Duration limit = request.reads() ? AdminLimits.READ_TIME_MAX : AdminLimits.CHANGE_TIME_MAX;
-    return Mono.fromCallable(() -> site.answer(request))
+    return Mono.fromCallable(() -> gate.answer(request))
         .subscribeOn(workers.of(request))
         .timeout(limit)
         .onErrorResume(failure -> Mono.just(apology(failure)));

@@ -10,29 +10,15 @@ import java.util.Optional;
 /** What there is to ask, and the answers. May block as long as the node's ports do. */
 final class AdminSite {
   private static final String ACTIONS = "/api/";
-  private static final String HEALTH = "/healthz";
 
-  private final RequestGuard guard;
   private final AdminPorts ports;
 
-  AdminSite(RequestGuard guard, AdminPorts ports) {
-    this.guard = guard;
+  AdminSite(AdminPorts ports) {
     this.ports = ports;
   }
 
-  /** Whether the answer asks nothing of the node, so that nothing can hold it up. */
-  static boolean answersAtOnce(AdminRequest request) {
-    return request.path().equals(HEALTH);
-  }
-
   AdminResponse answer(AdminRequest request) {
-    Optional<AdminResponse> refusal = guard.refusal(request);
-    return refusal.isPresent() ? refusal.get() : route(request);
-  }
-
-  private AdminResponse route(AdminRequest request) {
     return switch (request.path()) {
-      case HEALTH -> reads(request) ? AdminResponse.text(200, "alive") : wrongVerb();
       case "/readyz" -> reads(request) ? readiness() : wrongVerb();
       case "/metrics" -> reads(request) ? metrics(request.query()) : wrongVerb();
       case "/api/status" -> reads(request) ? status(request.query()) : wrongVerb();
@@ -45,7 +31,7 @@ final class AdminSite {
     return request.reads();
   }
 
-  private static AdminResponse wrongVerb() {
+  static AdminResponse wrongVerb() {
     return AdminResponse.wrongVerb("GET, HEAD");
   }
 

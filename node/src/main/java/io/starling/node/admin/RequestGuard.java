@@ -4,6 +4,7 @@ import io.netty.util.NetUtil;
 import io.starling.node.admin.AdminRequest.Headers;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The host that a client believes to ask must be an address, {@code localhost} or this node's
  *       own name: a page whose name was made to point here (DNS rebinding) says its own name.
+ *       Probes and metrics are exempt: monitors use service names, or send no Host header.
  *   <li>A request on behalf of a page of another origin is refused.
  *   <li>A change needs the shared secret, unless it comes from this machine; and a content type
  *       that no page can send without asking first.
@@ -21,24 +23,30 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestGuard {
   private static final String SCHEME = "Bearer ";
+  private static final List<String> MONITORING_PATHS = List.of("/healthz", "/readyz", "/metrics");
 
-  private final String ownName;
+  private final List<String> names;
   private final @Nullable String secret;
 
   /**
-   * @param ownName the host that this node advertises
+   * @param names the host names of this node
    * @param secret null: changes only from this machine
    */
-  RequestGuard(String ownName, @Nullable String secret) {
-    this.ownName = ownName.toLowerCase(Locale.ROOT);
+  RequestGuard(List<String> names, @Nullable String secret) {
+    this.names = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
     this.secret = secret;
   }
 
   /** The refusal of a request; empty: it is let in. */
   Optional<AdminResponse> refusal(AdminRequest request) {
     Headers headers = request.headers();
-    if (headers.host() == null || !known(hostOf(headers.host()))) {
-      return refuse(421, "this node does not go by that name: ask by address, or as " + ownName);
+    boolean monitoring = request.reads() && MONITORING_PATHS.contains(request.path());
+    if (!monitoring && (headers.host() == null || !known(hostOf(headers.host())))) {
+      return refuse(
+          421,
+          "unknown host name: use an IP address or one of "
+              + names
+              + ", or add the name to --admin-hosts");
     }
     if (headers.origin() != null && !sameOrigin(headers.origin(), headers.host())) {
       return refuse(403, "pages of another origin may not ask");
@@ -70,12 +78,12 @@ final class RequestGuard {
 
   private boolean known(String host) {
     return host.equals("localhost")
-        || host.equals(ownName)
+        || names.contains(host)
         || NetUtil.isValidIpV4Address(host)
         || NetUtil.isValidIpV6Address(host);
   }
 
-  private static boolean sameOrigin(String origin, String host) {
+  private static boolean sameOrigin(String origin, @Nullable String host) {
     int scheme = origin.indexOf("://");
     return scheme >= 0 && origin.substring(scheme + 3).equalsIgnoreCase(host);
   }

@@ -48,6 +48,11 @@ final class NodeParameters {
         fixed(Setting.PEER_PORT, network.peerPort()),
         fixed(Setting.ADMIN_PORT, network.adminPort()),
         fixed(Setting.ADVERTISE, network.advertise()),
+        fixed(Setting.ADVERTISE_PORT, network.advertisedPorts().port()),
+        fixed(Setting.ADVERTISE_CLUSTER_PORT, network.advertisedPorts().clusterPort()),
+        fixed(Setting.ADVERTISE_PEER_PORT, network.advertisedPorts().peerPort()),
+        fixed(Setting.ADVERTISE_ADMIN_PORT, network.advertisedPorts().adminPort()),
+        fixed(Setting.ADMIN_HOSTS, String.join(",", network.adminHosts())),
         fixed(
             Setting.SEED,
             network.seeds().stream().map(HostAndPort::toString).collect(Collectors.joining(","))),

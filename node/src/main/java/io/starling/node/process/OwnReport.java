@@ -63,10 +63,10 @@ final class OwnReport {
     return new NodeReport(
         new Endpoints(
             network.advertise(),
-            network.peerPort(),
-            network.port(),
-            network.clusterPort(),
-            network.adminPort(),
+            network.advertisedPorts().peerPort(),
+            network.advertisedPorts().port(),
+            network.advertisedPorts().clusterPort(),
+            network.advertisedPorts().adminPort(),
             network.zone()),
         measured.utilisation(),
         load.operationsPerSecond(),

@@ -35,7 +35,7 @@ final class WireSettings {
     PeerSettings peers =
         PeerSettings.of(
             new PeerAddress(network.bind().getHostAddress(), network.peerPort()),
-            network.advertise(),
+            new PeerAddress(network.advertise(), network.advertisedPorts().peerPort()),
             secret == null ? SharedSecret.none() : SharedSecret.of(secret));
     TlsFiles tls = settings.security().peerTls();
     if (tls == null) {
@@ -65,9 +65,9 @@ final class WireSettings {
         self,
         incarnation,
         address,
-        network.port(),
-        network.clusterPort(),
-        network.adminPort(),
+        network.advertisedPorts().port(),
+        network.advertisedPorts().clusterPort(),
+        network.advertisedPorts().adminPort(),
         network.zone());
   }
 }

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
  * @param peerPort for the other nodes
  * @param adminPort for HTTP
  * @param advertise the host that other nodes and cluster clients are told to use
+ * @param advertisedPorts the ports that they are told to use
+ * @param adminHosts further host names that the admin API accepts
  * @param seeds peer addresses to join at; empty: found a cluster if the data directory is empty
  * @param zone what fails together with this node
  */
@@ -25,6 +27,8 @@ public record NetworkSettings(
     int peerPort,
     int adminPort,
     String advertise,
+    AdvertisedPorts advertisedPorts,
+    List<String> adminHosts,
     List<HostAndPort> seeds,
     String zone) {
   private static final Pattern ZONE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -32,7 +36,9 @@ public record NetworkSettings(
 
   public NetworkSettings {
     seeds = List.copyOf(seeds);
+    adminHosts = List.copyOf(adminHosts);
     checkPorts(port, clusterPort, peerPort, adminPort);
+    checkPorts(advertisedPorts);
     if (seeds.size() > SEEDS_MAX) {
       throw new InvalidSettingException(
           Setting.SEED,
@@ -59,6 +65,14 @@ public record NetworkSettings(
     checkPort(Setting.CLUSTER_PORT, clusterPort, taken);
     checkPort(Setting.PEER_PORT, peerPort, taken);
     checkPort(Setting.ADMIN_PORT, adminPort, taken);
+  }
+
+  private static void checkPorts(AdvertisedPorts advertised) {
+    Map<Integer, Setting> taken = new LinkedHashMap<>();
+    checkPort(Setting.ADVERTISE_PORT, advertised.port(), taken);
+    checkPort(Setting.ADVERTISE_CLUSTER_PORT, advertised.clusterPort(), taken);
+    checkPort(Setting.ADVERTISE_PEER_PORT, advertised.peerPort(), taken);
+    checkPort(Setting.ADVERTISE_ADMIN_PORT, advertised.adminPort(), taken);
   }
 
   private static void checkPort(Setting setting, int port, Map<Integer, Setting> taken) {

@@ -37,6 +37,36 @@ public enum Setting {
       "HOST",
       "",
       "Address that others reach this node at; default: the bind address."),
+  ADVERTISE_PORT(
+      Group.NETWORK,
+      "advertise-port",
+      "PORT",
+      "",
+      "Port that others use to reach the plain port through NAT; default: the same."),
+  ADVERTISE_CLUSTER_PORT(
+      Group.NETWORK,
+      "advertise-cluster-port",
+      "PORT",
+      "",
+      "Port that others use to reach cluster-port through NAT; default: the same."),
+  ADVERTISE_PEER_PORT(
+      Group.NETWORK,
+      "advertise-peer-port",
+      "PORT",
+      "",
+      "Port that others use to reach peer-port through NAT; default: the same."),
+  ADVERTISE_ADMIN_PORT(
+      Group.NETWORK,
+      "advertise-admin-port",
+      "PORT",
+      "",
+      "Port that others use to reach admin-port through NAT; default: the same."),
+  ADMIN_HOSTS(
+      Group.NETWORK,
+      "admin-hosts",
+      "NAME,...",
+      "",
+      "Further host names under which the admin API may be requested."),
   SEED(
       Group.NETWORK,
       "seed",

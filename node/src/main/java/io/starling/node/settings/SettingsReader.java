@@ -1,5 +1,6 @@
 package io.starling.node.settings;
 
+import io.netty.util.NetUtil;
 import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Strategy;
 import io.starling.node.routing.Levels;
@@ -16,10 +17,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import jnr.ffi.Runtime;
 
 /** Turns texts into records, and says of a text that does not fit where it came from. */
 final class SettingsReader {
   private static final int DEFAULT_PEER_PORT = Integer.parseInt(Setting.PEER_PORT.defaultText());
+  private static final Pattern HOST = Pattern.compile("[\\p{L}\\p{N}._-]{1,255}");
+  private static final String MAPPED_PORTS_HINT =
+      ". Mapped ports go in --advertise-port, --advertise-cluster-port, --advertise-peer-port"
+          + " and --advertise-admin-port";
 
   private final SettingSources sources;
 
@@ -70,13 +78,37 @@ final class SettingsReader {
         count(Setting.PEER_PORT),
         count(Setting.ADMIN_PORT),
         advertise(bind),
+        new AdvertisedPorts(
+            countOr(Setting.ADVERTISE_PORT, Setting.PORT),
+            countOr(Setting.ADVERTISE_CLUSTER_PORT, Setting.CLUSTER_PORT),
+            countOr(Setting.ADVERTISE_PEER_PORT, Setting.PEER_PORT),
+            countOr(Setting.ADVERTISE_ADMIN_PORT, Setting.ADMIN_PORT)),
+        parsed(Setting.ADMIN_HOSTS, text -> items(text).map(name -> host(name, "")).toList()),
         parsed(Setting.SEED, SettingsReader::seeds),
         sources.value(Setting.ZONE).text());
   }
 
   private String advertise(InetAddress bind) {
-    SettingValue said = sources.value(Setting.ADVERTISE);
-    return said.present() || bind.isAnyLocalAddress() ? said.text() : bind.getHostAddress();
+    if (sources.value(Setting.ADVERTISE).present()) {
+      return parsed(Setting.ADVERTISE, text -> host(text, MAPPED_PORTS_HINT));
+    }
+    return bind.isAnyLocalAddress() ? "" : bind.getHostAddress();
+  }
+
+  /** A host name or IP address without a port. Brackets around an IPv6 address are removed. */
+  private static String host(String text, String hint) {
+    if (NetUtil.isValidIpV6Address(text)) {
+      return text.startsWith("[") ? text.substring(1, text.length() - 1) : text;
+    }
+    if (!HOST.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          "'" + text + "' is not a host name or IP address: give one, without a port" + hint);
+    }
+    return text;
+  }
+
+  private int countOr(Setting setting, Setting fallback) {
+    return count(sources.value(setting).present() ? setting : fallback);
   }
 
   private ClusterSettings cluster() {
@@ -176,10 +208,10 @@ final class SettingsReader {
   }
 
   private static List<HostAndPort> seeds(String text) {
-    return Arrays.stream(text.split(","))
-        .map(String::strip)
-        .filter(seed -> !seed.isEmpty())
-        .map(seed -> HostAndPort.parse(seed, DEFAULT_PEER_PORT))
-        .toList();
+    return items(text).map(seed -> HostAndPort.parse(seed, DEFAULT_PEER_PORT)).toList();
+  }
+
+  private static Stream<String> items(String text) {
+    return Arrays.stream(text.split(",")).map(String::strip).filter(item -> !item.isEmpty());
   }
 }

@@ -109,11 +109,20 @@ class AdminServerTest {
   }
 
   @Test
+  void monitorsMayUseAnyHostNameOrNone() throws IOException {
+    for (String path : List.of("/healthz", "/readyz", "/metrics")) {
+      assertStatus("200", exchange("GET " + path + " HTTP/1.1\r\nHost: starling.ns.svc\r\n\r\n"));
+      String answer = exchange("GET " + path + " HTTP/1.0\r\n\r\n");
+      assertTrue(answer.contains(" 200 OK"), answer);
+    }
+  }
+
+  @Test
   void aPageUnderAnotherNameIsSentAway() throws IOException {
-    assertStatus("421", exchange("GET /healthz HTTP/1.1\r\nHost: evil.example:9379\r\n\r\n"));
-    assertStatus("421", exchange("GET /healthz HTTP/1.1\r\n\r\n"));
+    assertStatus("421", exchange("GET /api/status HTTP/1.1\r\nHost: evil.example:9379\r\n\r\n"));
+    assertStatus("421", exchange("GET /api/status HTTP/1.1\r\n\r\n"));
     for (String host : List.of("localhost:1", "ONE.example", "127.0.0.1", "[::1]:9379")) {
-      assertStatus("200", exchange("GET /healthz HTTP/1.1\r\nHost: " + host + "\r\n\r\n"));
+      assertStatus("200", exchange("GET /api/status HTTP/1.1\r\nHost: " + host + "\r\n\r\n"));
     }
   }
 

@@ -3,13 +3,14 @@ package io.starling.node.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.node.admin.AdminRequest.Headers;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class RequestGuardTest {
   private static final String SECRET = "0123456789abcdef";
 
-  private final RequestGuard guard = new RequestGuard("one.example", SECRET);
+  private final RequestGuard guard = new RequestGuard(List.of("one.example"), SECRET);
 
   @Test
   void readingFromAnotherMachineNeedsNoSecret() {
@@ -33,7 +34,7 @@ class RequestGuardTest {
 
   @Test
   void withoutASecretNoOtherMachineChangesAnything() {
-    RequestGuard open = new RequestGuard("one.example", null);
+    RequestGuard open = new RequestGuard(List.of("one.example"), null);
     assertEquals(401, refusal(open, "POST", false, "Bearer "));
     assertEquals(401, refusal(open, "POST", false, "Bearer null"));
   }

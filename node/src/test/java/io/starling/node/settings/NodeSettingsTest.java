@@ -251,6 +251,30 @@ class NodeSettingsTest {
     assertEquals(settings(), NodeSettings.from(SettingSources.of(Map.of(), Map.of(), again)));
   }
 
+  @ParameterizedTest
+  @CsvSource({"10.0.0.1:7000", "node.test:7000", "[::1]:7000", "redis://node", "$(POD_IP)", "a b"})
+  void refusesAnAdvertisedHostThatIsNone(String text) {
+    flags.put(Setting.ADVERTISE, text);
+    assertTrue(refusal().contains("--advertise-peer-port"), refusal());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[::1],::1", "fe80::1%eth0,fe80::1%eth0", "app_node-1.test.,app_node-1.test."})
+  void readsTheAdvertisedHost(String text, String host) {
+    flags.put(Setting.ADVERTISE, text);
+    assertEquals(host, settings().network().advertise());
+  }
+
+  @Test
+  void advertisedPortsDefaultToTheListeningPortsAndMustDiffer() {
+    flags.put(Setting.PORT, "7000");
+    flags.put(Setting.ADVERTISE_PEER_PORT, "30946");
+    assertEquals(
+        new AdvertisedPorts(7000, 7379, 30946, 9379), settings().network().advertisedPorts());
+    flags.put(Setting.ADVERTISE_ADMIN_PORT, "30946");
+    assertTrue(refusal().contains("taken by advertise-peer-port"), refusal());
+  }
+
   @Test
   void secretsAreNeverShown() {
     flags.put(Setting.SECRET, SECRET);
