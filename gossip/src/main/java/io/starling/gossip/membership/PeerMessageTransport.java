@@ -13,6 +13,7 @@ import io.starling.gossip.transport.PeerConnections;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,13 +43,16 @@ final class PeerMessageTransport implements Transport {
 
   private final PeerConnections peers;
   private final LostMembers lost;
+  private final Consumer<byte[]> periodicSync;
   private final Sinks.Many<Message> received = Sinks.many().multicast().directBestEffort();
   private volatile boolean stopped;
 
   /**
    * @param lost are told as well whom this node takes for members, one at a time
+   * @param periodicSync receives each encoded membership table but the initial one
    */
-  PeerMessageTransport(PeerConnections peers, LostMembers lost) {
+  PeerMessageTransport(PeerConnections peers, LostMembers lost, Consumer<byte[]> periodicSync) {
+    this.periodicSync = periodicSync;
     this.peers = peers;
     this.lost = lost;
     peers.onMessage(MessageKind.MEMBERSHIP, (kind, from, payload) -> receive(from, payload));
@@ -87,6 +91,9 @@ final class PeerMessageTransport implements Transport {
           byte[] bytes = EnvelopeCodec.encode(message).toByteArray();
           if (SYNC.equals(message.qualifier())) {
             lost.next().ifPresent(where -> sendIfThere(where, bytes));
+            if (message.correlationId() == null) {
+              periodicSync.accept(bytes);
+            }
           }
           // Whoever asks may lose interest: the connection is for others as well, and a failure
           // that nobody waits for any more must not be logged as an error.

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,11 +51,25 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
    */
   public ScaleCubeMembership(
       PeerConnections transport, ClusterId clusterId, Member self, List<PeerAddress> seeds) {
+    this(transport, clusterId, self, seeds, List.of());
+  }
+
+  /**
+   * Prepares the membership of a node that restarts.
+   *
+   * @param remembered where members were before; possibly stale, so tried less often than the seeds
+   */
+  public ScaleCubeMembership(
+      PeerConnections transport,
+      ClusterId clusterId,
+      Member self,
+      List<PeerAddress> seeds,
+      List<PeerAddress> remembered) {
     this.transport = transport;
     this.clusterId = clusterId;
     this.table = new MemberTable(self);
     this.cluster =
-        new ClusterImpl(Tuning.apply(config(self, seeds)))
+        new ClusterImpl(Tuning.apply(config(self, seeds, remembered)))
             .handler(
                 started ->
                     new ClusterMessageHandler() {
@@ -71,8 +86,9 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
                     });
   }
 
-  private ClusterConfig config(Member self, List<PeerAddress> seeds) {
-    PeerMessageTransport messages = new PeerMessageTransport(transport, lost);
+  private ClusterConfig config(Member self, List<PeerAddress> seeds, List<PeerAddress> remembered) {
+    PeerMessageTransport messages =
+        new PeerMessageTransport(transport, lost, new SeedSync(transport, seeds, table)::send);
     String process = HexFormat.of().toHexDigits(self.incarnation());
     return ClusterConfig.defaultConfig()
         .memberId(self.nodeId().toHex() + '-' + process)
@@ -88,7 +104,11 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
             options ->
                 options
                     .namespace("starling")
-                    .seedMembers(seeds.stream().map(PeerAddress::toString).toList()));
+                    .seedMembers(
+                        Stream.concat(seeds.stream(), remembered.stream())
+                            .distinct()
+                            .map(PeerAddress::toString)
+                            .toList()));
   }
 
   /** Asks the seeds for the members and begins to probe. Completes also if no seed answered. */

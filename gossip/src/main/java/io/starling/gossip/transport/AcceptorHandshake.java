@@ -1,7 +1,12 @@
 package io.starling.gossip.transport;
 
+import com.google.protobuf.ByteString;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.starling.gossip.transport.wire.Handshake;
+import io.starling.gossip.transport.wire.Hello;
+import io.starling.gossip.transport.wire.Proof;
+import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -22,7 +27,7 @@ final class AcceptorHandshake extends HandshakeHandler {
   }
 
   /** The state between the dialer's Hello and its proof. */
-  private record Challenge(Greeting dialer, SessionKeys keys) {}
+  private record Challenge(Greeting dialer, Hello hello, boolean joined, SessionKeys keys) {}
 
   private final LocalPeer local;
   private final Outcome outcome;
@@ -37,19 +42,20 @@ final class AcceptorHandshake extends HandshakeHandler {
   @Override
   void step(ChannelHandlerContext ctx, Handshake step, byte[] asSent) throws JoinRefused {
     if (challenge == null) {
-      challenge = challenge(ctx, Greeting.read(step, asSent));
+      challenge = challenge(ctx, Greeting.read(step, asSent), step.getHello());
     } else {
       verify(ctx, challenge, step);
     }
   }
 
-  private Challenge challenge(ChannelHandlerContext ctx, Greeting dialer) throws JoinRefused {
+  private Challenge challenge(ChannelHandlerContext ctx, Greeting dialer, Hello hello)
+      throws JoinRefused {
     local.refuseSelf(dialer);
     local.refuseUnlessJoined();
     local.refuseStranger(dialer);
     Greeting acceptor = local.greet();
     send(ctx, acceptor.asSent());
-    return new Challenge(dialer, local.keys(dialer, acceptor));
+    return new Challenge(dialer, hello, acceptor.clusterId() != null, local.keys(dialer, acceptor));
   }
 
   private void verify(ChannelHandlerContext ctx, Challenge asked, Handshake step)
@@ -61,10 +67,42 @@ final class AcceptorHandshake extends HandshakeHandler {
     if (!MessageDigest.isEqual(keys.dialerProof(), step.getProof().getMac().toByteArray())) {
       throw otherSecret();
     }
+    NodeId dialer = asked.dialer().nodeId();
+    if (local.removed().contains(dialer)) {
+      throw new JoinRefused(
+          JoinRefused.Reason.REMOVED, RemovedNodes.describe(dialer), keys.removalProof());
+    }
+    if (!asked.joined() || asked.hello().hasProbe()) {
+      byte[] last = asked.joined() ? proof(keys.acceptorProof()) : answerWithoutCluster(asked);
+      succeeded();
+      send(ctx, last).addListener(ChannelFutureListener.CLOSE);
+      return;
+    }
     outcome.proved(ctx, asked.dialer(), keys.frameSeal());
     succeeded();
     send(ctx, proof(keys.acceptorProof()));
     ctx.pipeline().remove(this);
+  }
+
+  /** A node without a cluster answers probes and refuses connections. */
+  private byte[] answerWithoutCluster(Challenge asked) throws JoinRefused {
+    ProbeHandler handler = local.probeHandler();
+    Greeting dialer = asked.dialer();
+    if (handler != null && dialer.clusterId() != null) {
+      handler.memberCalled(dialer.address());
+    }
+    if (handler == null || !asked.hello().hasProbe()) {
+      throw LocalPeer.notJoined();
+    }
+    byte[] answer =
+        handler
+            .answer(dialer.nodeId(), dialer.address(), asked.hello().getProbe().toByteArray())
+            .orElseThrow(LocalPeer::notJoined);
+    Proof.Builder proof =
+        Proof.newBuilder()
+            .setAnswer(ByteString.copyFrom(answer))
+            .setMac(ByteString.copyFrom(asked.keys().answerProof(answer)));
+    return Handshake.newBuilder().setProof(proof).build().toByteArray();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.starling.gossip.transport;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.starling.gossip.transport.wire.Handshake;
+import io.starling.gossip.transport.wire.Refusal;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.MessageDigest;
@@ -11,23 +12,37 @@ import org.jspecify.annotations.Nullable;
 
 /** The handshake as the dialer sees it: Hello out, Hello in, proof out, proof in. */
 final class DialerHandshake extends HandshakeHandler {
+  /** Decides from the acceptor's Hello, before any proof, whether the connection is wanted. */
+  interface Expectation {
+    void check(Greeting acceptor) throws JoinRefused;
+
+    /** Accepts one node only. */
+    static Expectation of(NodeId expected) {
+      return acceptor -> {
+        if (!expected.equals(acceptor.nodeId())) {
+          throw new JoinRefused(
+              JoinRefused.Reason.OTHER_NODE,
+              "node "
+                  + expected
+                  + " was expected there, and node "
+                  + acceptor.nodeId()
+                  + " answered");
+        }
+      };
+    }
+  }
+
   /** The state between the acceptor's Hello and its proof. */
   private record Challenge(Greeting acceptor, SessionKeys keys) {}
 
   private final LocalPeer local;
-  private final @Nullable NodeId expected;
+  private final Expectation expected;
   private final CompletableFuture<Session> outcome;
   private final Greeting dialer;
   private @Nullable Challenge challenge;
 
-  /**
-   * @param expected the node that is looked for; null if any will do
-   */
   DialerHandshake(
-      LocalPeer local,
-      @Nullable NodeId expected,
-      Duration timeout,
-      CompletableFuture<Session> outcome) {
+      LocalPeer local, Expectation expected, Duration timeout, CompletableFuture<Session> outcome) {
     super(timeout);
     this.local = local;
     this.expected = expected;
@@ -53,11 +68,11 @@ final class DialerHandshake extends HandshakeHandler {
   private Challenge answer(ChannelHandlerContext ctx, Greeting acceptor) throws JoinRefused {
     local.refuseSelf(acceptor);
     local.refuseStranger(acceptor);
-    if (expected != null && !expected.equals(acceptor.nodeId())) {
+    if (local.removed().contains(acceptor.nodeId())) {
       throw new JoinRefused(
-          JoinRefused.Reason.OTHER_NODE,
-          "node " + expected + " was expected there, and node " + acceptor.nodeId() + " answered");
+          JoinRefused.Reason.OTHER_NODE, RemovedNodes.describe(acceptor.nodeId()));
     }
+    expected.check(acceptor);
     SessionKeys keys = local.keys(dialer, acceptor);
     send(ctx, proof(keys.dialerProof()));
     return new Challenge(acceptor, keys);
@@ -76,6 +91,20 @@ final class DialerHandshake extends HandshakeHandler {
     succeeded();
     ctx.pipeline().replace(this, "silent", new SilentAcceptor());
     outcome.complete(new Session(ctx.channel(), asked.acceptor(), keys.frameSeal()));
+  }
+
+  /** A node stops when it learns of its removal, so that refusal must be authenticated. */
+  @Override
+  JoinRefused refusedWith(Refusal refusal) {
+    if (refusal.getReason() == Refusal.Reason.REMOVED) {
+      if (challenge == null
+          || !MessageDigest.isEqual(
+              challenge.keys().removalProof(), refusal.getMac().toByteArray())) {
+        return malformed();
+      }
+      local.removed().refusedBy(challenge.acceptor().nodeId());
+    }
+    return super.refusedWith(refusal);
   }
 
   @Override

@@ -33,6 +33,14 @@ record Greeting(
   private static final int ID_BYTES = 16;
 
   static Greeting of(PeerIdentity identity, PeerAddress address, byte[] nonce) {
+    return of(identity, address, nonce, null);
+  }
+
+  /**
+   * @param probe the query of a dialer that wants one answer and no connection
+   */
+  static Greeting of(
+      PeerIdentity identity, PeerAddress address, byte[] nonce, byte @Nullable [] probe) {
     Hello.Builder hello =
         Hello.newBuilder()
             .setProtocol(PROTOCOL)
@@ -44,6 +52,9 @@ record Greeting(
             .setJoinsParts(true)
             .setChecksLengths(true)
             .setTakesChecksums(true);
+    if (probe != null) {
+      hello.setProbe(ByteString.copyFrom(probe));
+    }
     ClusterId cluster = identity.clusterId();
     if (cluster != null) {
       hello.setClusterId(bytes(cluster.high(), cluster.low()));

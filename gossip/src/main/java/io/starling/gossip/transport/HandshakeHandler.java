@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.starling.gossip.transport.wire.Handshake;
 import io.starling.gossip.transport.wire.Proof;
+import io.starling.gossip.transport.wire.Refusal;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +34,16 @@ abstract class HandshakeHandler extends ByteToMessageDecoder {
 
   /** The handshake failed; called at most once, the connection is being closed. */
   abstract void failed(ChannelHandlerContext ctx, IOException cause);
+
+  /** The longest step that the other side may send. */
+  int stepBytesMax() {
+    return STEP_BYTES_MAX;
+  }
+
+  /** Interprets a refusal by the other side. */
+  JoinRefused refusedWith(Refusal refusal) {
+    return JoinRefused.of(refusal);
+  }
 
   /** From here on nothing counts as a failure of the handshake. */
   final void succeeded() {
@@ -60,7 +71,7 @@ abstract class HandshakeHandler extends ByteToMessageDecoder {
       return;
     }
     int length = in.getUnsignedShort(in.readerIndex());
-    if (length > STEP_BYTES_MAX) {
+    if (length > stepBytesMax()) {
       fail(ctx, malformed());
       return;
     }
@@ -76,7 +87,7 @@ abstract class HandshakeHandler extends ByteToMessageDecoder {
     try {
       Handshake step = Handshake.parseFrom(asSent);
       if (step.hasRefusal()) {
-        fail(ctx, JoinRefused.of(step.getRefusal()));
+        fail(ctx, refusedWith(step.getRefusal()));
       } else {
         step(ctx, step, asSent);
       }

@@ -1,5 +1,6 @@
 package io.starling.gossip.transport;
 
+import com.google.protobuf.ByteString;
 import io.starling.gossip.transport.wire.Refusal;
 import java.io.IOException;
 
@@ -24,14 +25,25 @@ public final class JoinRefused extends IOException {
     /** Two processes use one node id: a copied data directory. */
     DUPLICATE_NODE,
     /** The node that was asked has not joined a cluster itself yet: worth another try. */
-    NOT_JOINED
+    NOT_JOINED,
+    /** An operator has removed the dialer from the cluster permanently. */
+    REMOVED
   }
 
   private final Reason reason;
   private final String text;
+  private final byte[] mac;
 
   JoinRefused(Reason reason, String text) {
+    this(reason, text, new byte[0]);
+  }
+
+  /**
+   * @param mac authenticates the refusal to the other node
+   */
+  JoinRefused(Reason reason, String text, byte[] mac) {
     super(text);
+    this.mac = mac;
     this.reason = reason;
     this.text = text;
   }
@@ -54,6 +66,7 @@ public final class JoinRefused extends IOException {
     return Refusal.newBuilder()
         .setReason(Refusal.Reason.valueOf(reason.name()))
         .setText(text)
+        .setMac(ByteString.copyFrom(mac))
         .build();
   }
 

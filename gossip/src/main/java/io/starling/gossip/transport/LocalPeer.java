@@ -11,7 +11,9 @@ final class LocalPeer {
   private final SharedSecret secret;
   private final SecureRandom random;
   private final AtomicReference<@Nullable ClusterId> cluster;
+  private final RemovedNodes removed = new RemovedNodes();
   private volatile PeerAddress address;
+  private volatile @Nullable ProbeHandler probeHandler;
 
   /**
    * @param address where this node says it is reached
@@ -37,12 +39,35 @@ final class LocalPeer {
     return cluster.get();
   }
 
+  RemovedNodes removed() {
+    return removed;
+  }
+
+  @Nullable ProbeHandler probeHandler() {
+    return probeHandler;
+  }
+
+  void onProbe(ProbeHandler handler) {
+    probeHandler = handler;
+  }
+
+  void founded(ClusterId id) {
+    if (!cluster.compareAndSet(null, id)) {
+      throw new IllegalStateException("founded " + id + " while in cluster " + cluster.get());
+    }
+  }
+
   /** A Hello for one connection. */
   Greeting greet() {
+    return greet(null);
+  }
+
+  /** A Hello that may carry a probe. */
+  Greeting greet(byte @Nullable [] probe) {
     byte[] nonce = new byte[SessionKeys.NONCE_BYTES];
     random.nextBytes(nonce);
     PeerIdentity now = new PeerIdentity(identity.nodeId(), identity.incarnation(), cluster.get());
-    return Greeting.of(now, address, nonce);
+    return Greeting.of(now, address, nonce, probe);
   }
 
   SessionKeys keys(Greeting dialer, Greeting acceptor) {
@@ -87,14 +112,14 @@ final class LocalPeer {
     }
   }
 
-  /** Refuses everybody while this node does not know its cluster. */
+  /** Refuses everybody while this node does not know its cluster, unless it answers probes. */
   void refuseUnlessJoined() throws JoinRefused {
-    if (cluster.get() == null) {
+    if (cluster.get() == null && probeHandler == null) {
       throw notJoined();
     }
   }
 
-  private static JoinRefused notJoined() {
+  static JoinRefused notJoined() {
     return new JoinRefused(
         JoinRefused.Reason.NOT_JOINED, "the node that was asked has not joined a cluster itself");
   }

@@ -10,10 +10,14 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,6 +133,39 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
     return Optional.ofNullable(local.clusterId());
   }
 
+  /** Sets the cluster id of a node that had none and has founded a cluster. */
+  public void founded(ClusterId cluster) {
+    local.founded(cluster);
+  }
+
+  /** Answers probes for as long as this node has no cluster. */
+  public void onProbe(ProbeHandler handler) {
+    local.onProbe(handler);
+  }
+
+  /**
+   * Sends a query of at most 512 bytes to the node at an address, without joining its cluster.
+   * Fails like {@link #connect}.
+   */
+  public CompletionStage<ProbeResult> probe(PeerAddress address, byte[] query) {
+    return dialer.probe(address, query, loops.next());
+  }
+
+  /** Disconnects nodes permanently: no further message is sent to them or dispatched from them. */
+  public void refuse(Collection<NodeId> removed) {
+    local.removed().addAll(removed);
+    removed.forEach(this::drop);
+    acceptor.close(removed);
+  }
+
+  /**
+   * Sets the listener that is told, on an event loop, each time a peer refuses this node as
+   * removed.
+   */
+  public void onRemoved(Consumer<NodeId> refusedBy) {
+    local.removed().onOwnRemoval(refusedBy);
+  }
+
   /** What went over the wire. */
   public TransportCounters counters() {
     return counters;
@@ -160,7 +197,14 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
 
   @Override
   public void onMessage(int kind, PeerMessageHandler handler) {
-    handlers.put(kind, handler);
+    RemovedNodes removed = local.removed();
+    handlers.put(
+        kind,
+        (received, from, payload) -> {
+          if (!removed.contains(from)) {
+            handler.onMessage(received, from, payload);
+          }
+        });
   }
 
   @Override
@@ -184,6 +228,18 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
                     : CompletableFuture.failedStage(failure));
   }
 
+  @Override
+  public CompletionStage<List<PeerAddress>> resolve(PeerAddress address) {
+    return HostResolver.resolve(address.host())
+        .thenApply(
+            found ->
+                found.size() == 1
+                    ? List.of(address)
+                    : found.stream()
+                        .map(ip -> new PeerAddress(ip.getHostAddress(), address.port()))
+                        .toList());
+  }
+
   private static boolean isOtherNode(Throwable failure) {
     return failure instanceof JoinRefused refused
         && refused.reason() == JoinRefused.Reason.OTHER_NODE;
@@ -201,7 +257,9 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
 
   @Override
   public void locate(NodeId node, PeerAddress address) {
-    addresses.put(node, address);
+    if (!local.removed().contains(node)) {
+      addresses.put(node, address);
+    }
   }
 
   /**
@@ -211,9 +269,14 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   @Override
   public void forget(NodeId node, long incarnation) {
     if (!acceptor.knowsOtherProcess(node, incarnation)) {
-      addresses.remove(node);
-      close(node);
+      drop(node);
     }
+  }
+
+  private void drop(NodeId node) {
+    addresses.remove(node);
+    otherSpellings.values().removeIf(node::equals);
+    close(node);
   }
 
   private void close(NodeId node) {
@@ -233,6 +296,9 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   }
 
   private @Nullable PeerLink linkTo(NodeId to) {
+    if (local.removed().contains(to)) {
+      return null;
+    }
     PeerLink link = links.get(to);
     if (link != null) {
       return link;
@@ -251,14 +317,15 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
 
   private void dialSeed(PeerAddress address, CompletableFuture<NodeId> outcome) {
     EventLoop loop = loops.next();
+    AtomicReference<@Nullable NodeId> connected = new AtomicReference<>();
     dialer
-        .dial(address, null, loop)
+        .dial(address, peer -> declineIfConnected(peer, connected), loop)
         .whenCompleteAsync(
             (session, failure) -> {
               seeds.remove(address, outcome);
               CompletableFuture<NodeId> found =
                   session == null
-                      ? CompletableFuture.failedFuture(failure)
+                      ? reuse(address, connected.get(), failure)
                       : adopt(address, session, loop);
               found.whenComplete(
                   (node, lost) -> {
@@ -270,6 +337,29 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   }
 
   /**
+   * A seed address may lead to a node that is connected under another address. Completing the
+   * handshake would replace that connection and lose the messages in flight. The acceptor does not
+   * log a refusal with reason {@code SAME_NODE}.
+   */
+  private void declineIfConnected(Greeting peer, AtomicReference<@Nullable NodeId> connected)
+      throws JoinRefused {
+    PeerLink link = links.get(peer.nodeId());
+    if (link != null && link.isConnectedTo(peer.incarnation())) {
+      connected.set(peer.nodeId());
+      throw new JoinRefused(JoinRefused.Reason.SAME_NODE, "the nodes are already connected");
+    }
+  }
+
+  private CompletableFuture<NodeId> reuse(
+      PeerAddress dialed, @Nullable NodeId connected, Throwable failure) {
+    if (connected == null) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    otherSpellings.put(dialed, connected);
+    return CompletableFuture.completedFuture(connected);
+  }
+
+  /**
    * Makes the connection to a seed the link to the node found there. Runs on the connection's loop.
    */
   private CompletableFuture<NodeId> adopt(PeerAddress dialed, Session session, EventLoop loop) {
@@ -278,6 +368,10 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
       return CompletableFuture.failedFuture(new IOException("the transport is closed"));
     }
     NodeId node = session.peer().nodeId();
+    if (local.removed().contains(node)) {
+      session.channel().close();
+      return CompletableFuture.failedFuture(new IOException(RemovedNodes.describe(node)));
+    }
     addresses.put(node, session.peer().address());
     if (!dialed.equals(session.peer().address())) {
       // A second connection would end the first one, and what is under way on it.
@@ -295,6 +389,11 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   }
 
   private void arrived(Greeting greeting) {
+    if (local.removed().contains(greeting.nodeId())) {
+      // Removed while its handshake was completing.
+      acceptor.close(List.of(greeting.nodeId()));
+      return;
+    }
     addresses.put(greeting.nodeId(), greeting.address());
     PeerLink link = links.get(greeting.nodeId());
     if (link != null) {

@@ -12,6 +12,7 @@ import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -98,6 +99,13 @@ final class PeerAcceptor {
   /** Closes every accepted connection. */
   void close() {
     connections.all().forEach(inbound -> inbound.channel().close());
+  }
+
+  /** Closes the connections that were accepted from these nodes. */
+  void close(Collection<NodeId> nodes) {
+    connections.all().stream()
+        .filter(inbound -> nodes.contains(inbound.peer()))
+        .forEach(inbound -> inbound.channel().close());
   }
 
   /** Of too many strangers the oldest goes: who is a peer proves it in a moment. */

@@ -8,31 +8,18 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.NetUtil;
-import io.netty.util.concurrent.DefaultThreadFactory;
-import io.starling.storage.id.NodeId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Dials peers and shakes hands with them. Safe in any thread. */
 final class PeerDialer {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
-
-  /** A name server that does not answer keeps a thread for long: others go on without it. */
-  private static final int RESOLVERS = 8;
-
-  private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(2);
-  private static final Executor RESOLVER = resolver();
 
   /** A peer whose machine is gone acknowledges nothing: then the kernel gives up. */
   private static final Duration UNACKNOWLEDGED_MAX = Duration.ofSeconds(10);
@@ -61,24 +48,84 @@ final class PeerDialer {
   }
 
   /**
-   * Makes one attempt.
+   * Tries the addresses of a host in order, once each, until a handshake succeeds.
    *
-   * @param expected the node that is looked for; null if any will do
-   * @param loop runs the connection, and completes the result
+   * @param loop runs the connection
    */
-  CompletableFuture<Session> dial(PeerAddress address, @Nullable NodeId expected, EventLoop loop) {
-    CompletableFuture<Session> outcome = new CompletableFuture<>();
+  CompletableFuture<Session> dial(
+      PeerAddress address, DialerHandshake.Expectation expected, EventLoop loop) {
+    CompletableFuture<Session> outcome =
+        new Attempt<Session>(
+                address,
+                loop,
+                result -> new DialerHandshake(local, expected, handshakeTimeout, result))
+            .start();
     outcome.whenComplete((session, failure) -> warnIfRefused(address, loop, failure));
-    resolve(address)
-        .whenComplete(
-            (resolved, unknown) -> {
-              if (unknown != null) {
-                outcome.completeExceptionally(new IOException("no such host: " + address.host()));
-              } else {
-                dial(resolved, expected, loop, outcome);
-              }
-            });
     return outcome;
+  }
+
+  /** Like {@link #dial}, but exchanges one query and its answer and keeps no connection. */
+  CompletableFuture<ProbeResult> probe(PeerAddress address, byte[] query, EventLoop loop) {
+    return new Attempt<ProbeResult>(
+            address, loop, result -> new ProbeHandshake(local, query, handshakeTimeout, result))
+        .start();
+  }
+
+  /** One pass over the addresses of a host. */
+  private final class Attempt<T> {
+    private final PeerAddress address;
+    private final EventLoop loop;
+    private final Function<CompletableFuture<T>, HandshakeHandler> handshake;
+    private final CompletableFuture<T> outcome = new CompletableFuture<>();
+
+    Attempt(
+        PeerAddress address,
+        EventLoop loop,
+        Function<CompletableFuture<T>, HandshakeHandler> handshake) {
+      this.address = address;
+      this.loop = loop;
+      this.handshake = handshake;
+    }
+
+    CompletableFuture<T> start() {
+      HostResolver.resolve(address.host())
+          .whenComplete(
+              (found, unknown) -> {
+                if (unknown == null) {
+                  tryNext(found.iterator(), null);
+                } else {
+                  outcome.completeExceptionally(unknown);
+                }
+              });
+      return outcome;
+    }
+
+    private void tryNext(Iterator<InetAddress> remaining, @Nullable Throwable earlier) {
+      CompletableFuture<T> result = new CompletableFuture<>();
+      result.whenComplete(
+          (value, failure) -> {
+            if (failure == null) {
+              outcome.complete(value);
+            } else if (remaining.hasNext()) {
+              tryNext(remaining, mostUseful(earlier, failure));
+            } else {
+              outcome.completeExceptionally(mostUseful(earlier, failure));
+            }
+          });
+      connect(
+          new InetSocketAddress(remaining.next(), address.port()),
+          handshake.apply(result),
+          loop,
+          result);
+    }
+  }
+
+  /** A refusal by another node explains more than an address that is down. */
+  private static Throwable mostUseful(@Nullable Throwable earlier, Throwable latest) {
+    return earlier instanceof JoinRefused refused
+            && refused.reason() != JoinRefused.Reason.SAME_NODE
+        ? refused
+        : latest;
   }
 
   private void warnIfRefused(PeerAddress address, EventLoop loop, @Nullable Throwable failure) {
@@ -88,11 +135,11 @@ final class PeerDialer {
     }
   }
 
-  private void dial(
+  private void connect(
       InetSocketAddress address,
-      @Nullable NodeId expected,
+      HandshakeHandler handshake,
       EventLoop loop,
-      CompletableFuture<Session> outcome) {
+      CompletableFuture<?> outcome) {
     ChannelFuture connected =
         bootstrap
             .clone(loop)
@@ -103,9 +150,7 @@ final class PeerDialer {
                     if (tls != null) {
                       channel.pipeline().addLast(tls.newHandler(channel.alloc()));
                     }
-                    channel
-                        .pipeline()
-                        .addLast(new DialerHandshake(local, expected, handshakeTimeout, outcome));
+                    channel.pipeline().addLast(handshake);
                   }
                 })
             .connect(address);
@@ -116,35 +161,5 @@ final class PeerDialer {
                 new IOException("no connection: " + done.cause().getMessage(), done.cause()));
           }
         });
-  }
-
-  private static Executor resolver() {
-    ThreadPoolExecutor threads =
-        new ThreadPoolExecutor(
-            RESOLVERS,
-            RESOLVERS,
-            10,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            new DefaultThreadFactory("starling-resolver", /* daemon= */ true));
-    threads.allowCoreThreadTimeOut(true);
-    return threads;
-  }
-
-  /** Names off the loop, since the platform's resolver blocks. */
-  private static CompletableFuture<InetSocketAddress> resolve(PeerAddress address) {
-    InetAddress literal = NetUtil.createInetAddressFromIpAddressString(address.host());
-    return literal != null
-        ? CompletableFuture.completedFuture(new InetSocketAddress(literal, address.port()))
-        : CompletableFuture.supplyAsync(() -> resolveName(address), RESOLVER)
-            .orTimeout(RESOLVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-  }
-
-  private static InetSocketAddress resolveName(PeerAddress address) {
-    try {
-      return new InetSocketAddress(InetAddress.getByName(address.host()), address.port());
-    } catch (UnknownHostException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

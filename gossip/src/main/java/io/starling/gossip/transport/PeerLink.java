@@ -53,7 +53,7 @@ final class PeerLink {
   private final Runnable flush = this::flush;
 
   private volatile State state = State.WAITING;
-  private @Nullable Session session;
+  private volatile @Nullable Session session;
   private @Nullable ScheduledFuture<?> retry;
   private final List<CompletableFuture<NodeId>> awaiting = new ArrayList<>();
   private long framesWritten;
@@ -75,6 +75,12 @@ final class PeerLink {
   /** Whether the peer can be sent to now. Any thread. */
   boolean isConnected() {
     return state == State.CONNECTED;
+  }
+
+  /** Whether this process of the peer is connected. Any thread. */
+  boolean isConnectedTo(long incarnation) {
+    Session current = session;
+    return current != null && current.peer().incarnation() == incarnation;
   }
 
   /** Any thread. */
@@ -147,7 +153,7 @@ final class PeerLink {
     outbox.open();
     around
         .dialer()
-        .dial(address.get(), peer, loop)
+        .dial(address.get(), DialerHandshake.Expectation.of(peer), loop)
         .whenCompleteAsync((dialed, failure) -> dialed(dialed, failure), loop);
   }
 

@@ -1,6 +1,8 @@
 package io.starling.gossip.transport;
 
 import io.starling.storage.id.NodeId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Reaches nodes of which only the address is known. Safe in any thread. */
@@ -14,4 +16,9 @@ public interface SeedDialer {
    *     do with the other, and with an {@link java.io.IOException} if nobody answers.
    */
   CompletionStage<NodeId> connect(PeerAddress address);
+
+  /** One address for each IP address of a host name. Fails if the name cannot be resolved. */
+  default CompletionStage<List<PeerAddress>> resolve(PeerAddress address) {
+    return CompletableFuture.completedFuture(List.of(address));
+  }
 }

@@ -47,6 +47,16 @@ final class SessionKeys {
     return hmac(key("acceptor")).doFinal(transcriptHash);
   }
 
+  /** Authenticates the answer to a probe. */
+  byte[] answerProof(byte[] answer) {
+    return hmac(key("answer")).doFinal(answer);
+  }
+
+  /** Authenticates the refusal of a removed node. */
+  byte[] removalProof() {
+    return hmac(key("removed")).doFinal(transcriptHash);
+  }
+
   /** The seal of the frames, at sequence 0. Each end makes its own. */
   FrameSeal frameSeal() {
     FrameDigest digest =

@@ -27,6 +27,10 @@
  * A node that joins does not know its cluster's id yet: it takes the acceptor's, once that has
  * proved itself.
  *
+ * <p>A probe is a handshake with a query in the dialer's Hello and no frames after it. An acceptor
+ * without a cluster answers in its last step, authenticated with {@code key(answer)}. The refusal
+ * of a removed node is authenticated with {@code key(removed)}.
+ *
  * <h2>Frames</h2>
  *
  * <pre>

@@ -49,7 +49,7 @@ class PeerMessageTransportTest {
     }
     try (NettyPeerTransport peers = transport(1)) {
       Message message = Message.withData(new byte[] {1}).qualifier("q").build();
-      new PeerMessageTransport(peers, new LostMembers())
+      new PeerMessageTransport(peers, new LostMembers(), table -> {})
           .send(nobody.toString(), message)
           .subscribe()
           .dispose();
@@ -68,9 +68,11 @@ class PeerMessageTransportTest {
         NettyPeerTransport silent = transport(2);
         NettyPeerTransport seed = transport(3)) {
       LostMembers lost = new LostMembers();
-      PeerMessageTransport messages = new PeerMessageTransport(peers, lost);
+      PeerMessageTransport messages = new PeerMessageTransport(peers, lost, table -> {});
       CompletableFuture<Message> heard = new CompletableFuture<>();
-      new PeerMessageTransport(silent, new LostMembers()).listen().subscribe(heard::complete);
+      new PeerMessageTransport(silent, new LostMembers(), table -> {})
+          .listen()
+          .subscribe(heard::complete);
       lost.lost(new NodeId(2, 2), silent.address());
       String sync = "sc/membership/sync";
       Message message = Message.withData(new byte[] {1}).qualifier(sync).build();

@@ -5,6 +5,7 @@ import io.starling.node.client.server.ConfigurationParameters;
 import io.starling.node.client.server.ServerFacts;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.settings.ClusterPortSettings;
 
 /**
  * What the rest of the node does for its clients.
@@ -20,4 +21,5 @@ public record ServedNode(
     ClusterView cluster,
     ServerFacts facts,
     ConfigurationParameters parameters,
-    NodeMetrics metrics) {}
+    NodeMetrics metrics,
+    ClusterPortSettings clusterPort) {}

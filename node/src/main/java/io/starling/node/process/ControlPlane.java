@@ -26,6 +26,7 @@ import io.starling.node.replication.ReplicaEvent;
 import io.starling.node.room.NodeRoom;
 import io.starling.node.settings.NodeSettings;
 import io.starling.storage.id.NodeId;
+import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,8 @@ final class ControlPlane {
    * @param fatal stops the process, given a reason and its cause
    */
   ControlPlane(
-      NodeParts parts, Member self, SecureRandom random, BiConsumer<String, Throwable> fatal) {
+      NodeParts parts, Member self, SecureRandom random, BiConsumer<String, Throwable> fatal)
+      throws IOException {
     this.settings = parts.settings();
     this.disk = parts.disk();
     this.room = parts.room();

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * How a node comes to belong to a cluster (ARCHITECTURE.md 3.1): it founds one, joins one, or has
- * been in one before. A node with seeds joins and never founds.
+ * been in one before. A node with seeds founds only if {@link ClusterBootstrap} elects it.
  */
 final class Founding {
   /** Asks for the facts of a cluster, with an empty payload, or tells them. */
@@ -110,7 +110,7 @@ final class Founding {
     LOG.info("asks {} for a cluster to join", seeds);
     SilentSeeds silent = new SilentSeeds(System.nanoTime());
     while (true) {
-      for (PeerAddress seed : seeds) {
+      for (PeerAddress seed : resolve(transport, seeds)) {
         if (ask(transport, seed, silent)) {
           ClusterFacts facts = told.join();
           remember(facts);
@@ -121,6 +121,22 @@ final class Founding {
       silent.dueWarning(System.nanoTime()).ifPresent(LOG::warn);
       TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
     }
+  }
+
+  /**
+   * Every address of every seed. A name that does not resolve is kept, so that dialing reports it.
+   */
+  private static List<PeerAddress> resolve(NettyPeerTransport transport, List<PeerAddress> seeds) {
+    List<CompletableFuture<List<PeerAddress>>> lookups =
+        seeds.stream()
+            .map(
+                seed ->
+                    transport
+                        .resolve(seed)
+                        .exceptionally(unknown -> List.of(seed))
+                        .toCompletableFuture())
+            .toList();
+    return lookups.stream().flatMap(lookup -> lookup.join().stream()).distinct().toList();
   }
 
   private boolean ask(NettyPeerTransport transport, PeerAddress seed, SilentSeeds silent)
@@ -157,14 +173,14 @@ final class Founding {
     }
   }
 
-  private static void refuseUnlessTimeMends(PeerAddress seed, JoinRefused refused)
+  static void refuseUnlessTimeMends(PeerAddress seed, JoinRefused refused)
       throws StartRefusedException {
     switch (refused.reason()) {
       case NOT_JOINED, SAME_NODE, OTHER_NODE -> {}
       case MALFORMED ->
           throw new StartRefusedException(
               "cannot join at " + seed + ": " + SilentSeeds.NO_PEER_PORT);
-      case OTHER_PROTOCOL, OTHER_CLUSTER, OTHER_SECRET, DUPLICATE_NODE ->
+      case OTHER_PROTOCOL, OTHER_CLUSTER, OTHER_SECRET, DUPLICATE_NODE, REMOVED ->
           throw new StartRefusedException(seed + " refused this node: " + refused.text());
     }
   }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where the others were last seen, kept with the metadata: a node that restarts finds its cluster
@@ -26,15 +27,26 @@ final class KnownPeers {
     this.noted = record == null ? "" : new String(record, StandardCharsets.UTF_8);
   }
 
-  /** The seeds that were given, and then whoever is remembered. */
-  List<PeerAddress> withSeeds(List<PeerAddress> seeds) {
-    List<PeerAddress> all = new ArrayList<>(seeds);
+  /** The addresses at which members were seen, the most recent first. */
+  List<PeerAddress> addresses() {
+    List<PeerAddress> all = new ArrayList<>();
     for (String address : noted.split(",", REMEMBERED_MAX)) {
       if (!address.isEmpty()) {
         all.add(PeerAddress.parse(address));
       }
     }
     return all.stream().distinct().toList();
+  }
+
+  /** Adds the member through which this node joins. Written with the next sync of the metadata. */
+  void add(PeerAddress member) {
+    noted =
+        Stream.concat(Stream.of(member), addresses().stream())
+            .distinct()
+            .limit(REMEMBERED_MAX)
+            .map(PeerAddress::toString)
+            .collect(Collectors.joining(","));
+    long unused = metadata.put(RECORD, noted.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Whether no other node was ever seen. */

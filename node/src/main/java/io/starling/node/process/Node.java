@@ -39,7 +39,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import jnr.ffi.Runtime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +79,8 @@ public final class Node implements RunningNode {
     this.metrics = new NodeMetrics(eventLoops);
     this.admin = adminPort.require();
     admin.starting("looking for the cluster");
-    ClusterEntry entry = ClusterEntry.enter(given, disk, eventLoops, random);
+    ClusterEntry entry =
+        ClusterEntry.enter(given, disk, eventLoops, WireSettings.peers(given), admin::starting);
     admin.starting("opening segments");
     this.transport = entry.transport();
     this.facts = entry.facts();
@@ -95,7 +95,8 @@ public final class Node implements RunningNode {
             transport,
             facts.id(),
             self,
-            entry.knownPeers().withSeeds(WireSettings.seeds(given.network())));
+            WireSettings.seeds(given.network()),
+            entry.knownPeers().addresses());
     this.plane =
         new ControlPlane(
             new NodeParts(
@@ -125,7 +126,8 @@ public final class Node implements RunningNode {
                     disk.nodeId(), facts, configurations, membership::members, loops),
                 served,
                 clientSettings.parameters(),
-                metrics),
+                metrics,
+                settings.clusterPort()),
             eventLoops,
             clientSettings::connections,
             new SplittableRandom(random.nextLong()));

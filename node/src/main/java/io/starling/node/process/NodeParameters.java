@@ -3,6 +3,7 @@ package io.starling.node.process;
 import io.starling.node.client.server.Parameter;
 import io.starling.node.cluster.ClusterFacts;
 import io.starling.node.settings.BalanceSettings;
+import io.starling.node.settings.ClusterPortSettings;
 import io.starling.node.settings.ClusterSettings;
 import io.starling.node.settings.DurabilitySettings.Durability;
 import io.starling.node.settings.HostAndPort;
@@ -35,6 +36,7 @@ final class NodeParameters {
             cluster(settings.cluster(), facts),
             disk(settings),
             balance(settings.balance()),
+            clusterPort(settings.clusterPort()),
             process(settings))
         .flatMap(List::stream)
         .toList();
@@ -56,6 +58,7 @@ final class NodeParameters {
         fixed(
             Setting.SEED,
             network.seeds().stream().map(HostAndPort::toString).collect(Collectors.joining(","))),
+        fixed(Setting.BOOTSTRAP_EXPECT, network.bootstrapExpect()),
         fixed(Setting.ZONE, network.zone()));
   }
 
@@ -106,6 +109,12 @@ final class NodeParameters {
         fixed(Setting.EVACUATION, millis(balance.evacuation())),
         fixed(Setting.WARM_UP, millis(balance.warmUp())),
         fixed(Setting.GRACE, millis(balance.grace())));
+  }
+
+  private static List<Parameter> clusterPort(ClusterPortSettings port) {
+    return List.of(
+        fixed(Setting.CLUSTER_SLOTS_REPLICAS, written(port.replicas())),
+        fixed(Setting.CLUSTER_SCAN_WINDOW, millis(port.scanWindow())));
   }
 
   private static String percent(OptionalDouble fraction) {

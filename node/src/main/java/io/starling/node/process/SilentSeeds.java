@@ -6,10 +6,10 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,10 @@ final class SilentSeeds {
   private static final Duration FIRST = Duration.ofSeconds(4);
   private static final Duration LONGEST = Duration.ofMinutes(10);
 
-  private final Map<PeerAddress, String> reasons = new LinkedHashMap<>();
+  /** The addresses behind a name change; only the most recent failures are kept. */
+  private static final int REASONS_MAX = 64;
+
+  private final LinkedHashMap<PeerAddress, String> reasons = new LinkedHashMap<>();
   private final long sinceNanos;
   private Duration next = FIRST;
   private long dueNanos;
@@ -37,7 +40,10 @@ final class SilentSeeds {
 
   /** Takes note of an attempt that came to nothing. */
   void failed(PeerAddress seed, Throwable failure) {
-    reasons.put(seed, likely(failure));
+    reasons.putLast(seed, likely(failure));
+    if (reasons.size() > REASONS_MAX) {
+      reasons.pollFirstEntry();
+    }
   }
 
   /** What to warn of now; empty if it is not time to. */
@@ -64,6 +70,11 @@ final class SilentSeeds {
     }
     if (cause instanceof ConnectException) {
       return "nothing listens there: is that node up, and is this its --peer-port?";
+    }
+    if (cause != null && cause.getCause() instanceof SSLHandshakeException tls) {
+      return "the TLS handshake failed ("
+          + tls.getMessage()
+          + "): check --peer-tls-cert and --peer-tls-ca on both nodes";
     }
     boolean duringHandshake = failure instanceof TimeoutException || cause != null;
     String said = String.valueOf(failure.getMessage());

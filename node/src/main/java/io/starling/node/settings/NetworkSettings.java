@@ -1,5 +1,6 @@
 package io.starling.node.settings;
 
+import io.starling.gossip.bootstrap.FounderElection;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.regex.Pattern;
  * @param advertisedPorts the ports that they are told to use
  * @param adminHosts further host names that the admin API accepts
  * @param seeds peer addresses to join at; empty: found a cluster if the data directory is empty
+ * @param bootstrapExpect how many empty nodes it takes to elect a founder; 0: no election
  * @param zone what fails together with this node
  */
 public record NetworkSettings(
@@ -30,6 +32,7 @@ public record NetworkSettings(
     AdvertisedPorts advertisedPorts,
     List<String> adminHosts,
     List<HostAndPort> seeds,
+    int bootstrapExpect,
     String zone) {
   private static final Pattern ZONE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
   private static final int SEEDS_MAX = 64;
@@ -43,6 +46,12 @@ public record NetworkSettings(
       throw new InvalidSettingException(
           Setting.SEED,
           seeds.size() + " seeds are too many: a few are enough, at most " + SEEDS_MAX);
+    }
+    Range.check(Setting.BOOTSTRAP_EXPECT, bootstrapExpect, 0, FounderElection.EXPECTED_MAX);
+    if (bootstrapExpect > 1 && seeds.isEmpty()) {
+      throw new InvalidSettingException(
+          Setting.BOOTSTRAP_EXPECT,
+          "the nodes need seeds to find each other: give all of them the same --seed list");
     }
     if (!ZONE.matcher(zone).matches()) {
       throw new InvalidSettingException(

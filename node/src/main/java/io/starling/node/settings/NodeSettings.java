@@ -16,6 +16,7 @@ public record NodeSettings(
     AuditIntervals audits,
     BalanceSettings balance,
     ClientLimits clients,
+    ClusterPortSettings clusterPort,
     ProcessSettings process) {
   public NodeSettings {
     if (!network.bind().isLoopbackAddress() && security.secret() == null) {
@@ -51,6 +52,7 @@ public record NodeSettings(
         audits,
         balance,
         clients,
+        clusterPort,
         process);
   }
 }

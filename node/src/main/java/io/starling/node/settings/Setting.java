@@ -73,6 +73,12 @@ public enum Setting {
       "HOST:PORT,...",
       "",
       "Peer ports of nodes to join. Without one, an empty node founds a cluster."),
+  BOOTSTRAP_EXPECT(
+      Group.NETWORK,
+      "bootstrap-expect",
+      "COUNT",
+      "0",
+      "Empty nodes elect one founder once this many, and all seeds, answer; 0: only join."),
   ZONE(
       Group.NETWORK,
       "zone",
@@ -302,6 +308,18 @@ public enum Setting {
       "TIME",
       "0",
       "Silence after which a connection is closed, 0 for never."),
+  CLUSTER_SLOTS_REPLICAS(
+      Group.CLIENTS,
+      "cluster-slots-replicas",
+      "WHEN",
+      "auto",
+      "Whether CLUSTER SLOTS lists replicas: always, never, or auto (not to ioredis and node-redis)."),
+  CLUSTER_SCAN_WINDOW(
+      Group.CLIENTS,
+      "cluster-scan-window",
+      "TIME",
+      "5m",
+      "How long SCAN on the cluster port includes a segment after its primary role left this node."),
 
   LOOPS(Group.PROCESS, "loops", "COUNT", "0", "Event loops, 0 for one per two processors."),
   IO_URING(

@@ -19,7 +19,6 @@ import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import jnr.ffi.Runtime;
 
 /** Turns texts into records, and says of a text that does not fit where it came from. */
 final class SettingsReader {
@@ -47,6 +46,7 @@ final class SettingsReader {
           new AuditIntervals(time(Setting.COMPARE_INTERVAL), time(Setting.SCRUB_INTERVAL)),
           balance(),
           clients(),
+          clusterPort(),
           process());
     } catch (InvalidSettingException e) {
       throw withOrigin(e);
@@ -85,6 +85,7 @@ final class SettingsReader {
             countOr(Setting.ADVERTISE_ADMIN_PORT, Setting.ADMIN_PORT)),
         parsed(Setting.ADMIN_HOSTS, text -> items(text).map(name -> host(name, "")).toList()),
         parsed(Setting.SEED, SettingsReader::seeds),
+        count(Setting.BOOTSTRAP_EXPECT),
         sources.value(Setting.ZONE).text());
   }
 
@@ -167,6 +168,15 @@ final class SettingsReader {
         bytes(Setting.CLIENT_QUERY_BUFFER_LIMIT),
         bytes(Setting.CLIENT_OUTPUT_BUFFER_LIMIT),
         time(Setting.TIMEOUT));
+  }
+
+  private ClusterPortSettings clusterPort() {
+    return new ClusterPortSettings(
+        parsed(
+            Setting.CLUSTER_SLOTS_REPLICAS,
+            text -> SettingText.choice(text, ClusterPortSettings.ReplicaListing.class)),
+        time(Setting.CLUSTER_SCAN_WINDOW),
+        sources.value(Setting.TLS_CERT).present());
   }
 
   private ProcessSettings process() {

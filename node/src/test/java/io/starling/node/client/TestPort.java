@@ -10,6 +10,7 @@ import io.starling.node.client.server.ParameterTable;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
 import io.starling.node.settings.ClientLimits;
+import io.starling.node.settings.ClusterPortSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -38,7 +39,14 @@ final class TestPort implements AutoCloseable {
     ParameterTable parameters = new ParameterTable(ClientParameters.of(settings));
     ports =
         new ClientPorts(
-            new ServedNode(node, node, node, parameters, metrics),
+            new ServedNode(
+                node,
+                node,
+                node,
+                parameters,
+                metrics,
+                new ClusterPortSettings(
+                    ClusterPortSettings.ReplicaListing.AUTO, Duration.ofMinutes(5), false)),
             loops,
             settings::get,
             new Random(7));

@@ -276,6 +276,14 @@ class NodeSettingsTest {
   }
 
   @Test
+  void bootstrapExpectNeedsSeeds() {
+    flags.put(Setting.BOOTSTRAP_EXPECT, "3");
+    assertTrue(refusal().contains("--seed"), refusal());
+    flags.put(Setting.SEED, "peers.test");
+    assertEquals(3, settings().network().bootstrapExpect());
+  }
+
+  @Test
   void secretsAreNeverShown() {
     flags.put(Setting.SECRET, SECRET);
     flags.put(Setting.PASSWORD, "open sesame");
