@@ -397,6 +397,7 @@
               <include>io/starling/forecast/**/*.class</include>
               <include>io/starling/gossip/agreement/**/*.class</include>
               <include>io/starling/gossip/assignment/**/*.class</include>
+              <include>io/starling/gossip/bootstrap/**/*.class</include>
               <include>io/starling/gossip/status/**/*.class</include>
               <include>io/starling/node/balance/**/*.class</include>
               <include>io/starling/node/command/**/*.class</include>

@@ -2,12 +2,14 @@ package io.starling.chaos.anomalies;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.TableOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -48,17 +50,19 @@ final class BacktestAnomaliesCommand implements Callable<Integer> {
           "Seconds between two rows of servers, which have no times. Default: ${DEFAULT-VALUE}.")
   private int rowSeconds = 60;
 
+  @Mixin private TableOptions input = new TableOptions();
+
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
 
   @Override
   public Integer call() throws IOException, CommandFailedException {
     if (NumentaFolder.isOne(folder)) {
-      List<SeriesStanding> standings = SeriesStanding.of(NumentaFolder.read(folder));
+      List<SeriesStanding> standings = SeriesStanding.of(NumentaFolder.read(folder, input.hints()));
       print(json ? asJson(standings) : SeriesStanding.text(standings));
       return 0;
     }
-    List<ServerMetrics> servers = ServerMetrics.read(folder);
+    List<ServerMetrics> servers = ServerMetrics.read(folder, input.hints());
     if (servers.isEmpty()) {
       throw new CommandFailedException(
           folder + " holds neither the Numenta Anomaly Benchmark nor servers; see --help");

@@ -3,12 +3,14 @@ package io.starling.chaos.anomalies;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.chaos.anomalies.NodeDays.NodeDay;
 import io.starling.forecast.risk.FailureModel;
+import io.starling.node.cli.TableOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,13 +38,15 @@ final class BacktestFailuresCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "The failures.")
   private Path file = Path.of("");
 
+  @Mixin private TableOptions input = new TableOptions();
+
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
 
   @Override
   public Integer call() throws IOException {
     List<NodeDay> days =
-        Halves.of(ClusterFailures.read(file)).heldOut().stream()
+        Halves.of(ClusterFailures.read(file, input.hints())).heldOut().stream()
             .flatMap(cluster -> new NodeDays(cluster, FailureModel.UNTAUGHT).play().stream())
             .toList();
     Calibration calibration = Calibration.of(days);

@@ -1,8 +1,9 @@
 package io.starling.chaos.anomalies;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.anomaly.SeriesDetector;
-import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.TableOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,9 +29,8 @@ import picocli.CommandLine.Spec;
       "%nShows the detector every sample once, in order, and prints when it would have raised an"
           + " alarm. It learns what is usual as it goes: the first hundreds of samples, and the"
           + " first day of a daily rhythm, are for learning.",
-      "%nFILE has comma-separated values, one sample a line, and may be compressed (.gz). Times"
-          + " are ISO 8601, or seconds or milliseconds since 1970; without any, samples are a"
-          + " minute apart."
+      "%nFILE is CSV, Prometheus or CloudWatch JSON, or MONITOR output, and may be gzipped:"
+          + " see docs/input-files.md. Without times, samples are a minute apart."
     },
     footer = {
       "%nExamples:",
@@ -59,18 +60,25 @@ final class DetectCommand implements Callable<Integer> {
   @Option(
       names = "--column",
       paramLabel = "C",
-      description = "Name or number (from 1) of the column. Default: the first that is no time.")
+      description = "Name or number (from 1) of the column. Default: the first with values.")
   private @Nullable String column;
+
+  @Mixin private TableOptions input = new TableOptions();
 
   @ArgGroup private Format format = new Format();
 
   @Override
-  public Integer call() throws IOException, CommandFailedException {
-    RecordedSeries series = read();
+  public Integer call() throws IOException {
+    RecordedSeries series = RecordedSeries.read(file, input.hints(), column);
     List<Scored> scored = score(series);
     PrintWriter out = spec.commandLine().getOut();
     if (format.json) {
-      out.println(JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(scored));
+      try (JsonGenerator json = JSON.std.getStreamingFactory().createGenerator(out)) {
+        JSON.std.write(
+            scored,
+            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).useDefaultPrettyPrinter());
+      }
+      out.println();
     } else if (format.csv) {
       out.println("time,value,score,alarm");
       scored.forEach(
@@ -82,14 +90,6 @@ final class DetectCommand implements Callable<Integer> {
     }
     out.flush();
     return 0;
-  }
-
-  private RecordedSeries read() throws CommandFailedException {
-    try {
-      return RecordedSeries.of(CsvTable.read(file), column);
-    } catch (IOException | IllegalArgumentException e) {
-      throw new CommandFailedException("cannot read " + file + ": " + e.getMessage());
-    }
   }
 
   private static List<Scored> score(RecordedSeries series) {

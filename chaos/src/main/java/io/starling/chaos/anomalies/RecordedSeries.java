@@ -1,8 +1,16 @@
 package io.starling.chaos.anomalies;
 
+import io.starling.node.input.InputException;
+import io.starling.node.table.SeriesReader;
+import io.starling.node.table.Table;
+import io.starling.node.table.TableHints;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param name of the column
  */
 record RecordedSeries(String name, List<Sample> samples) {
-  private static final int SECONDS_WITHOUT_TIMES = 60;
-  private static final int NONE = -1;
+  private static final long MILLIS_WITHOUT_TIMES = 60_000;
+  private static final int SAMPLES_MAX = 4_000_000;
 
   /**
    * A value at a time.
@@ -21,62 +29,62 @@ record RecordedSeries(String name, List<Sample> samples) {
    * @param time as the table has it; the number of the row if it has none
    * @param value not a number where the cell holds none
    */
-  record Sample(String time, long epochSecond, double value) {}
+  record Sample(String time, long atMillis, double value) {
+    long epochSecond() {
+      return Math.floorDiv(atMillis, 1000);
+    }
+  }
 
   /**
-   * Finds the time and the column asked for.
+   * Reads a series and sorts it by time.
    *
-   * @param column its name or its number from 1; null for the first that holds no times
-   * @throws IllegalArgumentException if there is no such column, or a time cannot be read
+   * @param column its name or its number from 1; null for the first that holds values
    */
-  static RecordedSeries of(CsvTable table, @Nullable String column) {
-    if (table.rows().isEmpty()) {
-      throw new IllegalArgumentException("it has no rows");
+  static RecordedSeries read(Path file, TableHints hints, @Nullable String column)
+      throws IOException {
+    try (Table table = Table.open(file, hints, Table.BYTES_MAX)) {
+      SeriesReader series = new SeriesReader(table, column, null, MILLIS_WITHOUT_TIMES);
+      List<Sample> samples =
+          series.isEvents() ? perSecond(table, series) : asRecorded(table, series);
+      samples.sort(Comparator.comparingLong(Sample::atMillis));
+      long repeated =
+          IntStream.range(1, samples.size())
+              .filter(i -> samples.get(i).atMillis() == samples.get(i - 1).atMillis())
+              .count();
+      if (repeated > 0) {
+        table.warn(repeated + " rows repeat a time; all rows are read as one series");
+      }
+      return new RecordedSeries(series.name(), samples);
     }
-    List<String> first = table.rows().getFirst();
-    int time =
-        IntStream.range(0, first.size())
-            .filter(i -> Times.epochSecond(first.get(i)).isPresent())
-            .findFirst()
-            .orElse(NONE);
-    int value = column == null ? (time == 0 ? 1 : 0) : index(table, column);
-    if (value >= first.size()) {
-      throw new IllegalArgumentException("it has no column but times");
-    }
-    String name = table.header().isEmpty() ? "column " + (value + 1) : table.header().get(value);
-    double[] values = table.numbers(value);
+  }
+
+  /** The samples in the order of the file. */
+  static List<Sample> asRecorded(Table table, SeriesReader series) throws IOException {
     List<Sample> samples = new ArrayList<>();
-    for (int i = 0; i < values.length; i++) {
+    while (series.advance()) {
+      samples.add(new Sample(series.label(), series.atMillis(), series.value()));
+      requireWithinLimit(table, samples.size());
+    }
+    return samples;
+  }
+
+  private static List<Sample> perSecond(Table table, SeriesReader series) throws IOException {
+    TreeMap<Long, Double> counts = new TreeMap<>();
+    while (series.advance()) {
+      counts.merge(series.atMillis(), series.value(), Double::sum);
+      requireWithinLimit(table, (counts.lastKey() - counts.firstKey()) / 1000);
+    }
+    List<Sample> samples = new ArrayList<>();
+    for (long at = counts.firstKey(); at <= counts.lastKey(); at += 1000) {
       samples.add(
-          time == NONE || time == value
-              ? new Sample(String.valueOf(i + 1), (long) i * SECONDS_WITHOUT_TIMES, values[i])
-              : sample(table.rows().get(i).get(time), values[i]));
+          new Sample(Instant.ofEpochMilli(at).toString(), at, counts.getOrDefault(at, 0.0)));
     }
-    return new RecordedSeries(name, samples);
+    return samples;
   }
 
-  private static Sample sample(String time, double value) {
-    OptionalLong second = Times.epochSecond(time);
-    return new Sample(
-        time,
-        second.orElseThrow(() -> new IllegalArgumentException("'" + time + "' is not a time")),
-        value);
-  }
-
-  private static int index(CsvTable table, String column) {
-    int named = table.header().indexOf(column);
-    if (named >= 0) {
-      return named;
+  static void requireWithinLimit(Table table, long samples) throws InputException {
+    if (samples > SAMPLES_MAX) {
+      throw table.error("more than the limit of 4,000,000 samples");
     }
-    int columns = table.rows().getFirst().size();
-    if (column.matches("\\d{1,6}")
-        && Integer.parseInt(column) >= 1
-        && Integer.parseInt(column) <= columns) {
-      return Integer.parseInt(column) - 1;
-    }
-    throw new IllegalArgumentException(
-        "it has no column '%s', but %s"
-            .formatted(
-                column, table.header().isEmpty() ? columns + " without names" : table.header()));
   }
 }

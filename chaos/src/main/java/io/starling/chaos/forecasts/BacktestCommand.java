@@ -102,7 +102,10 @@ final class BacktestCommand implements Callable<Integer> {
       return List.of(path);
     }
     try (Stream<Path> below = Files.list(path)) {
-      return below.filter(file -> file.toString().matches(".*\\.csv(\\.gz)?")).sorted().toList();
+      return below
+          .filter(file -> file.toString().matches("(?i).*\\.csv(\\.gz)?"))
+          .sorted()
+          .toList();
     }
   }
 

@@ -45,7 +45,8 @@ import picocli.CommandLine.Spec;
           + " the mean to expect at each step, and an interval that holds the load with the"
           + " probability asked for. Rhythms such as day and week are found by themselves.",
       "%nThe file is CSV, also as .gz: a sample in each row, as a rule with its time; or, if its header"
-          + " is V1,V2,..., a series in each row with its name in front.",
+          + " is V1,V2,..., a series in each row with its name in front."
+          + " Prometheus and CloudWatch JSON work too: see docs/input-files.md.",
       "%nWith --segment it is what a running cluster remembers of a segment: by hours, or with --every"
           + " 1m or 1s by minutes or seconds, and with the events that were announced for it."
           + " The node that leads it also trains a network of its own;"

@@ -61,7 +61,8 @@ record Foreseen(Load load, Forecast forecast) {
   }
 
   private void row(StringBuilder out, String kind, IntToDoubleFunction value) {
-    out.append(load.name()).append(':').append(kind);
+    String name = load.name() + ':' + kind;
+    out.append(name.matches("[^,\"\\r\\n]*") ? name : '"' + name.replace("\"", "\"\"") + '"');
     steps().forEach(i -> out.append(',').append(number(value.applyAsDouble(i))));
     out.append('\n');
   }

@@ -2,12 +2,14 @@ package io.starling.chaos.forecasts;
 
 import io.starling.forecast.series.LoadSeries;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.TableOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** How a file of load is to be read: the same for all commands that read one. */
@@ -15,7 +17,7 @@ public final class LoadOptions {
   @Option(
       names = "--column",
       paramLabel = "NAME",
-      description = "The column with the load. Default: the first number that is no time.")
+      description = "Name or number of the column with the load. Default: the first with values.")
   @Nullable String column;
 
   @Option(
@@ -50,6 +52,8 @@ public final class LoadOptions {
 
   @Option(names = "--zero-is-gap", description = "No load at all means that nothing was measured.")
   boolean zeroIsGap;
+
+  @Mixin TableOptions format = new TableOptions();
 
   /** How many segments there are. */
   public int segments() {

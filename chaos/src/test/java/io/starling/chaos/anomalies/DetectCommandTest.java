@@ -9,6 +9,8 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,9 +53,22 @@ class DetectCommandTest {
   }
 
   @Test
+  void scoresASemicolonFileWithTheNewestRowFirstLikeTheCleanOne() throws IOException {
+    assertEquals(0, detect("--column", "3", "--json"));
+    String clean = out.toString();
+    assertTrue(clean.contains("\"alarm\" : true"));
+    List<String> lines = new ArrayList<>(Files.readAllLines(file));
+    lines.replaceAll(line -> line.replace(',', ';').replace('.', ','));
+    Collections.reverse(lines.subList(1, lines.size()));
+    Files.write(file, lines);
+    assertEquals(0, detect("--column", "3", "--json"));
+    assertEquals(clean + clean, out.toString());
+  }
+
+  @Test
   void takesTheFirstColumnThatIsNoTime() {
     assertEquals(0, detect());
-    assertTrue(out.toString().startsWith("requests: 0 alarms in 1,000 samples"), out.toString());
+    assertTrue(out.toString().contains("requests: 0 alarms in 1,000 samples"), out.toString());
   }
 
   @Test
@@ -68,6 +83,6 @@ class DetectCommandTest {
   @Test
   void saysWhichColumnsThereAre() {
     assertEquals(1, detect("--column", "errors"));
-    assertTrue(out.toString().contains("[time, requests, latency, ms]"), out.toString());
+    assertTrue(out.toString().contains("'time', 'requests', 'latency, ms'"), out.toString());
   }
 }

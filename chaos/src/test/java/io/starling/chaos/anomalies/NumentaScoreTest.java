@@ -3,6 +3,7 @@ package io.starling.chaos.anomalies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.chaos.anomalies.LabelledSeries.Window;
+import io.starling.node.table.TableHints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,7 +70,8 @@ class NumentaScoreTest {
   /** The benchmark publishes 1.27471036268 for its windowed Gaussian on this file, of at most 4. */
   @Test
   void comesToWhatTheBenchmarkPublishes() throws IOException {
-    List<LabelledSeries> series = NumentaFolder.read(Path.of("src/test/resources/numenta"));
+    List<LabelledSeries> series =
+        NumentaFolder.read(Path.of("src/test/resources/numenta"), TableHints.none(warning -> {}));
     SeriesContestant gaussian =
         SeriesContestant.all().stream()
             .filter(each -> each.name().equals("windowed Gaussian"))

@@ -1,5 +1,6 @@
 package io.starling.chaos.forecasts;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,7 +12,11 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +85,42 @@ class ForecastCommandsTest {
   }
 
   @Test
+  void putsShuffledSamplesWithJitterOnTheirSchedule() throws Exception {
+    Random random = new Random(1);
+    List<String> rows = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      rows.add((1793577600L + 3600L * i + random.nextInt(-3, 3)) + "," + i);
+    }
+    Collections.shuffle(rows, random);
+    Load load = new LoadOptions().read(write("jitter.csv", String.join("\n", rows))).getFirst();
+    assertEquals(1793577600_000L, load.startMillis());
+    assertEquals(3600_000, load.stepMillis());
+    assertArrayEquals(IntStream.range(0, 100).asDoubleStream().toArray(), load.samples());
+  }
+
+  @Test
+  void countsMonitorOutputPerSecond() throws Exception {
+    Path file =
+        write(
+            "monitor.txt",
+            "1793577600.1 [0 lua] \"MGET\" \"a\" \"b\"\n1793577602.9 [0 lua] \"GET\" \"a\"\n");
+    assertArrayEquals(new double[] {2, 0, 1}, new LoadOptions().read(file).getFirst().samples());
+  }
+
+  @Test
+  void aGapOfOneKeyLeavesTheOthersOfItsSegment() throws Exception {
+    LoadOptions options = new LoadOptions();
+    options.key = "key";
+    options.segments = 1;
+    assertArrayEquals(
+        new double[] {4, 5},
+        options
+            .read(write("gap.csv", "hour,key,n\n0,a,4\n0,b,\n1,a,\n1,b,5\n"))
+            .getFirst()
+            .samples());
+  }
+
+  @Test
   void drawsTheForecast() throws IOException {
     Path plot = folder.resolve("plot.svg");
     Said said = run(new ForecastCommand(), write("load.csv", timed()), "--plot", plot.toString());
@@ -121,7 +162,7 @@ class ForecastCommandsTest {
   void saysWhichColumnsThereAre() throws IOException {
     Said said = run(new ForecastCommand(), write("load.csv", timed()), "--column", "cpu");
     assertEquals(1, said.code());
-    assertTrue(said.err().contains("no column 'cpu'. It has: time, load"), said.err());
+    assertTrue(said.err().contains("no column 'cpu'. It has: 'time', 'load'"), said.err());
   }
 
   @Test

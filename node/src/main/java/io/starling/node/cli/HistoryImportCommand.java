@@ -5,12 +5,12 @@ import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.history.AccessLog;
 import io.starling.node.history.LoggedLoad;
+import io.starling.node.history.TotalLoad;
 import io.starling.node.settings.HostAndPort;
+import io.starling.node.table.Table;
 import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,9 +33,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nEach line is TIMESTAMP,KEY or TIMESTAMP,KEY,COUNT. A timestamp is a number of seconds or",
-      "milliseconds since 1970, or as in 2026-03-14T15:09:26Z. A file that ends in .gz is"
-          + " unpacked.",
+      "%nFILE is CSV with TIMESTAMP,KEY or TIMESTAMP,KEY,COUNT, the output of Redis MONITOR,"
+          + " or a series of total load; it may be gzipped. See docs/input-files.md.",
       "Each segment's primary is told how many requests there were in each minute of the last two",
       "days and each hour of the last eight weeks. What the cluster has observed by itself stays."
     },
@@ -65,6 +65,27 @@ final class HistoryImportCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Read the log and say what is in it; tell no node.")
   private boolean dryRun;
 
+  @Option(
+      names = "--key",
+      paramLabel = "C",
+      description = "Name or number (from 1) of the column with the keys. Default: detected.")
+  private @Nullable String key;
+
+  @Option(
+      names = "--column",
+      paramLabel = "C",
+      description = "Likewise of the counts, or of the total load.")
+  private @Nullable String column;
+
+  @Option(
+      names = "--total",
+      paramLabel = "MEASURE",
+      description =
+          "The file holds the load of all keys together: count (per step) or rate (per second).")
+  private TotalLoad.@Nullable Measure total;
+
+  @Mixin private TableOptions format = new TableOptions();
+
   @Parameters(paramLabel = "FILE", description = "The log.")
   private Path file = Path.of("");
 
@@ -87,6 +108,12 @@ final class HistoryImportCommand implements Callable<Integer> {
         load.segments().size(),
         layout.segmentCount(),
         left);
+    if (!load.hasWholeMinute()) {
+      format
+          .hints()
+          .warnings()
+          .accept(file + ": only whole minutes are imported, and the log covers none");
+    }
     boolean all = dryRun || tell(cluster, load, out);
     out.flush();
     return all ? 0 : 1;
@@ -96,16 +123,24 @@ final class HistoryImportCommand implements Callable<Integer> {
   private long read(SegmentLayout layout, LoggedLoad load) throws IOException {
     PrintWriter err = spec.commandLine().getErr();
     long shiftMillis = Duration.ofDays(shiftDays).toMillis();
-    long length = Math.max(1, Files.size(file));
     long lines = 0;
     long left = 0;
-    try (AccessLog log = AccessLog.open(file)) {
-      for (AccessLog.Line line = log.next(); line != null; line = log.next()) {
-        int segment = layout.segmentOfKey(line.key().getBytes(StandardCharsets.UTF_8));
-        left += load.add(segment, line.atMillis() + shiftMillis, line.count()) ? 0 : 1;
-        if (++lines % LINES_TO_A_LOOK == 0) {
-          err.printf("\r%d lines, %d %%", lines, 100 * log.position() / length);
-          err.flush();
+    try (Table table = Table.open(file, format.hints(), AccessLog.BYTES_MAX)) {
+      AccessLog log = total == null ? new AccessLog(table, key, column) : null;
+      if (log == null || log.isTotals()) {
+        TotalLoad totals = new TotalLoad(table, column, total);
+        lines = totals.size();
+        left = totals.addTo(load, layout.segmentCount(), shiftMillis);
+      } else {
+        for (AccessLog.Line line = log.next(); line != null; line = log.next()) {
+          left +=
+              load.add(layout.segmentOfKey(line.key()), line.atMillis() + shiftMillis, line.count())
+                  ? 0
+                  : 1;
+          if (++lines % LINES_TO_A_LOOK == 0) {
+            err.printf("\r%d lines, %d %%", lines, table.percentRead());
+            err.flush();
+          }
         }
       }
     }

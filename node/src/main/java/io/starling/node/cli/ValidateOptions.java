@@ -1,5 +1,6 @@
 package io.starling.node.cli;
 
+import io.starling.node.input.InputException;
 import io.starling.node.input.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,9 +37,14 @@ final class ValidateOptions {
   /** The text of the plan file; empty if none was named. */
   Optional<String> plan() throws CommandFailedException {
     try {
-      return file.isEmpty()
-          ? Optional.empty()
-          : Optional.of(TextFile.read(Path.of(file), PLAN_BYTES_MAX));
+      if (file.isEmpty()) {
+        return Optional.empty();
+      }
+      String text = TextFile.read(Path.of(file), PLAN_BYTES_MAX);
+      if (text.isBlank()) {
+        throw new InputException(Path.of(file), "the file is empty");
+      }
+      return Optional.of(text);
     } catch (IOException e) {
       throw new CommandFailedException(
           "could not read %s; `starling plan --json` prints such a plan".formatted(e.getMessage()));

@@ -1,151 +1,154 @@
 package io.starling.node.history;
 
-import java.io.BufferedReader;
-import java.io.FileInputStream;
+import io.starling.node.input.InputException;
+import io.starling.node.table.CellKind;
+import io.starling.node.table.ColumnName;
+import io.starling.node.table.Columns;
+import io.starling.node.table.NumberColumn;
+import io.starling.node.table.Row;
+import io.starling.node.table.SeriesReader;
+import io.starling.node.table.Table;
+import io.starling.node.table.TimeColumn;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.DateTimeException;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.TemporalAccessor;
-import java.util.zip.GZIPInputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A log of requests: lines of {@code timestamp,key} or {@code timestamp,key,count}. A timestamp is
- * a number of seconds or milliseconds since 1970, or as in ISO 8601, where UTC is meant if nothing
- * else is said. A key with a comma stands in quotation marks. A first line without a time is taken
- * for headings. A name that ends in {@code .gz} is unpacked.
- */
-public final class AccessLog implements AutoCloseable {
-  /** From here on a number is one of milliseconds: as seconds it would be the year 5138. */
-  private static final double MILLIS_FROM = 1e11;
+/** A table as a log of requests: time, key and optionally a count, found by name or by position. */
+public final class AccessLog {
+  /** A log is streamed, so this limits time rather than memory. */
+  public static final long BYTES_MAX = 256L << 30;
 
-  private final Path path;
-  private final FileInputStream file;
-  private final BufferedReader lines;
-  private long lineNumber;
+  private final Table table;
+  private final TimeColumn times;
+  private final int keyColumn;
+  private final int countColumn;
+  private final NumberColumn counts;
+  private final boolean totals;
 
   /**
    * Some requests for one key.
    *
    * @param atMillis since 1970
    */
-  public record Line(long atMillis, String key, double count) {}
-
-  private AccessLog(Path path, FileInputStream file, BufferedReader lines) {
-    this.path = path;
-    this.file = file;
-    this.lines = lines;
-  }
-
-  /** Opens a log. */
-  public static AccessLog open(Path path) throws IOException {
-    FileInputStream file = new FileInputStream(path.toFile());
-    try {
-      InputStream bytes = path.toString().endsWith(".gz") ? new GZIPInputStream(file) : file;
-      return new AccessLog(
-          path, file, new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8)));
-    } catch (IOException e) {
-      file.close();
-      throw e;
-    }
-  }
+  public record Line(long atMillis, byte[] key, double count) {}
 
   /**
-   * The next line; null at the end.
-   *
-   * @throws IOException if it cannot be read, or understood: the message names the line
+   * @param key name or number of the column of keys; null to detect it
+   * @param count likewise of the counts
    */
+  public AccessLog(Table table, @Nullable String key, @Nullable String count)
+      throws InputException {
+    if (table.sample().isEmpty()) {
+      throw table.error("there are no data rows");
+    }
+    if (table.width() < 2) {
+      throw table.error("there is only one column; a log has time, key and optionally count");
+    }
+    this.table = table;
+    int namedKey = key == null ? Columns.NONE : table.column(key);
+    int namedCount = count == null ? Columns.NONE : table.column(count);
+    Columns columns = new Columns(table, List.of(namedKey, namedCount));
+    this.times = Objects.requireNonNullElseGet(columns.time(), () -> columns.time(0));
+    List<Integer> free = new ArrayList<>(columns.remaining());
+    this.keyColumn = key == null ? findKey(free) : namedKey;
+    free.remove(Integer.valueOf(keyColumn));
+    this.countColumn = count == null ? findCount(free) : namedCount;
+    this.counts = new NumberColumn(table, countColumn);
+    this.totals = key == null && lacksKeys();
+    boolean choice =
+        free.stream().anyMatch(i -> i != countColumn && table.kind(i) != CellKind.MISSING);
+    if (!totals && key == null && (choice || isUnnamedNumber(keyColumn))) {
+      table.warn(
+          "keys are taken from '"
+              + table.name(keyColumn)
+              + "', and "
+              + (countColumn < table.width()
+                  ? "counts from '" + table.name(countColumn) + "'"
+                  : "a row without a count is one request")
+              + "; see --key, --column and --total");
+    }
+  }
+
+  private int findKey(List<Integer> free) {
+    return first(free, i -> table.name(i).equalsIgnoreCase("key"))
+        .or(() -> first(free, i -> ColumnName.KEY.matches(table.name(i))))
+        .or(
+            () ->
+                first(
+                    free,
+                    i ->
+                        table.kind(i) == CellKind.TEXT
+                            && (!table.header().isEmpty() || !times.covers(0))))
+        .or(
+            () ->
+                first(
+                    free,
+                    i ->
+                        table.kind(i) != CellKind.MISSING
+                            && !ColumnName.COUNT.matches(table.name(i))))
+        .orElse(Columns.NONE);
+  }
+
+  /** Without a column of counts, the one beyond the last: single rows may still have a count. */
+  private int findCount(List<Integer> free) {
+    return first(free, i -> ColumnName.COUNT.matches(table.name(i)))
+        .or(
+            () ->
+                first(
+                    free,
+                    i ->
+                        table.header().isEmpty()
+                            ? table.kind(i) != CellKind.MISSING
+                            : free.size() == 1 && table.kind(i) == CellKind.NUMBER))
+        .orElse(table.header().isEmpty() && !free.isEmpty() ? free.getFirst() : table.width());
+  }
+
+  private static Optional<Integer> first(List<Integer> columns, Predicate<Integer> test) {
+    return columns.stream().filter(test).findFirst();
+  }
+
+  private boolean isUnnamedNumber(int column) {
+    return table.kind(column) == CellKind.NUMBER && !ColumnName.KEY.matches(table.name(column));
+  }
+
+  /** Keys may be numbers, but not fractions, and a log does not have one row every so often. */
+  private boolean lacksKeys() {
+    if (keyColumn == Columns.NONE
+        || table.format() == Table.Format.JSON
+        || table.header().equals(SeriesReader.SERIES_AS_ROWS)) {
+      return true;
+    }
+    if (table.header().isEmpty() || !isUnnamedNumber(keyColumn)) {
+      return false;
+    }
+    boolean fractions =
+        table.sample().stream().anyMatch(row -> row.cell(keyColumn).matches("\\d+[.,]\\d+.*"));
+    return fractions
+        || (!ColumnName.COUNT.matches(table.name(countColumn)) && times.looksPeriodic());
+  }
+
+  /** Whether the table has no keys, and is to be read as {@link TotalLoad} instead. */
+  public boolean isTotals() {
+    return totals;
+  }
+
+  /** The next line; null at the end. */
   public @Nullable Line next() throws IOException {
-    String line = lines.readLine();
-    lineNumber++;
-    while (line != null && (line.isBlank() || isHeading(line))) {
-      line = lines.readLine();
-      lineNumber++;
+    Row row = table.next();
+    if (row == null) {
+      return null;
     }
-    return line == null ? null : parse(line);
-  }
-
-  private boolean isHeading(String line) {
-    return lineNumber == 1 && !Character.isDigit(line.charAt(0));
-  }
-
-  private Line parse(String line) throws IOException {
-    int comma = line.indexOf(',');
-    if (comma < 0) {
-      throw malformed("no comma behind the timestamp", line);
+    table.requireWidth(row, Math.max(table.width(), countColumn + 1));
+    long atMillis = times.read(row);
+    double count = row.cell(countColumn).isEmpty() ? 1 : counts.read(row);
+    if (Double.isNaN(count)) {
+      throw table.error(row, countColumn, "is not a count");
     }
-    try {
-      long atMillis = millis(line.substring(0, comma).strip());
-      int end = endOfKey(line, comma + 1);
-      String key = line.substring(comma + 1, end);
-      if (key.startsWith("\"")) {
-        key = key.substring(1, key.length() - 1).replace("\"\"", "\"");
-      }
-      double count = end == line.length() ? 1 : Double.parseDouble(line.substring(end + 1));
-      if (!(count >= 0 && count < Double.POSITIVE_INFINITY)) {
-        throw malformed("a count is a number from 0 on", line);
-      }
-      return new Line(atMillis, key, count);
-    } catch (DateTimeException noTime) {
-      throw malformed("no time that is understood", line);
-    } catch (NumberFormatException noCount) {
-      throw malformed("what comes behind the key is no count", line);
-    }
-  }
-
-  private int endOfKey(String line, int start) throws IOException {
-    int end = start;
-    if (line.startsWith("\"", start)) {
-      end = line.indexOf('"', start + 1);
-      while (end >= 0 && line.startsWith("\"", end + 1)) {
-        end = line.indexOf('"', end + 2);
-      }
-      if (end < 0) {
-        throw malformed("a quotation mark that is not closed", line);
-      }
-    }
-    int comma = line.indexOf(',', end);
-    return comma < 0 ? line.length() : comma;
-  }
-
-  private static long millis(String time) {
-    if (time.indexOf('-') < 0) {
-      try {
-        double number = Double.parseDouble(time);
-        return Math.round(number >= MILLIS_FROM ? number : 1000 * number);
-      } catch (NumberFormatException e) {
-        throw new DateTimeException(time, e);
-      }
-    }
-    TemporalAccessor parsed =
-        DateTimeFormatter.ISO_DATE_TIME.parseBest(
-            time.replace(' ', 'T'), OffsetDateTime::from, LocalDateTime::from);
-    OffsetDateTime at =
-        parsed instanceof OffsetDateTime exact
-            ? exact
-            : LocalDateTime.from(parsed).atOffset(ZoneOffset.UTC);
-    return at.toInstant().toEpochMilli();
-  }
-
-  private IOException malformed(String what, String line) {
-    String shown = line.length() > 80 ? line.substring(0, 80) + "..." : line;
-    return new IOException("%s, line %d: %s: %s".formatted(path, lineNumber, what, shown));
-  }
-
-  /** Bytes of the file that were read so far. */
-  public long position() throws IOException {
-    return file.getChannel().position();
-  }
-
-  @Override
-  public void close() throws IOException {
-    lines.close();
+    return new Line(
+        atMillis, table.key(row, keyColumn), counts.requireLoad(count, row, countColumn));
   }
 }

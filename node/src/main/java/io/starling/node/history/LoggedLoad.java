@@ -56,6 +56,35 @@ public final class LoggedLoad {
     return true;
   }
 
+  /** Counts a steady load over a span; answers whether any of it is remembered. */
+  boolean addRate(int segment, long fromMillis, long untilMillis, double perMilli) {
+    long oldest =
+        Resolution.HOUR.startMillis(
+            Resolution.HOUR.cellAt(endMillis) - Resolution.HOUR.cells() + 1);
+    long end = Math.min(untilMillis, endMillis);
+    boolean counted = false;
+    for (long at = Math.max(fromMillis, oldest); at < end; ) {
+      long next = Math.min(end, Resolution.MINUTE.startMillis(Resolution.MINUTE.cellAt(at) + 1));
+      counted |= add(segment, at, perMilli * (next - at));
+      lastMillis = Math.max(lastMillis, next);
+      at = next;
+    }
+    return counted;
+  }
+
+  /** Gives every segment the load of this one. Nothing may be added afterwards. */
+  void share(int segment, int segmentCount) {
+    Counts counts = segments.get(segment);
+    for (int i = 0; counts != null && i < segmentCount; i++) {
+      segments.put(i, counts);
+    }
+  }
+
+  /** Whether the log covers a whole minute; otherwise every history is empty. */
+  public boolean hasWholeMinute() {
+    return wholeFromMillis() < wholeUntilMillis();
+  }
+
   private int ago(Resolution step, long atMillis) {
     long cells = step.cellAt(endMillis) - step.cellAt(atMillis);
     return (int) Math.min(Integer.MAX_VALUE, cells);
