@@ -134,4 +134,23 @@ public sealed interface Call {
       keys = keys.stream().sorted().distinct().toList();
     }
   }
+
+  /** Removes all keys at one moment. Ends {@link Outcome.Returned} with how many were present. */
+  record BatchDelete(List<String> keys) implements Call {
+    public BatchDelete {
+      keys = keys.stream().sorted().distinct().toList();
+    }
+  }
+
+  /** Writes all keys at one moment. Ends {@link Outcome.Declined} if any of them was present. */
+  record BatchSetIfAbsent(SortedMap<String, String> values) implements Call {
+    public BatchSetIfAbsent {
+      values = new TreeMap<>(values);
+    }
+
+    @Override
+    public List<String> keys() {
+      return List.copyOf(values.keySet());
+    }
+  }
 }

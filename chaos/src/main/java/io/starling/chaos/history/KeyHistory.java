@@ -49,6 +49,8 @@ final class KeyHistory {
       case Call.Erase erase -> Style.OVERWRITTEN;
       case Call.Expire expire -> Style.OVERWRITTEN;
       case Call.BatchWrite batch -> Style.OVERWRITTEN;
+      case Call.BatchDelete batch -> Style.OVERWRITTEN;
+      case Call.BatchSetIfAbsent batch -> Style.OVERWRITTEN;
       case Call.BatchRead batch -> Style.OVERWRITTEN;
     };
   }
@@ -124,6 +126,8 @@ final class KeyHistory {
       case Call.SetIfAbsent set -> set.value().equals(found);
       case Call.CompareAndSet cas -> cas.value().equals(found);
       case Call.BatchWrite batch -> found != null && found.equals(batch.values().get(key));
+      case Call.BatchDelete batch -> found == null;
+      case Call.BatchSetIfAbsent batch -> found != null && found.equals(batch.values().get(key));
       case Call.Read read -> false;
       case Call.BatchRead read -> false;
       case Call.Append append -> false;

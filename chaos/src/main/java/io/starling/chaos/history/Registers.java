@@ -47,6 +47,8 @@ final class Registers {
       case Call.Erase erase -> Outcome.APPLIED;
       case Call.Expire expire -> Outcome.APPLIED;
       case Call.BatchWrite batch -> Outcome.APPLIED;
+      case Call.BatchDelete batch -> new Returned(Long.toString(countPresent(batch.keys())));
+      case Call.BatchSetIfAbsent batch -> condition(countPresent(batch.keys()) == 0);
       case Call.BatchRead batch -> new ReturnedAll(getAll(batch.keys()));
     };
   }
@@ -72,6 +74,9 @@ final class Registers {
           expire.value().equals(get(expire.key())) ? with(expire.key(), null) : this;
       case Call.BatchWrite batch -> withAll(batch.values());
       case Call.BatchRead batch -> this;
+      case Call.BatchDelete batch -> without(batch.keys());
+      case Call.BatchSetIfAbsent batch ->
+          countPresent(batch.keys()) == 0 ? withAll(batch.values()) : this;
     };
   }
 
@@ -118,6 +123,16 @@ final class Registers {
     @Nullable String[] changed = values.clone();
     batch.forEach((key, value) -> changed[index(key)] = value);
     return new Registers(keys, changed);
+  }
+
+  private Registers without(List<String> removed) {
+    @Nullable String[] changed = values.clone();
+    removed.forEach(key -> changed[index(key)] = null);
+    return new Registers(keys, changed);
+  }
+
+  private long countPresent(List<String> wanted) {
+    return wanted.stream().filter(key -> get(key) != null).count();
   }
 
   private int index(String key) {

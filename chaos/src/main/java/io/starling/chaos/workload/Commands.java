@@ -52,6 +52,8 @@ interface Commands {
       }
       case Call.BatchRead batch -> new Outcome.ReturnedAll(getAll(batch.keys()));
       case Call.CompareAndSet cas -> throw noCommand(cas);
+      case Call.BatchDelete batch -> throw noCommand(batch);
+      case Call.BatchSetIfAbsent batch -> throw noCommand(batch);
       case Call.Erase erase -> throw noCommand(erase);
       case Call.Expire expire -> throw noCommand(expire);
     };

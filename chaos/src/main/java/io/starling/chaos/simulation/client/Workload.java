@@ -73,6 +73,11 @@ final class Workload {
     return new Draw(random).question();
   }
 
+  /** A random command on the keys of one group. */
+  Question nextOn(KeySlot slot, List<String> keys, RandomGenerator random) {
+    return new Draw(random).ask(slot, keys);
+  }
+
   /** A read of every key that was ever used; of the keys of a group, together. */
   List<Question> readAll() {
     List<Question> reads = new ArrayList<>();
@@ -111,7 +116,7 @@ final class Workload {
         slot.segment(), Levels.DEFAULT, new Call.Read(key), Question::value, "GET", key);
   }
 
-  private static Question readTogether(KeySlot slot, List<String> keys) {
+  static Question readTogether(KeySlot slot, List<String> keys) {
     List<String> sorted = keys.stream().sorted().toList();
     List<String> words = new ArrayList<>(List.of("MGET"));
     words.addAll(sorted);
@@ -180,7 +185,7 @@ final class Workload {
         case REGISTER -> overwrite(slot, key);
         case COUNTER -> increment(slot, key);
         case LOG -> append(slot, key);
-        case GROUP -> percent < 75 ? writeNeighbours(slot, keys) : append(slot, key);
+        case GROUP -> changeGroup(slot, keys, key);
         case EXPIRING -> setsDeadlines && percent < 80 ? setFor(slot, key) : overwrite(slot, key);
       };
     }
@@ -244,8 +249,29 @@ final class Workload {
           suffix);
     }
 
+    /** What a multi-key DEL or MSETNX writes to one key depends on what it read of another. */
+    private Question changeGroup(KeySlot slot, List<String> keys, String key) {
+      return switch (random.nextInt(8)) {
+        case 0, 1 -> deleteTogether(slot, keys);
+        case 2 -> writeNeighbours(slot, keys, /* ifAbsent= */ true);
+        case 3, 4 -> append(slot, key);
+        default -> writeNeighbours(slot, keys, /* ifAbsent= */ false);
+      };
+    }
+
+    private Question deleteTogether(KeySlot slot, List<String> keys) {
+      List<String> words = new ArrayList<>(List.of("DEL"));
+      words.addAll(keys);
+      return Question.of(
+          slot.segment(),
+          levels(),
+          new Call.BatchDelete(keys),
+          Question::value,
+          words.toArray(String[]::new));
+    }
+
     /** Batches that overlap rest on each other. */
-    private Question writeNeighbours(KeySlot slot, List<String> keys) {
+    private Question writeNeighbours(KeySlot slot, List<String> keys, boolean ifAbsent) {
       int first = random.nextInt(keys.size() - 1);
       String one = "v" + nextValue++;
       String other = "v" + nextValue++;
@@ -255,9 +281,9 @@ final class Workload {
       return Question.of(
           slot.segment(),
           levels(),
-          new Call.BatchWrite(values),
-          Question::applied,
-          "MSET",
+          ifAbsent ? new Call.BatchSetIfAbsent(values) : new Call.BatchWrite(values),
+          ifAbsent ? Question::condition : Question::applied,
+          ifAbsent ? "MSETNX" : "MSET",
           keys.get(first),
           one,
           keys.get(first + 1),
