@@ -8,7 +8,6 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
-import io.starling.storage.entry.Write.KeyedEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -27,10 +26,8 @@ import org.jspecify.annotations.Nullable;
  * that it is gone, no other primary with another wall clock may show it again.
  */
 final class CommandView implements SegmentView {
-  /** What a key was set to; a null value is a removal. */
-  private record Change(byte @Nullable [] value, long expireAtMillis) {}
-
   private final SegmentCopy copy;
+  private final @Nullable WriteQueue queue;
   private final long wallMillis;
   private final BooleanSupplier mayRemove;
   private final List<Key> touched = new ArrayList<>(1);
@@ -40,13 +37,22 @@ final class CommandView implements SegmentView {
 
   private boolean flushed;
   private boolean sawWhole;
-  private boolean carriesMore;
 
   /**
    * @param mayRemove asked of an entry that has expired; if not, it is just hidden
    */
   CommandView(SegmentCopy copy, long wallMillis, BooleanSupplier mayRemove) {
+    this(copy, null, wallMillis, mayRemove);
+  }
+
+  /**
+   * @param queue overlays the copy for reads of keys. Scans and counts see the copy alone, as of
+   *     before the queued writes, which no client has been told of
+   */
+  CommandView(
+      SegmentCopy copy, @Nullable WriteQueue queue, long wallMillis, BooleanSupplier mayRemove) {
     this.copy = copy;
+    this.queue = queue;
     this.wallMillis = wallMillis;
     this.mayRemove = mayRemove;
   }
@@ -65,12 +71,11 @@ final class CommandView implements SegmentView {
   public @Nullable Entry get(Key key) {
     Change change = changes.isEmpty() ? null : changes.get(key);
     if (change != null) {
-      return change.value == null
-          ? null
-          : Entry.of(Version.ZERO, change.expireAtMillis, 0, change.value);
+      return change.value() == null ? null : change.preview();
     }
     touched.add(key);
-    Entry entry = copy.get(key);
+    Change queued = queue == null ? null : queue.find(key);
+    Entry entry = queued == null ? copy.get(key) : queued.preview();
     return entry != null && isVisible(key, entry.header()) ? entry : null;
   }
 
@@ -81,7 +86,8 @@ final class CommandView implements SegmentView {
       return entry == null ? null : entry.header();
     }
     touched.add(key);
-    EntryHeader header = copy.header(key);
+    Change queued = queue == null ? null : queue.find(key);
+    EntryHeader header = queued == null ? copy.header(key) : queued.preview().header();
     return header != null && isVisible(key, header) ? header : null;
   }
 
@@ -90,7 +96,7 @@ final class CommandView implements SegmentView {
       return true;
     }
     if (!header.isTombstone() && mayRemove.getAsBoolean()) {
-      change(key, new Change(null, EntryHeader.NEVER));
+      change(key, Change.REMOVAL);
     }
     return false;
   }
@@ -103,7 +109,7 @@ final class CommandView implements SegmentView {
   @Override
   public void delete(Key key) {
     if (header(key) != null) {
-      change(key, new Change(null, EntryHeader.NEVER));
+      change(key, Change.REMOVAL);
     }
   }
 
@@ -128,16 +134,6 @@ final class CommandView implements SegmentView {
     return new ScanStep(page.keys(), page.nextCursor());
   }
 
-  /** Writes a key again as it is, unless the command has changed it. */
-  void carry(Key key) {
-    Entry entry = copy.get(key);
-    if (entry != null && !changes.containsKey(key)) {
-      byte @Nullable [] value = entry.isTombstone() ? null : entry.value();
-      change(key, new Change(value, entry.header().expireAtMillis()));
-      carriesMore = true;
-    }
-  }
-
   private void change(Key key, Change change) {
     if (changes.isEmpty()) {
       changes = new LinkedHashMap<>(2);
@@ -145,9 +141,12 @@ final class CommandView implements SegmentView {
     changes.put(key, change);
   }
 
-  /** Whether there is more to write than what the command changed. */
-  boolean carriesMore() {
-    return carriesMore;
+  boolean isFlush() {
+    return flushed;
+  }
+
+  Map<Key, Change> changes() {
+    return changes;
   }
 
   /** Whether the command changed anything. */
@@ -155,9 +154,19 @@ final class CommandView implements SegmentView {
     return flushed || !changes.isEmpty();
   }
 
-  /** Whether the command changed anything but this key. */
-  boolean changesOtherThan(Key key) {
-    return flushed || changes.size() > (changes.containsKey(key) ? 1 : 0);
+  /** Whether the command stores a value; otherwise it only removes. */
+  boolean setsValue() {
+    return changes.values().stream().anyMatch(change -> change.value() != null);
+  }
+
+  /** Bytes of the stored values that the command overwrites or removes. */
+  long replacedBytes() {
+    long bytes = 0;
+    for (Key key : changes.keySet()) {
+      EntryHeader stored = copy.header(key);
+      bytes += stored == null ? 0 : stored.valueLength();
+    }
+    return bytes;
   }
 
   /** Whether the command looked at the segment as a whole. */
@@ -178,20 +187,7 @@ final class CommandView implements SegmentView {
 
   /** All changes as one write with this version. */
   Write toWrite(Version version) {
-    if (flushed) {
-      return new Write.Floor(version);
-    }
-    int flags = changes.size() > 1 ? EntryHeader.BATCH : 0;
-    List<KeyedEntry> entries = new ArrayList<>(changes.size());
-    for (Map.Entry<Key, Change> change : changes.entrySet()) {
-      byte[] value = change.getValue().value;
-      Entry entry =
-          value == null
-              ? Entry.tombstone(version, flags)
-              : Entry.of(version, change.getValue().expireAtMillis, flags, value);
-      entries.add(new KeyedEntry(change.getKey(), entry));
-    }
-    return new Write.Put(version, entries);
+    return flushed ? new Write.Floor(version) : Change.toWrite(changes, version);
   }
 
   /** Bytes of keys and values that the command sets. */
@@ -201,8 +197,8 @@ final class CommandView implements SegmentView {
     }
     long bytes = 0;
     for (Map.Entry<Key, Change> change : changes.entrySet()) {
-      byte[] value = change.getValue().value;
-      bytes += change.getKey().length() + (value == null ? 0 : value.length);
+
+      bytes += change.getKey().length() + change.getValue().valueLength();
     }
     return bytes;
   }

@@ -87,14 +87,14 @@ final class Confirmations {
     if (!serves.getAsBoolean()) {
       return refusal(question);
     }
-    PendingWrite uncommitted = uncommitted(question.keys());
+    Key uncommitted = uncommitted(question.keys());
     if (uncommitted != null) {
       if (round == ROUNDS_MAX || waiting == WAITING_MAX) {
         return refusal(question);
       }
       waiting++;
       Waiter waiter = new Waiter(Reply.OK, false, reply -> committed(from, question, round, reply));
-      uncommitted.awaitCommit(waiter);
+      pending.awaitCommit(uncommitted, waiter);
       return null;
     }
     return replica
@@ -121,11 +121,10 @@ final class Confirmations {
     return Word.refusal(question.id());
   }
 
-  private @Nullable PendingWrite uncommitted(List<Key> keys) {
+  private @Nullable Key uncommitted(List<Key> keys) {
     for (Key key : keys) {
-      PendingWrite write = pending.uncommitted(key);
-      if (write != null) {
-        return write;
+      if (pending.isUncommitted(key)) {
+        return key;
       }
     }
     return null;

@@ -28,8 +28,7 @@ public sealed interface Evaluation {
     CHANGING,
     /** This read is another node's to answer, on this primary's word. */
     RAMPING,
-    /** It rests on a flush that is not committed yet. */
-    FLUSHING,
+
     /** This node holds no copy. */
     NO_COPY
   }

@@ -127,8 +127,7 @@ final class Eviction {
       sample(leader.copy(), nowNanos);
     }
     List<Key> batch = batch(leader.copy(), nowNanos);
-    return !batch.isEmpty()
-        && leader.stream().writeByItself(version -> Upkeep.removal(version, batch));
+    return !batch.isEmpty() && leader.stream().remove(batch);
   }
 
   private List<Key> batch(SegmentCopy copy, long nowNanos) {

@@ -57,9 +57,6 @@ final class Leader implements Role {
   /** A primary that could not make a majority equal to itself for so many lease times gives way. */
   private static final int CLOSED_LEASES_MAX = 100;
 
-  /** A learner that has fallen behind so often is one for which another should be found. */
-  private static final int LEARNER_FALLS_MAX = 5;
-
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
@@ -67,6 +64,7 @@ final class Leader implements Role {
   private final PendingWrites pending;
   private final WriteStream stream;
   private final LeaderSync sync;
+  private final LaggingReplicas lagging;
   private final Handover handover;
   private final Upkeep upkeep;
   private final CommandExecution execution;
@@ -85,9 +83,11 @@ final class Leader implements Role {
     this.context = context;
     this.configuration = replica.configuration();
     this.recipients = new Recipients(configuration, context.self());
-    this.pending = new PendingWrites(configuration.majority(), recipients.memberSlots());
+    this.pending =
+        new PendingWrites(configuration.majority(), recipients.memberSlots(), context.backlog());
     this.stream = new WriteStream(replica, context, recipients, pending);
     this.sync = new LeaderSync(replica, context, recipients, pending, stream::marker);
+    this.lagging = new LaggingReplicas(configuration, context, recipients, pending, sync);
     this.confirmations =
         new Confirmations(replica, context, pending, () -> refusalToServe() == null);
     this.handover = new Handover(replica, context, recipients, pending, sync, confirmations);
@@ -170,7 +170,8 @@ final class Leader implements Role {
   /** With too many members full no other primary could commit it either. */
   private boolean isWritePendingTooLong() {
     PendingWrite oldest = pending.oldestUncommitted();
-    return oldest != null && context.nanos() - oldest.createdAtNanos() > stream.patienceNanos();
+    return oldest != null
+        && context.nanos() - oldest.createdAtNanos() > stream.delivery().patienceNanos();
   }
 
   boolean holdsLease() {
@@ -205,7 +206,7 @@ final class Leader implements Role {
     }
     return switch (execution.carryOut(request, receiver)) {
       case TAKEN -> new Taken();
-      case RESTS_ON_A_FLUSH -> new NotServed(Reason.FLUSHING, null);
+
       case DAMAGED -> refuseDamaged(receiver);
     };
   }
@@ -254,6 +255,10 @@ final class Leader implements Role {
                 }
               });
     }
+  }
+
+  CommandExecution execution() {
+    return execution;
   }
 
   /** The stream of this primary's writes. */
@@ -309,11 +314,11 @@ final class Leader implements Role {
         if (!summary.suspect()) {
           askAgainForLeases();
         }
-        distrustIf(summary.suspect(), recipient);
+        lagging.distrustIf(summary.suspect(), recipient);
       }
       case LearnerReport report -> {
         boolean lacks = report.state() == State.EMPTY || report.state() == State.LOADING;
-        distrustIf(recipient.isLearner() && lacks, recipient);
+        lagging.distrustIf(recipient.isLearner() && lacks, recipient);
       }
       case PresenceTold told -> {
         recipient.echo().answered(told, context.nanos());
@@ -335,6 +340,7 @@ final class Leader implements Role {
       case Barrier strayed -> {}
       case ConfigurationWanted answered -> {}
     }
+    stream.advance();
   }
 
   /**
@@ -353,17 +359,7 @@ final class Leader implements Role {
     recipient.acknowledged(appended.sequence(), context.nanos());
     boolean counts = appended.counts() && !recipient.isLearner();
     stream.held(appended.sequence(), recipient.slot(), counts);
-    distrustIf(!appended.counts(), recipient);
-  }
-
-  /**
-   * A recipient that lost power and came back has perhaps lost what it had acknowledged: it is made
-   * equal again before it counts, and no tombstone is dropped before.
-   */
-  private void distrustIf(boolean suspect, Recipient recipient) {
-    if (suspect && recipient.isInSync()) {
-      fallBehind(recipient, "a member may have lost what it held");
-    }
+    lagging.distrustIf(!appended.counts(), recipient);
   }
 
   private void openIfReady() {
@@ -435,12 +431,13 @@ final class Leader implements Role {
       leaseSeenNanos = context.nanos();
     }
     if (!pending.isEmpty()) {
-      stream.resend();
-      stream.endSlowness();
-      giveUpOnSilent();
+      stream.delivery().resend();
+      stream.delivery().expireThrottles();
+      lagging.giveUpOnSilent(stream.delivery());
       giveUpOnFull();
     }
     sync.tick();
+    stream.advance();
     openIfReady();
     if (open) {
       handover.tick();
@@ -450,34 +447,9 @@ final class Leader implements Role {
     }
   }
 
-  /**
-   * A recipient that does not take what is long committed falls behind; it is synchronised later.
-   */
-  private void giveUpOnSilent() {
-    for (Recipient recipient : recipients.all()) {
-      if (recipient.isTracked() && stream.isOwedTooLong(recipient)) {
-        fallBehind(recipient, "a member does not answer");
-      }
-    }
-    pending.release(recipients.trackedSlots());
-  }
-
   private void giveUpOnFull() {
     if (recipients.tooManyFull() && isWritePendingTooLong()) {
       pending.abandonWaitersForCommit("too many members have no room, in memory or on disk");
-    }
-  }
-
-  private void fallBehind(Recipient recipient, String reason) {
-    sync.fallBehind(recipient);
-    if (!recipient.isLearner()) {
-      pending.abandonWaitersForAll(reason);
-    } else if (recipient.countFallingBehind() == LEARNER_FALLS_MAX) {
-      context
-          .output()
-          .happened(
-              new ReplicaEvent.LearnerLost(
-                  configuration.segment(), configuration.epoch(), recipient.node()));
     }
   }
 

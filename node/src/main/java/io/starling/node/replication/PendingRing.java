@@ -63,12 +63,6 @@ final class PendingRing implements Iterable<PendingWrite> {
     return span == 0 ? null : slots[index(firstSequence)];
   }
 
-  /** Leaves a hole where a write was that is here. */
-  void remove(long sequence) {
-    slots[index(sequence)] = null;
-    count--;
-  }
-
   /** Removes what {@link #first} returned. */
   void removeFirst() {
     slots[index(firstSequence)] = null;

@@ -11,16 +11,16 @@ final class PendingWrite {
   private final long logPosition;
   private final List<Waiter> awaitingCommit = new ArrayList<>(1);
   private final List<Waiter> awaitingAll = new ArrayList<>(0);
-  private final List<Waiter> awaitingLearners = new ArrayList<>(0);
+  private final List<Waiter> throttled = new ArrayList<>(0);
   private long holders;
   private long counted;
   private boolean committed;
   private long sentAtNanos;
   private final long createdAtNanos;
-  private int writes = 1;
-  private boolean kept;
+  private final int writes;
 
-  PendingWrite(Write write, long bytes, long logPosition, long nowNanos) {
+  PendingWrite(Write write, int writes, long bytes, long logPosition, long nowNanos) {
+    this.writes = writes;
     this.write = write;
     this.bytes = bytes;
     this.logPosition = logPosition;
@@ -36,27 +36,9 @@ final class PendingWrite {
     return write.version().sequence();
   }
 
-  /** For how many writes it stands: itself, and those that it has replaced. */
+  /** How many commands it stands for. */
   int writes() {
     return writes;
-  }
-
-  /** Another write rests on it: it must go out before that one, so nothing may replace it. */
-  void keep() {
-    kept = true;
-  }
-
-  /** Whether it is the write of one key, and nothing else rests on it. */
-  boolean isReplaceable() {
-    return !kept && write instanceof Write.Put put && put.entries().size() == 1;
-  }
-
-  /** Replaces an earlier write: whoever waits for that one waits for this one. */
-  void replace(PendingWrite earlier) {
-    writes += earlier.writes;
-    awaitingCommit.addAll(earlier.awaitingCommit);
-    awaitingAll.addAll(earlier.awaitingAll);
-    awaitingLearners.addAll(earlier.awaitingLearners);
   }
 
   /** Where the journal holds it. */
@@ -115,17 +97,17 @@ final class PendingWrite {
     awaitingAll.add(waiter);
   }
 
-  /** Holds a reply back although nothing but the pace of a learner asks for it. */
-  void awaitLearners(Waiter waiter) {
+  /** Holds a reply back to slow its client down to the pace of the slowest replica. */
+  void throttle(Waiter waiter) {
     waiter.expect();
-    awaitingLearners.add(waiter);
+    throttled.add(waiter);
   }
 
-  /** Learners have it, or were waited for long enough. */
-  void endWaitForLearners() {
-    if (!awaitingLearners.isEmpty()) {
-      List<Waiter> all = List.copyOf(awaitingLearners);
-      awaitingLearners.clear();
+  /** All replicas have it, or were waited for long enough. */
+  void endThrottle() {
+    if (!throttled.isEmpty()) {
+      List<Waiter> all = List.copyOf(throttled);
+      throttled.clear();
       all.forEach(Waiter::committed);
     }
   }
@@ -146,7 +128,7 @@ final class PendingWrite {
   }
 
   void abandon(String reason) {
-    endWaitForLearners();
+    endThrottle();
     awaitingCommit.forEach(waiter -> waiter.abandon(reason));
     awaitingCommit.clear();
     abandonAll(reason);

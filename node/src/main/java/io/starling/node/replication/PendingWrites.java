@@ -1,5 +1,7 @@
 package io.starling.node.replication;
 
+import io.starling.node.command.ErrorCode;
+import io.starling.node.command.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
@@ -13,11 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The writes of one open epoch that are not yet committed, or not yet held by every recipient that
- * is kept in sync. In order of sequence, without gaps.
+ * is kept in sync. In order of sequence, followed by the {@link WriteQueue}.
  */
 final class PendingWrites {
   private final int majority;
   private final long memberSlots;
+  private final ReplicationBacklog backlog;
+  private final WriteQueue queue = new WriteQueue();
   private final PendingRing inOrder = new PendingRing();
   private final Map<Key, PendingWrite> uncommittedByKey = new LinkedHashMap<>();
   private @Nullable PendingWrite uncommittedFloor;
@@ -29,13 +33,15 @@ final class PendingWrites {
    * @param majority how many members must hold a write before it is committed
    * @param memberSlots of all of them
    */
-  PendingWrites(int majority, long memberSlots) {
+  PendingWrites(int majority, long memberSlots, ReplicationBacklog backlog) {
+    this.backlog = backlog;
     this.majority = majority;
     this.memberSlots = memberSlots;
   }
 
   void add(PendingWrite pending) {
     inOrder.addLast(pending);
+    backlog.add(pending);
     size += pending.writes();
     bytes += pending.bytes();
     uncommitted++;
@@ -50,16 +56,6 @@ final class PendingWrites {
     }
   }
 
-  /** Adds a write in place of the latest one of its key, which nobody else has seen. */
-  void addInPlaceOf(PendingWrite earlier, PendingWrite pending) {
-    inOrder.remove(earlier.sequence());
-    size -= earlier.writes();
-    bytes -= earlier.bytes();
-    uncommitted--;
-    pending.replace(earlier);
-    add(pending);
-  }
-
   /**
    * The latest uncommitted write that a reader of this key must wait for; null if there is none.
    */
@@ -70,6 +66,26 @@ final class PendingWrites {
     PendingWrite write = uncommittedByKey.get(key);
     PendingWrite floor = uncommittedFloor;
     return write == null || (floor != null && floor.sequence() > write.sequence()) ? floor : write;
+  }
+
+  /** Whether a write of this key is queued or in flight. */
+  boolean isUncommitted(Key key) {
+    return uncommitted(key) != null || queue.groupOf(key) != null;
+  }
+
+  /** Holds a reply back until the latest write of this key, if there is one, has committed. */
+  void awaitCommit(Key key, Waiter waiter) {
+    WriteGroup group = queue.groupOf(key);
+    PendingWrite write = uncommitted(key);
+    if (group != null) {
+      group.awaitCommit(waiter);
+    } else if (write != null) {
+      write.awaitCommit(waiter);
+    }
+  }
+
+  WriteQueue queue() {
+    return queue;
   }
 
   /** The write of this sequence; null if it is not pending. */
@@ -138,9 +154,10 @@ final class PendingWrites {
         return;
       }
       inOrder.removeFirst();
+      backlog.remove(oldest);
       size -= oldest.writes();
       bytes -= oldest.bytes();
-      oldest.endWaitForLearners();
+      oldest.endThrottle();
     }
   }
 
@@ -153,8 +170,8 @@ final class PendingWrites {
         && !oldest.isHeldByAll(trackedSlots);
   }
 
-  /** Ends the waiting for learners of all writes that are older than this. */
-  void endWaitsForLearners(long beforeNanos) {
+  /** Ends the throttling of all writes that are older than this. */
+  void endThrottles(long beforeNanos) {
     List<PendingWrite> old = new ArrayList<>();
     for (PendingWrite pending : inOrder) {
       if (pending.createdAtNanos() - beforeNanos > 0) {
@@ -162,7 +179,7 @@ final class PendingWrites {
       }
       old.add(pending);
     }
-    old.forEach(PendingWrite::endWaitForLearners);
+    old.forEach(PendingWrite::endThrottle);
   }
 
   /** The oldest write that is not committed; null if all are. */
@@ -260,21 +277,29 @@ final class PendingWrites {
     return inOrder.size() == 0;
   }
 
+  /** Whether a write is queued or in flight. */
   boolean hasUncommitted() {
+    return uncommitted > 0 || !queue.isEmpty();
+  }
+
+  /** Whether a write was sent and has not committed. */
+  boolean hasInFlight() {
     return uncommitted > 0;
   }
 
-  /** How many writes are pending, replaced ones included: so many replies may wait for them. */
+  /** How many commands are pending, queued ones included: so many replies may wait for them. */
   int size() {
-    return size;
+    return size + queue.size();
   }
 
   long bytes() {
-    return bytes;
+    return bytes + queue.bytes();
   }
 
   /** Gives every held reply its answer: the epoch is over. */
   void abandon(String reason) {
+    queue.fail(Reply.failure(ErrorCode.TRYAGAIN, reason));
+    inOrder.forEach(backlog::remove);
     List<PendingWrite> all = new ArrayList<>(inOrder.size());
     inOrder.forEach(all::add);
     inOrder.clear();

@@ -39,6 +39,7 @@ public final class ReplicaContext {
   private final LoopRoom room;
   private final AcceptedLosses losses = new AcceptedLosses();
   private final HotKeys hotKeys = new HotKeys();
+  private final ReplicationBacklog backlog = new ReplicationBacklog();
   private final Eviction eviction;
   private final Scrub scrub;
   private final SyncPermits permits;
@@ -229,6 +230,10 @@ public final class ReplicaContext {
     handovers.outOf(replicas.size());
     eviction.tick(replicas, nanos());
     scrub.tick(replicas, nanos());
+  }
+
+  ReplicationBacklog backlog() {
+    return backlog;
   }
 
   SyncPermits permits() {

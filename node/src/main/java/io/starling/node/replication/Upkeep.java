@@ -80,7 +80,7 @@ final class Upkeep {
       sweepRank = end % ScanOrder.LEAF_COUNT;
     }
     if (!expired.keys.isEmpty()) {
-      stream.writeByItself(version -> removal(version, expired.keys));
+      stream.remove(expired.keys);
     }
   }
 
@@ -128,7 +128,7 @@ final class Upkeep {
     } else if (ownBarrierReached && allReached()) {
       Version through = new Version(replica.configuration().epoch(), barrierSequence);
       barrierSequence = NONE;
-      stream.writeByItself(version -> new Write.Purge(version, through));
+      stream.purge(through);
     } else if (context.nanos() - barrierAtNanos >= 0) {
       barrierSequence = NONE;
     }

@@ -50,6 +50,13 @@ final class Waiter {
     }
   }
 
+  /** Answers with a failure, unless the command is a read that only removed an expired key. */
+  void failIfWrote(Reply failure) {
+    if (wrote) {
+      answerInstead(failure);
+    }
+  }
+
   /** Answers nothing any more: the command has not happened, and may be given to another node. */
   void withdraw() {
     answered = true;

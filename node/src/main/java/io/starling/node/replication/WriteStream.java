@@ -1,56 +1,66 @@
 package io.starling.node.replication;
 
+import io.starling.antientropy.copy.BatchTooLargeException;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.PresenceWanted;
+import io.starling.node.command.ErrorCode;
+import io.starling.node.command.Reply;
+import io.starling.node.replication.WriteGroup.Writer;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.segment.DamagedEntryException;
+import io.starling.storage.segment.EntrySize;
+import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.Optional;
 
 /**
- * The ordered stream of one primary's writes: each gets the next version, is applied, and goes to
- * all recipients in order, again and again until it is not owed to anybody (ARCHITECTURE.md 3.4).
+ * Orders the writes of one primary, with one write in flight (ARCHITECTURE.md 3.4). A write is
+ * applied and sent only when the one before it has committed, so whatever survives a failover is a
+ * prefix of the primary's history. Changes made meanwhile collect in the {@link WriteQueue} and go
+ * out as one write.
  *
- * <p>What is written in one turn of the loop is sent when that ends. A key that was written again
- * meanwhile is sent once, as it is then: what was in between replaces nothing that anybody has
- * seen, and its replies wait for the commit of the last. So a counter that hundreds of clients
- * write costs the recipients one write a turn.
+ * <p>Two kinds of write depend on nothing uncommitted and skip the queue: a purge, and the removal
+ * of unrelated keys while the write in flight is {@linkplain #isBlocked blocked}.
  */
 final class WriteStream {
-  /** Of the writes that may be pending: as large a part for learners alone slows the writers. */
-  private static final int SLOWED_FROM = 16;
-
-  /** What each byte of a write adds to the time that its answer may take: 10 MB/s. */
-  private static final long NANOS_PER_BYTE = 100;
+  /** Expiry and eviction pause while this many groups are queued. */
+  private static final int GROUPS_FOR_REMOVALS_MAX = 64;
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final Configuration configuration;
+  private final long epoch;
   private final Recipients recipients;
   private final PendingWrites pending;
+  private final WriteQueue queue;
+  private final WriteDelivery delivery;
   private long nextSequence = 1;
-  private long sentThrough;
-  private boolean waitsForEndOfTurn;
-  private boolean slowed;
+  private boolean sendScheduled;
 
   WriteStream(
       Replica replica, ReplicaContext context, Recipients recipients, PendingWrites pending) {
     this.replica = replica;
     this.context = context;
-    this.configuration = replica.configuration();
+    this.epoch = replica.configuration().epoch();
     this.recipients = recipients;
     this.pending = pending;
+    this.queue = pending.queue();
+    this.delivery = new WriteDelivery(replica, context, recipients, pending);
+  }
+
+  WriteDelivery delivery() {
+    return delivery;
   }
 
   /** A number once given is never given again, even if its write is refused. */
-  Version nextVersion() {
-    return new Version(configuration.epoch(), nextSequence++);
+  private Version nextVersion() {
+    return new Version(epoch, nextSequence++);
   }
 
   /** The highest sequence given so far; 0 if none. */
@@ -60,103 +70,216 @@ final class WriteStream {
 
   /** The version of the last write that was applied to the own copy; it is on its way to all. */
   Version marker() {
-    sendNew();
-    return new Version(configuration.epoch(), lastSequence());
+    return new Version(epoch, lastSequence());
+  }
+
+  /** Whether the write in flight cannot commit until members have room again. */
+  boolean isBlocked() {
+    return pending.hasInFlight() && recipients.tooManyFull();
+  }
+
+  /** The answer to a write that would have to wait for a blocked one. */
+  Reply blockedFailure() {
+    return recipients.tooManyDisksFull()
+        ? Reply.failure(ErrorCode.DISKFULL, "too many members have no room on disk")
+        : Reply.failure(ErrorCode.OOM, "too many members use all of their 'maxmemory'");
+  }
+
+  private boolean mustQueue() {
+    return !queue.isEmpty() || (pending.hasInFlight() && !isBlocked());
   }
 
   /**
-   * Applies a write, which goes out when the turn ends; {@link #settle} says when the primary
-   * itself holds it.
+   * Writes the changes of a command, and holds its reply back until the level is met.
    *
-   * @param bytes of keys and values that a client set
-   * @throws StoreFullException if there is no room; nothing has changed
+   * @return false if an entry that it replaces is damaged; nothing has happened then
    */
-  PendingWrite send(Write write, long bytes) {
-    SegmentCopy copy = replica.ownCopy();
-    long bytesBefore = copy.usedBytes();
-    long position = copy.apply(write);
-    context.room().changed(copy.usedBytes() - bytesBefore);
-    PendingWrite added = new PendingWrite(write, bytes, position, context.nanos());
-    PendingWrite earlier = replacedBy(write);
-    if (earlier == null) {
-      pending.add(added);
-    } else {
-      pending.addInPlaceOf(earlier, added);
+  boolean write(CommandView view, WriteLevel level, Waiter waiter) {
+    if (mustQueue()) {
+      Optional<Long> replaced = replica.repair().soundly(view::replacedBytes);
+      replaced.ifPresent(bytes -> queue.add(view, bytes, new Writer(waiter, level)));
+      return replaced.isPresent();
     }
-    sendSoon();
-    return added;
+    try {
+      PendingWrite sent = send(view.toWrite(nextVersion()), 1, view.changedBytes());
+      awaitLevel(sent, level, waiter);
+      countOwnCopy(sent);
+    } catch (DamagedEntryException damaged) {
+      replica.repair().found(damaged.key());
+      return false;
+    } catch (StoreFullException | OutcomeUnknownException full) {
+      waiter.failIfWrote(handle(full));
+    } catch (StoreFailedException failed) {
+      waiter.answerInstead(handle(failed));
+    }
+    return true;
   }
 
-  /** The write of the same key that nobody has been sent and nothing rests on; null if none. */
-  private @Nullable PendingWrite replacedBy(Write write) {
-    if (!(write instanceof Write.Put put) || put.entries().size() > 1) {
-      return null;
-    }
-    PendingWrite earlier = pending.uncommitted(put.entries().getFirst().key());
-    return earlier != null && earlier.sequence() > sentThrough && earlier.isReplaceable()
-        ? earlier
-        : null;
+  /** Reports a storage error to the repair of the copy, and returns the reply for the writer. */
+  private Reply handle(RuntimeException error) {
+    return switch (error) {
+      case BatchTooLargeException tooLarge ->
+          Reply.failure(ErrorCode.ERR, String.valueOf(tooLarge.getMessage()));
+      case StoreFullException full ->
+          Reply.failure(ErrorCode.DISKFULL, "no room: " + full.getMessage());
+      case OutcomeUnknownException full ->
+          Reply.failure(ErrorCode.UNKNOWN, "no room: " + full.getMessage());
+      case DamagedEntryException damaged -> {
+        replica.repair().found(damaged.key());
+        yield Reply.failure(ErrorCode.TRYAGAIN, "a damaged entry is being repaired");
+      }
+      case StoreFailedException failed -> {
+        // The journal holds the write, so it may be back after a restart.
+        replica.repair().storeFailed(failed);
+        yield Reply.failure(ErrorCode.UNKNOWN, "the store failed: " + failed.getMessage());
+      }
+      default -> throw error;
+    };
   }
 
-  /** A group of one commits at once, and learners must not hear of it later than clients. */
-  private void sendSoon() {
-    if (configuration.majority() == 1) {
-      sendNew();
-    } else if (!waitsForEndOfTurn) {
-      waitsForEndOfTurn = true;
-      context.atEndOfTurn(
-          () -> {
-            waitsForEndOfTurn = false;
-            sendNew();
-          });
-    }
-  }
-
-  /** Sends what nobody has been sent yet, in order. */
-  private void sendNew() {
-    long first = sentThrough + 1;
-    sentThrough = lastSequence();
-    for (long sequence = first; sequence <= sentThrough; sequence++) {
-      PendingWrite write = pending.find(sequence);
-      if (write != null) {
-        Append append = append(write);
-        for (Recipient recipient : recipients.all()) {
-          if (recipient.takesWrites()) {
-            replica.demand().sent(write.bytes());
-            context.output().send(recipient.node(), append);
-          }
-        }
+  /**
+   * Removes expired or evicted keys, except those that {@linkplain #isQueued are about to change}.
+   *
+   * @return false if nothing was removed or queued; the caller tries again later
+   */
+  boolean remove(List<Key> keys) {
+    Map<Key, Change> removals = new LinkedHashMap<>();
+    for (Key key : keys) {
+      if (!isQueued(key)) {
+        removals.put(key, Change.REMOVAL);
       }
     }
+    if (removals.isEmpty() || queue.groupCount() >= GROUPS_FOR_REMOVALS_MAX) {
+      return false;
+    }
+    if (!mustQueue()) {
+      return sendMaintenance(Change.toWrite(removals, nextVersion()));
+    }
+    long freedBytes = 0;
+    for (Key key : removals.keySet()) {
+      EntryHeader stored = replica.ownCopy().header(key);
+      freedBytes += stored == null ? 0 : EntrySize.of(key, stored);
+    }
+    queue.addEvictions(removals, freedBytes);
+    return true;
   }
 
-  /** Counts the primary itself as a holder as soon as the write is durable enough. */
-  void settle(PendingWrite added) {
-    long sequence = added.sequence();
-    context
-        .output()
-        .whenAcknowledgeable(
-            added.logPosition(),
-            () -> held(sequence, Recipients.SELF_SLOT, !replica.marks().suspect()));
+  /** Whether a change of this key is queued, or is part of a blocked write. */
+  boolean isQueued(Key key) {
+    return queue.groupOf(key) != null || (pending.uncommitted(key) != null && isBlocked());
   }
 
-  /**
-   * Makes a write that no client asked for: an expiry, an eviction, a purge. Without room on disk
-   * it is left undone; whoever asked for it will ask again.
-   *
-   * @return whether it was made
-   */
-  boolean writeByItself(Function<Version, Write> write) {
+  /** The memory that queued calls of {@link #remove} will free, in bytes. */
+  long queuedRemovalBytes() {
+    return queue.evictedBytes();
+  }
+
+  /** Drops the tombstones up to a committed version; false if the disk is full. */
+  boolean purge(Version through) {
+    return sendMaintenance(new Write.Purge(nextVersion(), through));
+  }
+
+  private boolean sendMaintenance(Write write) {
     try {
-      settle(send(write.apply(nextVersion()), 0));
+      countOwnCopy(send(write, 1, 0));
       return true;
     } catch (StoreFullException | OutcomeUnknownException full) {
       return false;
     }
   }
 
-  private Append append(PendingWrite write) {
-    return new Append(configuration.segment(), configuration.epoch(), write.write());
+  /** Moves the queue on if the write in flight has committed, and fails it if that is blocked. */
+  void advance() {
+    if (queue.isEmpty()) {
+      return;
+    }
+    if (isBlocked()) {
+      queue.fail(blockedFailure());
+    } else if (!pending.hasInFlight() && !sendScheduled) {
+      sendScheduled = true;
+      context.atEndOfTurn(this::sendNextGroup);
+    }
+  }
+
+  private void sendNextGroup() {
+    sendScheduled = false;
+    if (queue.isEmpty() || pending.hasInFlight() || replica.isWedged()) {
+      return;
+    }
+    WriteGroup group = queue.first();
+    PendingWrite sent;
+    try {
+      sent = send(group.toWrite(nextVersion()), group.size(), group.bytes());
+    } catch (RuntimeException error) {
+      failQueue(group, error);
+      return;
+    }
+    queue.removeFirst();
+    for (Waiter reader : group.readers()) {
+      sent.awaitCommit(reader);
+      reader.committed();
+    }
+    for (Writer writer : group.writers()) {
+      awaitLevel(sent, writer.level(), writer.waiter());
+      writer.waiter().committed();
+    }
+    countOwnCopy(sent);
+  }
+
+  /** Also after an unexpected exception: the same group must not be applied a second time. */
+  private void failQueue(WriteGroup first, RuntimeException error) {
+    Reply failure = Reply.failure(ErrorCode.UNKNOWN, "an internal error: see the node's log");
+    try {
+      failure = handle(error);
+    } finally {
+      for (Writer writer : first.writers()) {
+        writer.waiter().failIfWrote(failure);
+      }
+      queue.fail(
+          error instanceof StoreFullException
+              ? failure
+              : Reply.failure(ErrorCode.TRYAGAIN, "an earlier write of this segment failed"));
+    }
+  }
+
+  /** Applies a write to the own copy and sends it; throws as {@link SegmentCopy#apply} does. */
+  private PendingWrite send(Write write, int commands, long bytes) {
+    SegmentCopy copy = replica.ownCopy();
+    long bytesBefore = copy.usedBytes();
+    long position = copy.apply(write);
+    context.room().changed(copy.usedBytes() - bytesBefore);
+    PendingWrite sent = new PendingWrite(write, commands, bytes, position, context.nanos());
+    pending.add(sent);
+    delivery.send(sent);
+    return sent;
+  }
+
+  private void awaitLevel(PendingWrite sent, WriteLevel level, Waiter waiter) {
+    delivery.throttle(sent, waiter);
+    switch (level) {
+      case ONE -> {
+        waiter.expect();
+        context.output().whenAcknowledgeable(sent.logPosition(), waiter::committed);
+      }
+      case QUORUM -> sent.awaitCommit(waiter);
+      case ALL -> {
+        if (recipients.allMembersInSync()) {
+          sent.awaitAll(waiter);
+        } else {
+          waiter.abandon("a member fell behind while the write was queued");
+        }
+      }
+    }
+  }
+
+  /** Counts the primary itself as a holder as soon as the write is durable enough. */
+  private void countOwnCopy(PendingWrite sent) {
+    long sequence = sent.sequence();
+    context
+        .output()
+        .whenAcknowledgeable(
+            sent.logPosition(),
+            () -> held(sequence, Recipients.SELF_SLOT, !replica.marks().suspect()));
   }
 
   /**
@@ -172,116 +295,9 @@ final class WriteStream {
       if (waited && write.isCommitted()) {
         replica.demand().committed(context.nanos() - write.createdAtNanos());
       }
+      delivery.acknowledged(write);
       pending.release(recipients.trackedSlots());
+      advance();
     }
-  }
-
-  /** Sends again what has been without an answer for a while. */
-  void resend() {
-    sendNew();
-    pending.forEach(
-        write -> {
-          if (write.bytes() > context.settings().sync().frameBytes()) {
-            resendIfLost(write);
-          } else if (isOverdue(write)) {
-            write.sentAgain(context.nanos());
-            lacking(write).forEach(each -> context.output().send(each.node(), append(write)));
-          }
-        });
-  }
-
-  /**
-   * A large write is late when loops or links have too much to do. Sent again then, it would have
-   * all that follows come late as well, and be sent again in turn.
-   */
-  private void resendIfLost(PendingWrite write) {
-    long sentAt = write.sentAtNanos();
-    if (context.nanos() - sentAt <= resendAfterNanos()) {
-      return;
-    }
-    boolean overdue = isOverdue(write);
-    for (Recipient recipient : lacking(write)) {
-      Echo echo = recipient.echo();
-      if (!echo.hasPassed(sentAt)) {
-        echo.ask(context.random(), context.nanos(), resendAfterNanos())
-            .ifPresent(number -> context.output().send(recipient.node(), question(number)));
-      } else if (overdue && context.nanos() - echo.answeredAtNanos() >= resendAfterNanos()) {
-        // If it had come, it would be synced and answered by now.
-        write.sentAgain(context.nanos());
-        context.output().send(recipient.node(), append(write));
-      }
-    }
-  }
-
-  private PresenceWanted question(long number) {
-    return new PresenceWanted(configuration.segment(), configuration.epoch(), number);
-  }
-
-  private boolean isOverdue(PendingWrite write) {
-    long waited = context.nanos() - write.sentAtNanos();
-    return waited > resendAfterNanos() + write.bytes() * NANOS_PER_BYTE;
-  }
-
-  /** Those who need a write, and have neither answered it nor are seen to work towards it. */
-  private List<Recipient> lacking(PendingWrite write) {
-    long silentSince = context.nanos() - resendAfterNanos();
-    List<Recipient> lacking = new ArrayList<>();
-    for (Recipient recipient : recipients.all()) {
-      boolean needed = write.isCommitted() ? recipient.isTracked() : recipient.takesWrites();
-      if (needed
-          && !write.isHeldBy(recipient.slot())
-          && !recipient.isStillTaking(write.sequence(), silentSince)) {
-        lacking.add(recipient);
-      }
-    }
-    return lacking;
-  }
-
-  private long resendAfterNanos() {
-    return context.settings().resendAfter().toNanos();
-  }
-
-  /**
-   * How long a write may be without an answer until somebody is given up: two leases, and what the
-   * bytes that are pending take on their way, unless they are about to crowd out further writes.
-   */
-  long patienceNanos() {
-    long leases = 2 * context.settings().lease().grantedNanos();
-    boolean crowded = pending.bytes() >= context.settings().pendingBytesMax() / 2;
-    return crowded ? leases : leases + pending.bytes() * NANOS_PER_BYTE;
-  }
-
-  /**
-   * Holds the reply of a write back until the learners have it too, if newcomers are far behind:
-   * who waits for replies then writes no faster than they take, and a move comes to its end. Nobody
-   * waits for a former member that is kept equal: it may have left because it was overloaded.
-   */
-  void slowDown(PendingWrite added, Waiter waiter) {
-    boolean crowded = pending.size() >= context.settings().pendingWritesMax() / SLOWED_FROM;
-    if (crowded && pending.isKeptForLearners(recipients.awaitedSlots())) {
-      slowed = true;
-      added.awaitLearners(waiter);
-    }
-  }
-
-  /** Nobody is held back for longer than a message may be without an answer. */
-  void endSlowness() {
-    if (slowed) {
-      slowed = !pending.isEmpty();
-      pending.endWaitsForLearners(context.nanos() - resendAfterNanos());
-    }
-  }
-
-  /**
-   * Whether a recipient has not taken what is long committed. If many writes are pending there is
-   * less time, but only for whom they are kept: others have some on their way at any moment.
-   */
-  boolean isOwedTooLong(Recipient recipient) {
-    int max = context.settings().pendingWritesMax();
-    boolean crowds =
-        pending.size() >= max / 2 && pending.isHeldUpBy(recipient.slot(), Math.max(1, max / 4));
-    return crowds
-        || pending.isOwed(
-            recipient.slot(), recipient.followsSinceNanos(), context.nanos() - patienceNanos());
   }
 }

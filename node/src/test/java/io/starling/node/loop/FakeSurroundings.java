@@ -46,7 +46,7 @@ final class FakeSurroundings implements RequestDesk.Surroundings {
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
     submitted++;
     if (new String(request.arguments().get(0), US_ASCII).equals(refused)) {
-      return new NotServed(Reason.FLUSHING, null);
+      return new NotServed(Reason.OPENING, null);
     }
     if (SELF.equals(primary)) {
       taken.add(reply);

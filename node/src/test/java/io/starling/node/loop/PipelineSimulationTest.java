@@ -195,7 +195,7 @@ class PipelineSimulationTest {
         return new NotServed(Reason.NOT_PRIMARY, believed == index ? null : node(believed));
       }
       if (world.random.nextInt(20) == 0) {
-        return new NotServed(Reason.FLUSHING, null);
+        return new NotServed(Reason.OPENING, null);
       }
       Reply answer;
       if (request.mayWrite()) {

@@ -235,7 +235,7 @@ class LeaderTest {
   }
 
   @Test
-  void aKeyThatIsWrittenAgainAndAgainInATurnIsSentOnce() {
+  void commandsBehindTheWriteInFlightAreSentAsOneWrite() {
     ensemble.hold("a>b");
     ensemble.hold("c>a");
     List<Told> counts = new ArrayList<>();
@@ -245,11 +245,12 @@ class LeaderTest {
     }
     ensemble.settle();
     List<Append> sent = ensemble.onTheWay("a>b", Append.class);
-    assertEquals(List.of(2L, 4L, 5L, 6L), sequences(sent));
+    assertEquals(List.of(1L), sequences(sent));
     assertEquals("", counts.getFirst().toString());
     ensemble.release("c>a");
     assertEquals(List.of("1", "OK", "2", "OK", "3", "OK"), texts(counts));
     assertEquals("3", ensemble.valueAt('c', "n"));
+    assertEquals(List.of(1L, 2L), sequences(ensemble.onTheWay("a>b", Append.class)));
   }
 
   private static List<Long> sequences(List<Append> sent) {
@@ -270,7 +271,7 @@ class LeaderTest {
     ensemble.take('a', "SET k again");
     ensemble.settle();
     assertEquals("1", one.toString());
-    assertEquals(List.of(3L, 4L, 5L), sequences(ensemble.onTheWay("a>b", Append.class)));
+    assertEquals(List.of(3L, 4L), sequences(ensemble.onTheWay("a>b", Append.class)));
   }
 
   @Test
@@ -450,22 +451,6 @@ class LeaderTest {
     ensemble.actor('a').step();
     ensemble.replica('a').learn(Ensemble.configuration(epoch() + 1, "b/abc"));
     assertEquals("TRYAGAIN", read.toString());
-  }
-
-  @Test
-  void whatRestsOnAFlushIsEvaluatedOnlyWhenTheFlushIsCommitted() {
-    ensemble.submit('a', "SET k 5");
-    ensemble.hold("a>b");
-    ensemble.hold("a>c");
-    ensemble.submit('a', "segment.flush");
-    assertEquals("not served: FLUSHING", ensemble.submit('a', "INCR k").toString());
-    assertEquals("not served: FLUSHING", ensemble.submit('a', "SETNX k v").toString());
-    Told blind = ensemble.submit('a', "SET k 7");
-    Told onIt = ensemble.submit('a', "INCR k");
-    ensemble.release("a>c");
-    assertEquals("OK", blind.toString());
-    assertEquals("8", onIt.toString());
-    assertEquals("1", ensemble.submit('a', "INCR other").toString());
   }
 
   @Test

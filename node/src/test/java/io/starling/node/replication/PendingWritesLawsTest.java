@@ -33,13 +33,17 @@ class PendingWritesLawsTest {
   @Property(tries = 200)
   void commitsAndForgetsAsAPlainBookWould(@ForAll long seed) {
     Random random = new Random(seed);
-    PendingWrites pending = new PendingWrites(MEMBERS / 2 + 1, MEMBER_SLOTS);
+    PendingWrites pending =
+        new PendingWrites(MEMBERS / 2 + 1, MEMBER_SLOTS, new ReplicationBacklog());
     TreeMap<Long, Noted> book = new TreeMap<>();
     long sequence = 0;
     for (int step = 0; step < STEPS; step++) {
       if (random.nextInt(MEMBERS) == 0) {
         sequence += 1 + random.nextInt(2);
-        write(pending, book, sequence, random.nextBoolean());
+        int commands = 1 + random.nextInt(3);
+        PendingWrite written = written(sequence, commands);
+        pending.add(written);
+        book.put(sequence, new Noted(written, commands, new TreeSet<>()));
       } else {
         hold(pending, book, 1 + random.nextLong(sequence + 1), random.nextInt(MEMBERS));
       }
@@ -51,27 +55,11 @@ class PendingWritesLawsTest {
     }
   }
 
-  /** Puts it in the place of the latest write of its key, if that may be and nobody holds that. */
-  private static void write(
-      PendingWrites pending, SortedMap<Long, Noted> book, long sequence, boolean mayReplace) {
-    PendingWrite written = written(sequence);
-    PendingWrite latest = latestOf(book, key(sequence));
-    Noted replaced = latest == null ? null : book.get(latest.sequence());
-    if (mayReplace && replaced != null && replaced.holders.isEmpty()) {
-      pending.addInPlaceOf(replaced.write, written);
-      book.remove(latest.sequence());
-      book.put(sequence, new Noted(written, replaced.writes + 1, new TreeSet<>()));
-    } else {
-      pending.add(written);
-      book.put(sequence, new Noted(written, 1, new TreeSet<>()));
-    }
-  }
-
-  private static PendingWrite written(long sequence) {
+  private static PendingWrite written(long sequence, int commands) {
     Version version = new Version(1, sequence);
     Entry entry = Entry.of(version, 0, 0, new byte[0]);
     Write write = new Write.Put(version, List.of(new KeyedEntry(key(sequence), entry)));
-    return new PendingWrite(write, WRITE_BYTES, 0, sequence);
+    return new PendingWrite(write, commands, WRITE_BYTES, 0, sequence);
   }
 
   private static Key key(long sequence) {

@@ -25,7 +25,7 @@ class PendingWritesTest {
   private static final int C = 2;
   private static final long MEMBERS = 0b111;
 
-  private final PendingWrites pending = new PendingWrites(2, MEMBERS);
+  private final PendingWrites pending = new PendingWrites(2, MEMBERS, new ReplicationBacklog());
 
   private PendingWrite put(long sequence, String... keys) {
     return add(write(sequence, keys));
@@ -41,7 +41,7 @@ class PendingWritesTest {
   }
 
   private PendingWrite add(Write write) {
-    PendingWrite added = new PendingWrite(write, 10, 0, write.version().sequence());
+    PendingWrite added = new PendingWrite(write, 1, 10, 0, write.version().sequence());
     pending.add(added);
     return added;
   }
@@ -208,27 +208,6 @@ class PendingWritesTest {
     commit(1);
     assertTrue(batch.isCommitted());
     assertEquals(List.of(), pending.uncommittedBatch(new Version(1, 1)));
-  }
-
-  @Test
-  void whoWaitsForAReplacedWriteWaitsForTheOneInItsPlace() {
-    PendingWrite replaced = put(1, "k");
-    Told first = waitFor(replaced);
-    Told all = new Told();
-    replaced.awaitAll(new Waiter(Reply.OK, true, all));
-    PendingWrite last = new PendingWrite(write(2, "k"), 10, 0, 2);
-    pending.addInPlaceOf(replaced, last);
-    Told second = waitFor(last);
-    commit(1);
-    assertEquals("", first.toString());
-    commit(2);
-    assertEquals("OK OK", first + " " + second);
-    pending.release(MEMBERS);
-    assertEquals("", all.toString());
-    pending.held(2, C, true);
-    pending.release(MEMBERS);
-    assertEquals("OK", all.toString());
-    assertTrue(pending.isEmpty());
   }
 
   @Test

@@ -1,0 +1,187 @@
+package io.starling.node.replication;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.replication.ReplicaMessage.Append;
+import io.starling.node.replication.ReplicaMessage.PresenceWanted;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Delivers a primary's writes: sends them, resends lost ones, throttles writers to the pace of the
+ * slowest replica, and decides when to stop waiting for one.
+ */
+final class WriteDelivery {
+  /** Writers are throttled when this fraction of the allowed pending writes waits for learners. */
+  private static final int THROTTLE_DIVISOR = 16;
+
+  /** What each byte of a write adds to the time that its answer may take: 10 MB/s. */
+  private static final long NANOS_PER_BYTE = 100;
+
+  private final Replica replica;
+  private final ReplicaContext context;
+  private final Configuration configuration;
+  private final Recipients recipients;
+  private final PendingWrites pending;
+  private boolean throttling;
+
+  WriteDelivery(
+      Replica replica, ReplicaContext context, Recipients recipients, PendingWrites pending) {
+    this.replica = replica;
+    this.context = context;
+    this.configuration = replica.configuration();
+    this.recipients = recipients;
+    this.pending = pending;
+  }
+
+  void send(PendingWrite write) {
+    Append append = append(write);
+    for (Recipient recipient : recipients.all()) {
+      if (recipient.takesWrites()) {
+        replica.demand().sent(write.bytes());
+        context.output().send(recipient.node(), append);
+      }
+    }
+  }
+
+  private Append append(PendingWrite write) {
+    return new Append(configuration.segment(), configuration.epoch(), write.write());
+  }
+
+  /** Sends again what has been without an answer for a while. */
+  void resend() {
+
+    pending.forEach(
+        write -> {
+          if (write.bytes() > context.settings().sync().frameBytes()
+              || context.backlog().throttles(write)) {
+            resendIfLost(write);
+          } else if (isOverdue(write)) {
+            write.sentAgain(context.nanos());
+            lacking(write).forEach(each -> context.output().send(each.node(), append(write)));
+          }
+        });
+  }
+
+  /**
+   * A large write is late when loops or links have too much to do. Sent again then, it would have
+   * all that follows come late as well, and be sent again in turn.
+   */
+  private void resendIfLost(PendingWrite write) {
+    long sentAt = write.sentAtNanos();
+    if (context.nanos() - sentAt <= resendAfterNanos()) {
+      return;
+    }
+    boolean overdue = isOverdue(write);
+    for (Recipient recipient : lacking(write)) {
+      Echo echo = recipient.echo();
+      if (!echo.hasPassed(sentAt)) {
+        echo.ask(context.random(), context.nanos(), resendAfterNanos())
+            .ifPresent(number -> context.output().send(recipient.node(), question(number)));
+      } else if (overdue && context.nanos() - echo.answeredAtNanos() >= resendAfterNanos()) {
+        // If it had come, it would be synced and answered by now.
+        write.sentAgain(context.nanos());
+        context.output().send(recipient.node(), append(write));
+      }
+    }
+  }
+
+  private PresenceWanted question(long number) {
+    return new PresenceWanted(configuration.segment(), configuration.epoch(), number);
+  }
+
+  private boolean isOverdue(PendingWrite write) {
+    long waited = context.nanos() - write.sentAtNanos();
+    return waited > resendAfterNanos() + write.bytes() * NANOS_PER_BYTE;
+  }
+
+  /** Those who need a write, and have neither answered it nor are seen to work towards it. */
+  private List<Recipient> lacking(PendingWrite write) {
+    long silentSince = context.nanos() - resendAfterNanos();
+    List<Recipient> lacking = new ArrayList<>();
+    for (Recipient recipient : recipients.all()) {
+      boolean needed = write.isCommitted() ? recipient.isTracked() : recipient.takesWrites();
+      if (needed
+          && !write.isHeldBy(recipient.slot())
+          && !recipient.isStillTaking(write.sequence(), silentSince)) {
+        lacking.add(recipient);
+      }
+    }
+    return lacking;
+  }
+
+  private long resendAfterNanos() {
+    return context.settings().resendAfter().toNanos();
+  }
+
+  /**
+   * How long a write may go unacknowledged: two leases, plus the transfer time of everything that
+   * this loop has sent.
+   */
+  long patienceNanos() {
+    return twoLeasesNanos() + backlogNanos();
+  }
+
+  private long twoLeasesNanos() {
+    return 2 * context.settings().lease().grantedNanos();
+  }
+
+  private long backlogNanos() {
+    return Math.min(context.backlog().bytes(), context.settings().pendingBytesMax())
+        * NANOS_PER_BYTE;
+  }
+
+  /**
+   * Holds a reply back until the slowest replica has the write too, if replicas are far behind. A
+   * client has a bounded window of requests, so it then writes no faster than they do.
+   */
+  void throttle(PendingWrite write, Waiter waiter) {
+    boolean learnerLags =
+        pending.size() >= context.settings().pendingWritesMax() / THROTTLE_DIVISOR
+            && pending.isKeptForLearners(recipients.awaitedSlots());
+    if (learnerLags || (context.backlog().throttles(write) && allAreWorking())) {
+      throttling = true;
+      write.throttle(waiter);
+    }
+  }
+
+  private boolean allAreWorking() {
+    return recipients.all().stream().filter(Recipient::isTracked).allMatch(this::isWorking);
+  }
+
+  /** Only a replica that is alive and has room catches up when it is given time. */
+  private boolean isWorking(Recipient recipient) {
+    return recipient.shortage() == null
+        && !context.peers().isSilent(recipient.node(), context.nanos());
+  }
+
+  /** Nobody waits for a former member: it may have left because it was overloaded. */
+  void acknowledged(PendingWrite write) {
+    if (throttling && write.isHeldByAll(recipients.awaitedSlots())) {
+      write.endThrottle();
+    }
+  }
+
+  /** A reply is throttled for about a lease at most. */
+  void expireThrottles() {
+    if (throttling) {
+      throttling = !pending.isEmpty();
+      long transfer = Math.min(backlogNanos(), context.settings().lease().grantedNanos());
+      pending.endThrottles(context.nanos() - resendAfterNanos() - transfer);
+    }
+  }
+
+  /**
+   * Whether a recipient has not taken what is long committed. If many writes are pending there is
+   * less time, but only for whom they are kept: others have some on their way at any moment.
+   */
+  boolean isOwedTooLong(Recipient recipient) {
+    int max = context.settings().pendingWritesMax();
+    boolean crowds =
+        pending.size() >= max / 2 && pending.isHeldUpBy(recipient.slot(), Math.max(1, max / 4));
+    return crowds
+        || pending.isOwed(
+            recipient.slot(),
+            recipient.followsSinceNanos(),
+            context.nanos() - (isWorking(recipient) ? patienceNanos() : twoLeasesNanos()));
+  }
+}

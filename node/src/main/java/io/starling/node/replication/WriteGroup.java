@@ -1,0 +1,131 @@
+package io.starling.node.replication;
+
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
+import io.starling.storage.entry.Write;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The changes of consecutive commands that become one write, and the replies that wait for it. */
+final class WriteGroup {
+  /** A group is applied in one step of the event loop, which must stay short. */
+  private static final long WORK_BYTES_MAX = 1 << 20;
+
+  /** The fixed cost of applying an entry, in bytes. More than its encoding overhead. */
+  private static final int ENTRY_WORK_BYTES = 512;
+
+  /** What a rewrite may grow a group to: it must fit into one peer message. */
+  private static final long BYTES_MAX = 12L << 20;
+
+  /** A command that contributed changes, and the level that its reply waits for. */
+  record Writer(Waiter waiter, WriteLevel level) {}
+
+  private final boolean flush;
+  private final Map<Key, Change> changes = new LinkedHashMap<>();
+  private final List<Writer> writers = new ArrayList<>();
+  private final List<Waiter> readers = new ArrayList<>();
+  private Set<Key> evicted = Collections.emptySet();
+  private long bytes;
+  private long replacedBytes;
+  private long evictedBytes;
+
+  /**
+   * @param flush whether it empties the segment; such a group holds nothing else
+   */
+  WriteGroup(boolean flush) {
+    this.flush = flush;
+  }
+
+  /** What this group does to a key; null if nothing. */
+  @Nullable Change find(Key key) {
+    return flush ? Change.REMOVAL : changes.get(key);
+  }
+
+  /**
+   * Whether these changes can join. Rewrites of its keys can even if it is full, so a hot large
+   * value is sent once per round trip. An eviction is never overwritten: the journal records each
+   * one.
+   *
+   * @param replaced bytes of stored values that they replace
+   */
+  boolean accepts(Map<Key, Change> more, long replaced) {
+    long growth = 0;
+    int newKeys = 0;
+    for (Map.Entry<Key, Change> each : more.entrySet()) {
+      if (evicted.contains(each.getKey())) {
+        return false;
+      }
+      Change old = changes.get(each.getKey());
+      growth += growth(each.getKey(), old, each.getValue());
+      newKeys += old == null ? 1 : 0;
+    }
+    long size = bytes + growth + (long) ENTRY_WORK_BYTES * (changes.size() + newKeys);
+    return !flush
+        && (newKeys == 0 ? size <= BYTES_MAX : size + replacedBytes + replaced <= WORK_BYTES_MAX);
+  }
+
+  private static long growth(Key key, @Nullable Change old, Change change) {
+    return (long) change.valueLength() + (old == null ? key.length() : -old.valueLength());
+  }
+
+  void add(Map<Key, Change> more, long replaced, Writer writer) {
+    int before = changes.size();
+    more.forEach(this::put);
+    replacedBytes += changes.size() > before ? replaced : 0;
+    writer.waiter().expect();
+    writers.add(writer);
+  }
+
+  /** Adds removals that no client asked for; they will free so many bytes. */
+  void addEvictions(Map<Key, Change> removals, long freedBytes) {
+    removals.forEach(this::put);
+    if (evicted.isEmpty()) {
+      evicted = new LinkedHashSet<>();
+    }
+    evicted.addAll(removals.keySet());
+    evictedBytes += freedBytes;
+  }
+
+  private void put(Key key, Change change) {
+    bytes += growth(key, changes.put(key, change), change);
+  }
+
+  /** Holds back the reply of a command that has seen a change of this group. */
+  void awaitCommit(Waiter reader) {
+    reader.expect();
+    readers.add(reader);
+  }
+
+  Write toWrite(Version version) {
+    return flush ? new Write.Floor(version) : Change.toWrite(changes, version);
+  }
+
+  List<Writer> writers() {
+    return writers;
+  }
+
+  List<Waiter> readers() {
+    return readers;
+  }
+
+  /** The number of commands it stands for; at least 1. */
+  int size() {
+    return Math.max(1, writers.size());
+  }
+
+  /** Bytes of its keys and values. */
+  long bytes() {
+    return bytes;
+  }
+
+  long evictedBytes() {
+    return evictedBytes;
+  }
+}

@@ -1,0 +1,114 @@
+package io.starling.node.replication;
+
+import io.starling.node.command.ErrorCode;
+import io.starling.node.command.Reply;
+import io.starling.node.replication.WriteGroup.Writer;
+import io.starling.storage.entry.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes that wait for the write in flight to commit, oldest first. They exist only here: commands
+ * read them as an overlay on the copy, and they are certainly not applied if the epoch ends. They
+ * count against the bounds of {@link PendingWrites}.
+ */
+final class WriteQueue {
+  private final List<WriteGroup> groups = new ArrayList<>();
+
+  boolean isEmpty() {
+    return groups.isEmpty();
+  }
+
+  /** The latest group that changes a key; null if none does. */
+  @Nullable WriteGroup groupOf(Key key) {
+    for (int i = groups.size() - 1; i >= 0; i--) {
+      if (groups.get(i).find(key) != null) {
+        return groups.get(i);
+      }
+    }
+    return null;
+  }
+
+  /** The latest queued change of a key; null if there is none. */
+  @Nullable Change find(Key key) {
+    WriteGroup group = groupOf(key);
+    return group == null ? null : group.find(key);
+  }
+
+  /** Queues the changes of a command, all in one group. */
+  void add(CommandView view, long replacedBytes, Writer writer) {
+    WriteGroup group =
+        view.isFlush() ? append(new WriteGroup(true)) : groupFor(view.changes(), replacedBytes);
+    group.add(view.changes(), replacedBytes, writer);
+  }
+
+  void addEvictions(Map<Key, Change> removals, long freedBytes) {
+    groupFor(removals, 0).addEvictions(removals, freedBytes);
+  }
+
+  private WriteGroup groupFor(Map<Key, Change> changes, long replacedBytes) {
+    return !groups.isEmpty() && groups.getLast().accepts(changes, replacedBytes)
+        ? groups.getLast()
+        : append(new WriteGroup(false));
+  }
+
+  private WriteGroup append(WriteGroup group) {
+    groups.add(group);
+    return group;
+  }
+
+  WriteGroup first() {
+    return groups.getFirst();
+  }
+
+  void removeFirst() {
+    groups.removeFirst();
+  }
+
+  /**
+   * Drops everything, since each group was evaluated on those before it. Writes get the failure,
+   * and commands that read a dropped change are told to try again.
+   *
+   * @param failure must mean "not applied". With DISKFULL, a read that only removed an expired key
+   *     is still answered
+   */
+  void fail(Reply failure) {
+    List<WriteGroup> dropped = List.copyOf(groups);
+    groups.clear();
+    List<Waiter> writers =
+        dropped.stream().flatMap(group -> group.writers().stream()).map(Writer::waiter).toList();
+    writers.forEach(writer -> writer.failIfWrote(failure));
+    String reason = "it depends on a write that was not applied";
+    dropped.forEach(group -> group.readers().forEach(reader -> reader.abandon(reason)));
+    boolean diskFull = failure instanceof Reply.Failure it && it.code() == ErrorCode.DISKFULL;
+    writers.forEach(diskFull ? Waiter::committed : writer -> writer.abandon(reason));
+  }
+
+  int groupCount() {
+    return groups.size();
+  }
+
+  /** The number of queued commands. */
+  int size() {
+    return (int) sum(WriteGroup::size);
+  }
+
+  long bytes() {
+    return sum(WriteGroup::bytes);
+  }
+
+  long evictedBytes() {
+    return sum(WriteGroup::evictedBytes);
+  }
+
+  private long sum(ToLongFunction<WriteGroup> measure) {
+    long sum = 0;
+    for (int i = 0; i < groups.size(); i++) {
+      sum += measure.applyAsLong(groups.get(i));
+    }
+    return sum;
+  }
+}
