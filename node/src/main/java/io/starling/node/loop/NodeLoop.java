@@ -259,6 +259,11 @@ public final class NodeLoop {
       bugs.run(() -> shard.tick(now));
     }
     bugs.run(() -> desk.tick(now));
+    bugs.run(
+        () ->
+            surroundings
+                .disk()
+                .maintainStores(place.loop(), place.loopCount(), now.monotonicNanos()));
     if (ticks % SNAPSHOT_TICKS == 0) {
       bugs.run(this::tell);
     }

@@ -15,6 +15,7 @@ import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.EntrySize;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
+import io.starling.storage.segment.StoreUnavailableException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,8 @@ final class WriteStream {
     return switch (error) {
       case BatchTooLargeException tooLarge ->
           Reply.failure(ErrorCode.ERR, String.valueOf(tooLarge.getMessage()));
+      case StoreUnavailableException unavailable ->
+          Reply.failure(ErrorCode.BUSY, String.valueOf(unavailable.getMessage()));
       case StoreFullException full ->
           Reply.failure(ErrorCode.DISKFULL, "no room: " + full.getMessage());
       case OutcomeUnknownException full ->

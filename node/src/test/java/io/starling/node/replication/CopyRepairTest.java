@@ -312,12 +312,12 @@ class CopyRepairTest {
   }
 
   @Test
-  void damageInTheRestOfABatchIsFoundByWhatTakesItAlong() {
+  void damageIsFoundBeforeAWriteOfItsKeyIsQueued() {
     write(primary, 3);
     group.nodes.stream().filter(node -> node != primary).forEach(group::cutOff);
     assertNull(primary.call(0, "MSET", "key-0", "a", "key-1", "b"));
     primary.store(0).damage("key-1");
-    assertNull(primary.call(0, "APPEND", "key-0", "x"));
+    assertNull(primary.call(0, "SET", "key-1", "x"));
     assertTrue(primary.replica(0).repair().isNeeded());
   }
 

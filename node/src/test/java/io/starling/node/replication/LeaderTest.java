@@ -94,6 +94,7 @@ class LeaderTest {
     ensemble.submit('a', "segment.flush");
     Told told = ensemble.submit('a', "GET k");
     ensemble.forge('b', 'a', new Appended(Ensemble.SEGMENT, epoch(), 1, true));
+    ensemble.settle();
     assertEquals("", told.toString());
     ensemble.forge('b', 'a', new Appended(Ensemble.SEGMENT, epoch(), 2, true));
     assertEquals("nil", told.toString());
