@@ -54,7 +54,7 @@ public final class Preallocation {
     }
   }
 
-  static void writeZeros(FileChannel file, long from, long to) throws IOException {
+  private static void writeZeros(FileChannel file, long from, long to) throws IOException {
     ByteBuffer zeros = ByteBuffer.allocate(ZEROS_BYTES);
     for (long at = from; at < to; ) {
       at += file.write(zeros.clear().limit((int) Math.min(ZEROS_BYTES, to - at)), at);

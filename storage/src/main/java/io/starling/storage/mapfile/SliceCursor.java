@@ -37,6 +37,11 @@ public final class SliceCursor implements StoredValue {
     return false;
   }
 
+  /** The fraction of the slice that the cursor has passed, 0 to 1. */
+  public double progress() {
+    return (double) Math.max(0, slot) / geometry.slots();
+  }
+
   /** The key of the entry. */
   public byte[] key() {
     return place.key();

@@ -1,5 +1,7 @@
 package io.starling.storage.segment;
 
+import net.openhft.posix.PosixAPI;
+
 /** What Chronicle Map needs of the process before its first map. */
 public final class ChronicleRuntime {
   private ChronicleRuntime() {}
@@ -11,5 +13,7 @@ public final class ChronicleRuntime {
   public static void prepare() {
     System.setProperty("chronicle.announcer.disable", "true");
     System.setProperty("chronicle.analytics.disable", "true");
+    // Loads the native library, if it can, before an event loop has to.
+    PosixAPI unused = PosixAPI.posix();
   }
 }

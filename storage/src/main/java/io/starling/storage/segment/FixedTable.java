@@ -1,6 +1,5 @@
 package io.starling.storage.segment;
 
-import com.dynatrace.hash4j.hashing.Hashing;
 import io.starling.storage.mapfile.EntryFinder;
 import io.starling.storage.mapfile.Findings;
 import io.starling.storage.mapfile.SliceCursor;
@@ -225,20 +224,6 @@ final class FixedTable {
   /** Before the first entry of a slice; good until the table changes. */
   SliceCursor cursor(int slice) {
     return SliceCursor.of((VanillaChronicleMap<?, ?, ?>) map, slice);
-  }
-
-  /**
-   * Copies an entry of another table, checksum included, unless its key is present. False if there
-   * is no room.
-   */
-  boolean copyIfAbsent(byte[] key, StoredValue source) {
-    long keyHash = Hashing.xxh64().hashBytesToLong(key);
-    if (finder.find(key, keyHash)) {
-      return true;
-    }
-    byte[] value = new byte[source.valueLength()];
-    source.read(0, value, 0, value.length);
-    return putLookedUp(key, keyHash, new HeapBytes().set(value), false);
   }
 
   /** Bytes that the entries take. */

@@ -40,12 +40,7 @@ final class MapFile {
           "no room on the disk for " + shape.fileBytes() + " bytes in " + path);
     }
     try {
-      byte[] head = files.heads().find(shape);
-      if (head == null) {
-        head = ChronicleHeader.of(builder(shape));
-        files.heads().note(shape, head);
-      }
-      FileHead.lay(unfinished, head);
+      FileHead.lay(unfinished, head(shape, files.heads()));
       return open(unfinished);
     } catch (IOException e) {
       StoreFullException refusal = CreateFailures.report(files.directory(), e);
@@ -54,6 +49,18 @@ final class MapFile {
       }
       throw refusal;
     }
+  }
+
+  /**
+   * The first page of an empty map. The first call in a process loads the library, which is slow.
+   */
+  static byte[] head(TableShape shape, MapHeads heads) throws IOException {
+    byte[] head = heads.find(shape);
+    if (head == null) {
+      head = ChronicleHeader.of(builder(shape));
+      heads.note(shape, head);
+    }
+    return head;
   }
 
   /** Gives a map that {@link #create} made its name, so that it is found from then on. */

@@ -2,6 +2,7 @@ package io.starling.storage.segment;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.starling.storage.mapfile.SliceCursor;
+import io.starling.storage.mapfile.StoredValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,8 @@ final class Resize {
 
   private final FixedTable source;
   private final PendingTable target;
+  private final HeapBytes copied = new HeapBytes();
+  private byte[] buffer = new byte[0];
   private int slice;
   private @Nullable SliceCursor cursor;
   private boolean sliceChanged;
@@ -70,7 +73,8 @@ final class Resize {
   /** The work that a put of this size owes, so that the copy ends before the source is full. */
   long workFor(long putBytes) {
     double fill = source.fill();
-    double remaining = fill * (1 - (double) slice / source.shape().slices());
+    double copiedSlices = slice + (cursor == null ? 0 : cursor.progress());
+    double remaining = fill * (1 - copiedSlices / source.shape().slices());
     double pace = fill < FILL_LIMIT ? remaining / (FILL_LIMIT - fill) : PACE_MAX;
     long averageBytes = source.takenBytes() / Math.max(1, source.entryCount());
     return (long)
@@ -111,7 +115,7 @@ final class Resize {
       if (cursor.next()) {
         byte[] key = cursor.key();
         credit -= key.length + cursor.valueLength() + ENTRY_WORK;
-        fits = into.copyIfAbsent(key, cursor);
+        fits = copyIfAbsent(key, cursor, into);
       } else {
         fits = !sliceChanged || copyMissed(into);
         credit -= SLICE_WORK;
@@ -128,8 +132,22 @@ final class Resize {
     SliceCursor again = source.cursor(slice);
     boolean fits = true;
     while (fits && again.next()) {
-      fits = into.copyIfAbsent(again.key(), again);
+      fits = copyIfAbsent(again.key(), again, into);
     }
     return fits;
+  }
+
+  /** Copies an entry as it is, checksum included. */
+  private boolean copyIfAbsent(byte[] key, StoredValue value, FixedTable into) {
+    long keyHash = Hashing.xxh64().hashBytesToLong(key);
+    if (into.find(key, keyHash) != null) {
+      return true;
+    }
+    int length = value.valueLength();
+    if (buffer.length < length) {
+      buffer = new byte[length];
+    }
+    value.read(0, buffer, 0, length);
+    return into.putLookedUp(key, keyHash, copied.set(buffer, 0, buffer, 0, length), false);
   }
 }

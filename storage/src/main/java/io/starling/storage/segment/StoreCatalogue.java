@@ -76,6 +76,8 @@ public final class StoreCatalogue implements AutoCloseable {
               space,
               hooks,
               SegmentFiles.nextGeneration(directory));
+      // Loads Chronicle Map here, not on the loop that creates the first store.
+      byte[] unused = MapFile.head(TableShape.ENTRIES, catalogue.heads);
       found.forEach((segment, files) -> catalogue.openOne(segment, files, stop));
       return catalogue;
     } catch (IOException e) {

@@ -36,6 +36,9 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
   private static final int GROWTH_PERCENT_MIN = 130;
   private static final int GROWTH_PERCENT_STEP = 3;
 
+  /** Parts start to grow early; with the usual step a large table would be growing all the time. */
+  private static final int PARTS_GROWTH_PERCENT_MIN = 150;
+
   /** To grow costs such a table more for its file than for its entries: it takes larger steps. */
   private static final int SMALL_BYTES_MAX = 192 << 10;
 
@@ -165,7 +168,8 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
     int steps = segment % GROWTH_STEPS;
     return capacityBytes() <= SMALL_BYTES_MAX
         ? SMALL_GROWTH_PERCENT_MIN + SMALL_GROWTH_PERCENT_STEP * steps
-        : GROWTH_PERCENT_MIN + GROWTH_PERCENT_STEP * steps;
+        : (holdsParts() && slices > 1 ? PARTS_GROWTH_PERCENT_MIN : GROWTH_PERCENT_MIN)
+            + GROWTH_PERCENT_STEP * steps;
   }
 
   /** Roughly the length of the file, never less. */
