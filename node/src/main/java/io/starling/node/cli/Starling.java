@@ -1,5 +1,6 @@
 package io.starling.node.cli;
 
+import io.starling.gossip.transport.DnsCache;
 import java.util.Locale;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
@@ -31,6 +32,7 @@ public final class Starling implements Runnable {
    * <p>Exit codes: what the command returns; 1 if it failed; 2 if the command line is wrong.
    */
   public static void main(String[] arguments) {
+    DnsCache.shorten();
     // Libraries build file names with String.format, which uses the digits of the default locale.
     Locale.setDefault(Locale.ROOT);
     // Chronicle Map reads these once, before the first map: no banner, and no message to its maker.

@@ -9,6 +9,7 @@ import io.starling.node.client.PortMode;
 import io.starling.node.client.limits.ClientParameters;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.Credentials;
+import io.starling.node.client.limits.DescriptorLimit;
 import io.starling.node.client.server.ConfigurationParameters;
 import io.starling.node.client.server.Parameter;
 import io.starling.node.client.server.ParameterTable;
@@ -40,7 +41,7 @@ final class ClientSettings {
     this.connections =
         new AtomicReference<>(
             ConnectionSettings.of(
-                settings.clients(),
+                DescriptorLimit.ofThisProcess().fit(settings.clients()),
                 password == null
                     ? Credentials.OPEN
                     : Credentials.ofPassword(password.getBytes(StandardCharsets.UTF_8)),

@@ -31,4 +31,16 @@ final class FailureMarkTest {
     assertFalse(new FailureMark(place, new NodeId(0, 0)).isThere());
     new FailureMark(place, node).remove();
   }
+
+  @Test
+  void aFailedStartIsNoDiskErrorAndHidesNone() {
+    FailureMark mark = new FailureMark(place, node);
+    mark.leaveForFailedStart();
+    assertTrue(mark.isThere());
+    assertFalse(mark.isDiskError());
+    mark.leave();
+    mark.leaveForFailedStart();
+    assertTrue(mark.isDiskError());
+    mark.remove();
+  }
 }
