@@ -3,7 +3,9 @@ package io.starling.gossip.transport;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLException;
 
 /**
@@ -11,27 +13,27 @@ import javax.net.ssl.SSLException;
  * Host names are not compared: who holds such a certificate is a node, and which one the handshake
  * proves.
  *
- * @param certificate the node's certificate chain, PEM
- * @param key its private key, PEM (PKCS#8, unencrypted)
- * @param authority the certificates of those who may sign nodes, PEM
+ * @param acceptorContext for accepted connections
+ * @param dialerContext for dialed connections
  */
-public record PeerTls(Path certificate, Path key, Path authority) {
+public record PeerTls(SslContext acceptorContext, SslContext dialerContext) {
   private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-  SslContext acceptorContext() throws SSLException {
-    return SslContextBuilder.forServer(certificate.toFile(), key.toFile())
-        .trustManager(authority.toFile())
-        .clientAuth(ClientAuth.REQUIRE)
-        .protocols(PROTOCOLS)
-        .build();
-  }
-
-  SslContext dialerContext() throws SSLException {
-    return SslContextBuilder.forClient()
-        .keyManager(certificate.toFile(), key.toFile())
-        .trustManager(authority.toFile())
-        .endpointIdentificationAlgorithm(null)
-        .protocols(PROTOCOLS)
-        .build();
+  /** Builds both contexts from a node's key and chain, and the authorities that may sign nodes. */
+  public static PeerTls of(
+      PrivateKey key, List<X509Certificate> chain, List<X509Certificate> authorities)
+      throws SSLException {
+    return new PeerTls(
+        SslContextBuilder.forServer(key, chain)
+            .trustManager(authorities)
+            .clientAuth(ClientAuth.REQUIRE)
+            .protocols(PROTOCOLS)
+            .build(),
+        SslContextBuilder.forClient()
+            .keyManager(key, chain)
+            .trustManager(authorities)
+            .endpointIdentificationAlgorithm(null)
+            .protocols(PROTOCOLS)
+            .build());
   }
 }

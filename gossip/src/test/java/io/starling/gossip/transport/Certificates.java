@@ -4,20 +4,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Key;
 import java.security.KeyStore;
-import java.security.cert.Certificate;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 
 /** Makes a node certificate with an authority of its own, by the keytool of the running JDK. */
-final class Certificates {
+record Certificates(PrivateKey key, X509Certificate node, X509Certificate authority) {
   private static final String PASSWORD = "changeit";
 
-  private Certificates() {}
-
-  static PeerTls make(Path directory) throws Exception {
+  static Certificates make(Path directory) throws Exception {
     Files.createDirectories(directory);
     Path store = directory.resolve("keys.p12");
     keytool(store, "-alias", "authority", "-dname", "CN=authority", "-ext", "bc:c");
@@ -26,29 +23,14 @@ final class Certificates {
     try (InputStream in = Files.newInputStream(store)) {
       keys.load(in, PASSWORD.toCharArray());
     }
-    Key key = keys.getKey("node", PASSWORD.toCharArray());
-    return new PeerTls(
-        pem(directory, "node.pem", "CERTIFICATE", keys.getCertificateChain("node")),
-        write(directory.resolve("node.key"), block("PRIVATE KEY", key.getEncoded())),
-        pem(directory, "authority.pem", "CERTIFICATE", keys.getCertificate("authority")));
+    return new Certificates(
+        (PrivateKey) keys.getKey("node", PASSWORD.toCharArray()),
+        (X509Certificate) keys.getCertificate("node"),
+        (X509Certificate) keys.getCertificate("authority"));
   }
 
-  private static Path pem(Path directory, String name, String type, Certificate... chain)
-      throws Exception {
-    StringBuilder text = new StringBuilder();
-    for (Certificate certificate : chain) {
-      text.append(block(type, certificate.getEncoded()));
-    }
-    return write(directory.resolve(name), text.toString());
-  }
-
-  private static String block(String type, byte[] content) {
-    String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(content);
-    return "-----BEGIN " + type + "-----\n" + body + "\n-----END " + type + "-----\n";
-  }
-
-  private static Path write(Path file, String text) throws IOException {
-    return Files.writeString(file, text);
+  PeerTls trusting(Certificates trusted) throws IOException {
+    return PeerTls.of(key, List.of(node, authority), List.of(trusted.authority()));
   }
 
   private static void keytool(Path store, String... arguments)

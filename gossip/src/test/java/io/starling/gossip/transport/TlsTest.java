@@ -20,13 +20,14 @@ class TlsTest {
 
   private static IoEventLoopGroup loops;
   private static PeerTls ours;
-  private static PeerTls foreign;
+  private static PeerTls intruder;
 
   @BeforeAll
   static void makeCertificates() throws Exception {
     loops = EventLoops.open("test-peer", 1);
-    ours = Certificates.make(directory.resolve("ours"));
-    foreign = Certificates.make(directory.resolve("foreign"));
+    Certificates own = Certificates.make(directory.resolve("ours"));
+    ours = own.trusting(own);
+    intruder = Certificates.make(directory.resolve("foreign")).trusting(own);
   }
 
   @AfterAll
@@ -48,7 +49,6 @@ class TlsTest {
 
   @Test
   void refusesACertificateOfAnotherAuthorityThoughTheSecretIsRight() throws Exception {
-    PeerTls intruder = new PeerTls(foreign.certificate(), foreign.key(), ours.authority());
     try (PeerNode a = open(1, intruder);
         PeerNode b = open(2, ours)) {
       assertFailsToConnect(a, b);
@@ -57,7 +57,6 @@ class TlsTest {
 
   @Test
   void doesNotTalkToAnAcceptorOfAnotherAuthority() throws Exception {
-    PeerTls intruder = new PeerTls(foreign.certificate(), foreign.key(), ours.authority());
     try (PeerNode a = open(1, ours);
         PeerNode b = open(2, intruder)) {
       assertFailsToConnect(a, b);

@@ -1,8 +1,6 @@
 package io.starling.node.process;
 
-import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.starling.node.client.ClientListener;
 import io.starling.node.client.ClientPorts;
 import io.starling.node.client.PortMode;
@@ -17,10 +15,8 @@ import io.starling.node.cluster.ClusterFacts;
 import io.starling.node.room.NodeRoom;
 import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
-import io.starling.node.settings.TlsFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -60,10 +56,8 @@ final class ClientSettings {
     return new ParameterTable(rows);
   }
 
-  void bind(ClientPorts ports) throws IOException {
+  void bind(ClientPorts ports, @Nullable SslContext tls) throws IOException {
     NetworkSettings network = settings.network();
-    TlsFiles files = settings.security().clientTls();
-    SslContext tls = files == null ? null : serverTls(files);
     bind(ports, PortMode.PLAIN, network.port(), tls);
     bind(ports, PortMode.CLUSTER, network.clusterPort(), tls);
   }
@@ -71,15 +65,5 @@ final class ClientSettings {
   private void bind(ClientPorts ports, PortMode mode, int port, @Nullable SslContext tls)
       throws IOException {
     int unused = ports.bind(new ClientListener(mode, settings.network().bind(), port, tls));
-  }
-
-  private static SslContext serverTls(TlsFiles files) throws IOException {
-    SslContextBuilder builder =
-        SslContextBuilder.forServer(files.certificate().toFile(), files.key().toFile());
-    Path authorities = files.authorities();
-    if (authorities != null) {
-      builder.trustManager(authorities.toFile()).clientAuth(ClientAuth.REQUIRE);
-    }
-    return builder.build();
   }
 }

@@ -29,6 +29,7 @@ import io.starling.node.room.MemoryLimit;
 import io.starling.node.room.NodeRoom;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.shard.Shard.LoopPlace;
+import io.starling.node.tls.NodeTls;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -64,11 +65,12 @@ public final class Node implements RunningNode {
   private final ControlPlane plane;
   private final ClientPorts clients;
   private final AdminServer admin;
+  private final NodeTls tls;
   private volatile boolean failed;
 
   private Node(NodeSettings given, EarlyAdminPort adminPort)
       throws StartRefusedException, IOException, InterruptedException {
-    TlsCheck.require(given.security(), Instant.now());
+    this.tls = new NodeTls(given.security(), !given.network().seeds().isEmpty(), Instant.now());
     OwnHostName.requireResolvable();
     this.room =
         new NodeRoom(
@@ -78,9 +80,11 @@ public final class Node implements RunningNode {
     this.eventLoops = Threads.loops(given.process());
     this.metrics = new NodeMetrics(eventLoops);
     this.admin = adminPort.require();
+    tls.watch();
     admin.starting("looking for the cluster");
     ClusterEntry entry =
-        ClusterEntry.enter(given, disk, eventLoops, WireSettings.peers(given), admin::starting);
+        ClusterEntry.enter(
+            given, disk, eventLoops, WireSettings.peers(given, tls), admin::starting);
     admin.starting("opening segments");
     this.transport = entry.transport();
     this.facts = entry.facts();
@@ -117,6 +121,7 @@ public final class Node implements RunningNode {
     NodeFacts served = new NodeFacts(disk.nodeId(), picture, room, loops);
     NodeGauges.register(metrics, picture, served);
     plane.registerGauges();
+    metrics.gauges("tls.certificate.expiry.seconds", "port", tls::expirySeconds);
     ClientSettings clientSettings = new ClientSettings(settings, facts, room);
     this.clients =
         new ClientPorts(
@@ -222,7 +227,7 @@ public final class Node implements RunningNode {
               entry.founding().welcome();
             });
     plane.start(entry.knownPeers());
-    clientSettings.bind(clients);
+    clientSettings.bind(clients, tls.forClients().orElse(null));
     LOG.info(
         "node {} of cluster {} serves port {} and cluster port {}",
         disk.nodeId(),
@@ -250,6 +255,7 @@ public final class Node implements RunningNode {
     clients.drainWithin(Duration.ofNanos(deadline - System.nanoTime()));
     plane.stop();
     admin.close();
+    tls.close();
     clients.close();
     loops.all().forEach(loop -> Turn.in(loop::run, loop::stop).awaitAtMost(TURN_MILLIS_MAX));
     membership.close();

@@ -3,7 +3,6 @@ package io.starling.node.process;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.gossip.transport.PeerSettings;
-import io.starling.gossip.transport.PeerTls;
 import io.starling.gossip.transport.SharedSecret;
 import io.starling.node.disk.DiskSettings;
 import io.starling.node.lease.LeaseSettings;
@@ -14,12 +13,10 @@ import io.starling.node.settings.AuditIntervals;
 import io.starling.node.settings.DurabilitySettings.Durability;
 import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
-import io.starling.node.settings.TlsFiles;
+import io.starling.node.tls.NodeTls;
 import io.starling.storage.id.NodeId;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /** What an operator said, in the terms of the parts that it concerns. */
 final class WireSettings {
@@ -29,7 +26,7 @@ final class WireSettings {
     return network.seeds().stream().map(seed -> new PeerAddress(seed.host(), seed.port())).toList();
   }
 
-  static PeerSettings peers(NodeSettings settings) {
+  static PeerSettings peers(NodeSettings settings, NodeTls tls) {
     NetworkSettings network = settings.network();
     String secret = settings.security().secret();
     PeerSettings peers =
@@ -37,12 +34,7 @@ final class WireSettings {
             new PeerAddress(network.bind().getHostAddress(), network.peerPort()),
             new PeerAddress(network.advertise(), network.advertisedPorts().peerPort()),
             secret == null ? SharedSecret.none() : SharedSecret.of(secret));
-    TlsFiles tls = settings.security().peerTls();
-    if (tls == null) {
-      return peers;
-    }
-    Path authorities = Objects.requireNonNull(tls.authorities(), "checked with the settings");
-    return peers.withTls(new PeerTls(tls.certificate(), tls.key(), authorities));
+    return tls.forPeers().map(peers::withTls).orElse(peers);
   }
 
   static DiskSettings disk(NodeSettings settings) {

@@ -106,7 +106,7 @@ public enum Setting {
       "FILE",
       "",
       "Certificate chain (PEM): both client ports then speak TLS only."),
-  TLS_KEY(Group.SECURITY, "tls-key", "FILE", "", "Private key (PEM, PKCS#8) of tls-cert."),
+  TLS_KEY(Group.SECURITY, "tls-key", "FILE", "", "Private key (PEM, unencrypted) of tls-cert."),
   TLS_CLIENT_CA(
       Group.SECURITY,
       "tls-client-ca",
@@ -120,7 +120,11 @@ public enum Setting {
       "",
       "Certificate chain (PEM) for mutual TLS between nodes."),
   PEER_TLS_KEY(
-      Group.SECURITY, "peer-tls-key", "FILE", "", "Private key (PEM, PKCS#8) of peer-tls-cert."),
+      Group.SECURITY,
+      "peer-tls-key",
+      "FILE",
+      "",
+      "Private key (PEM, unencrypted) of peer-tls-cert."),
   PEER_TLS_CA(
       Group.SECURITY,
       "peer-tls-ca",

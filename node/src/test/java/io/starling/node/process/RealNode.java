@@ -85,7 +85,7 @@ final class RealNode implements AutoCloseable {
     return new RealNode(settings, Node.start(settings));
   }
 
-  private static synchronized int freePort() {
+  static synchronized int freePort() {
     for (int tried = 0; tried < PORTS; tried++) {
       int port = LOWEST_PORT + nextPort;
       nextPort = (nextPort + 1) % PORTS;
@@ -147,13 +147,12 @@ final class RealNode implements AutoCloseable {
     return await(action, () -> client.act(action, parameters, null), wanted);
   }
 
-  private interface Look<T> {
+  interface Look<T> {
     T take() throws IOException, InterruptedException;
   }
 
   /** Looks again and again; a look that fails, because the machine is busy, is one of them. */
-  private static <T> T await(String what, Look<T> look, Predicate<T> wanted)
-      throws InterruptedException {
+  static <T> T await(String what, Look<T> look, Predicate<T> wanted) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     Object last = "nothing was seen";
     while (System.nanoTime() - deadline < 0) {

@@ -6,8 +6,10 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,13 +29,22 @@ final class TestCertificates {
 
   TestCertificates(Path directory)
       throws IOException, GeneralSecurityException, InterruptedException {
+    this(directory, "EC", "serverAuth,clientAuth");
+  }
+
+  TestCertificates(Path directory, String algorithm, String usages)
+      throws IOException, GeneralSecurityException, InterruptedException {
     this.directory = directory;
     this.store = directory.resolve("keys.p12");
-    keytool(store, "-alias", AUTHORITY, "-dname", "CN=authority", "-ext", "bc:c");
+    keytool(store, "-alias", AUTHORITY, "-keyalg", "EC", "-dname", "CN=authority", "-ext", "bc:c");
     keytool(
         store,
         "-alias",
         SIGNED,
+        "-keyalg",
+        algorithm,
+        "-ext",
+        "eku=" + usages,
         "-dname",
         "CN=node",
         "-ext",
@@ -53,8 +64,6 @@ final class TestCertificates {
                 Stream.of(
                     keytool,
                     "-genkeypair",
-                    "-keyalg",
-                    "EC",
                     "-storetype",
                     STORE_TYPE,
                     "-keystore",
@@ -85,6 +94,17 @@ final class TestCertificates {
   /** File with its private key. */
   String key() throws IOException, GeneralSecurityException {
     return write("signed.key", block("PRIVATE KEY", keys.getKey(SIGNED, PASSWORD).getEncoded()));
+  }
+
+  /** File with its private key as PKCS#1 (RSA) or SEC1 (EC): the last field of the PKCS#8 form. */
+  String traditionalKey() throws IOException, GeneralSecurityException {
+    Key key = keys.getKey(SIGNED, PASSWORD);
+    byte[] der = key.getEncoded();
+    int headerBytes = key.getAlgorithm().equals("RSA") ? 26 : 25;
+    return write(
+        "traditional.key",
+        block(
+            key.getAlgorithm() + " PRIVATE KEY", Arrays.copyOfRange(der, headerBytes, der.length)));
   }
 
   /** File with the certificate of the authority. */

@@ -3,13 +3,16 @@ package io.starling.node.process;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.settings.Setting;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
@@ -124,5 +127,49 @@ class TlsTest {
       }
       third.await(report -> report.nodes().stream().allMatch(node -> node.keys() == 20));
     }
+  }
+
+  @Test
+  @Timeout(120)
+  void usesReplacedFilesForNewConnectionsAndKeepsOpenOnes() throws Exception {
+    String pem = install(ours);
+    Map<Setting, String> flags =
+        Map.of(
+            Setting.REPLICAS,
+            "1",
+            Setting.TLS_CERT,
+            pem,
+            Setting.TLS_KEY,
+            pem,
+            Setting.PEER_TLS_CERT,
+            pem,
+            Setting.PEER_TLS_KEY,
+            pem,
+            Setting.PEER_TLS_CA,
+            pem);
+    try (RealNode first = RealNode.found(data.resolve("1"), flags);
+        Jedis open = connect(first.port(), ours.trusting())) {
+      assertEquals("PONG", open.ping());
+      assertEquals(pem, install(foreign));
+      // The second node knows only the new authority, so it joins only after a reload.
+      try (RealNode second = first.join(data.resolve("2"), flags);
+          Jedis fresh = connect(first.port(), foreign.trusting())) {
+        second.awaitReady(2);
+        assertEquals("PONG", fresh.ping());
+        assertEquals("PONG", open.ping());
+        assertTrue(
+            first
+                .page("/metrics")
+                .contains("starling_tls_certificate_expiry_seconds{port=\"peer\"}"));
+      }
+    }
+  }
+
+  private String install(TestCertificates certificates) throws Exception {
+    return Files.writeString(
+            data.resolve("tls.pem"),
+            Files.readString(Path.of(certificates.certificate()))
+                + Files.readString(Path.of(certificates.key())))
+        .toString();
   }
 }
