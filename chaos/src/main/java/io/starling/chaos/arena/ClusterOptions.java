@@ -6,6 +6,7 @@ import io.starling.chaos.workload.Connecting.Recovery;
 import io.starling.chaos.workload.Promise;
 import io.starling.chaos.workload.WorkloadSettings;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,6 +154,9 @@ public final class ClusterOptions {
       requireOneOf("--durability", durability, EVERY_SECOND, "sync");
       requireOneOf("--write-level", writeLevel, QUORUM, "one", "all");
       WorkloadSettings unused = load();
+      if (formerJar != null && !Files.isRegularFile(formerJar)) {
+        throw new IllegalArgumentException("--upgrade-from: no such file: " + formerJar);
+      }
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(
           spec.commandLine(), "There can be no such run: " + wrong.getMessage(), wrong);
@@ -244,7 +248,7 @@ public final class ClusterOptions {
   }
 
   /** What nodes are started with the first time, if it is another program. */
-  Optional<Path> formerJar() {
+  public Optional<Path> formerJar() {
     return Optional.ofNullable(formerJar);
   }
 

@@ -22,6 +22,8 @@ public final class StarlingNode implements ServerUnderTest {
   private final Place place;
   private final List<String> seeds;
   private final boolean founder;
+  private boolean rollsBack;
+  private boolean upgraded;
 
   /**
    * What is run.
@@ -163,7 +165,8 @@ public final class StarlingNode implements ServerUnderTest {
     List<String> command = new ArrayList<>();
     command.add(program.java().toString());
     command.addAll(program.jvmOptions());
-    command.addAll(firstStart ? program.former() : program.entry());
+    upgraded = !firstStart && !(rollsBack && upgraded);
+    command.addAll(upgraded ? program.entry() : program.former());
     command.addAll(List.of("node", "--data", data.toString()));
     command.addAll(List.of("--bind", place.host()));
     command.addAll(List.of("--port", Integer.toString(place.clients().port())));
@@ -204,6 +207,11 @@ public final class StarlingNode implements ServerUnderTest {
   @Override
   public List<Address> allPorts() {
     return List.of(place.clients(), place.clusterClients(), place.peers(), place.admin());
+  }
+
+  /** From now on, a start that follows an upgrade runs the former program again. */
+  public void alternatePrograms() {
+    rollsBack = true;
   }
 
   /** Where it listens for operators. */

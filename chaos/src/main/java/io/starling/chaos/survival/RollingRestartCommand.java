@@ -1,9 +1,13 @@
 package io.starling.chaos.survival;
 
+import io.starling.chaos.arena.Arena;
 import io.starling.chaos.arena.ClusterOptions;
 import io.starling.chaos.arena.ReportOption;
 import io.starling.chaos.faults.PlannedFault;
+import io.starling.chaos.process.ServerProcess;
+import io.starling.chaos.process.StarlingNode;
 import io.starling.chaos.workload.Connecting.Recovery;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,6 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code starling rolling-restart}. */
@@ -39,15 +44,38 @@ final class RollingRestartCommand implements Callable<Integer> {
       description = "How often each node is restarted. Default: ${DEFAULT-VALUE}.")
   private int rounds = 1;
 
+  @Option(
+      names = "--rollback",
+      description =
+          "With --upgrade-from: after each round of upgrades, restart every node with the old jar again.")
+  private boolean rollback;
+
   @Override
   public Integer call() throws Exception {
     cluster.check(spec, rounds);
-    List<PlannedFault> plan = PlannedFault.rollingRestart(cluster.nodes(), rounds);
+    if (rollback && (cluster.formerJar().isEmpty() || server.redis().isPresent())) {
+      throw new ParameterException(
+          spec.commandLine(), "--rollback needs --upgrade-from and Starling nodes.");
+    }
+    List<PlannedFault> plan =
+        PlannedFault.rollingRestart(cluster.nodes(), rollback ? 2 * rounds : rounds);
     SurvivalReport result =
         new Acceptance(cluster, server, Recovery.BY_CLIENT, report.progress(spec))
-            .run(plan, /* seed= */ 1, TIME_MAX)
+            .run(
+                plan.stream().map(PlannedFault::scenario).toList(),
+                (arena, run) -> restart(plan, arena, run.get()))
             .withoutErrors()
             .withAllOf(plan.size());
     return report.print(spec, result);
+  }
+
+  private SurvivalReport restart(List<PlannedFault> plan, Arena arena, SurvivalRun run)
+      throws IOException, InterruptedException {
+    for (ServerProcess process : arena.cluster().processes()) {
+      if (rollback && process.server() instanceof StarlingNode node) {
+        node.alternatePrograms();
+      }
+    }
+    return run.run(plan, cluster.load().withSeed(1), TIME_MAX);
   }
 }

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class StarlingNodeTest {
@@ -29,6 +30,26 @@ final class StarlingNodeTest {
     assertTrue(node.command(/* firstStart= */ true).containsAll(former));
     assertTrue(node.command(/* firstStart= */ false).containsAll(current));
     assertFalse(node.command(/* firstStart= */ false).contains("former.jar"));
+  }
+
+  @Test
+  void isRolledBackByEverySecondRestartIfAsked() {
+    StarlingNode.Program program =
+        new StarlingNode.Program(
+            Path.of("java"),
+            List.of("new"),
+            List.of(),
+            null,
+            List.of(),
+            List.of("old"),
+            /* ownSessions= */ true);
+    StarlingNode node =
+        (StarlingNode)
+            StarlingNode.servers(program, List.of("127.0.0.1"), Path.of("data")).getFirst();
+    node.alternatePrograms();
+    assertEquals(
+        List.of("old", "new", "old", "new"),
+        Stream.of(true, false, false, false).map(first -> node.command(first).get(1)).toList());
   }
 
   @Test
