@@ -16,6 +16,7 @@ import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.client.keys.RedirectingRouting;
+import io.starling.node.client.keys.ScanCoverage;
 import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.client.limits.AcceptThrottle;
 import io.starling.node.client.limits.ConnectionSettings;
@@ -65,6 +66,7 @@ public final class ClientPorts implements AutoCloseable {
   private final AcceptThrottle accepts;
   private final List<Channel> listening = new ArrayList<>();
   private final Future<?> timeoutWatch;
+  private final Future<?> roleWatch;
 
   /**
    * Ports that are not bound yet.
@@ -82,8 +84,11 @@ public final class ClientPorts implements AutoCloseable {
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
     this.statistics = new ClientStatistics(node.metrics());
     InfoReport info = new InfoReport(node.facts(), statistics);
+    ScanCoverage scans =
+        new ScanCoverage(
+            node.cluster(), node.router(), node.clusterPort().scanWindow(), System::nanoTime);
     for (PortMode mode : PortMode.values()) {
-      CommandDispatch dispatch = dispatch(mode, node, info, random);
+      CommandDispatch dispatch = dispatch(mode, node, info, scans, random);
       ports.put(
           mode,
           new ClientPort(
@@ -97,6 +102,7 @@ public final class ClientPorts implements AutoCloseable {
               System::nanoTime));
     }
     timeoutWatch = loops.next().scheduleWithFixedDelay(this::watchTimeouts, 1, 1, TimeUnit.SECONDS);
+    roleWatch = loops.next().scheduleWithFixedDelay(scans::sample, 1, 1, TimeUnit.SECONDS);
   }
 
   /** Unlike one that is executed, a task that is scheduled does not get into tasks under way. */
@@ -106,12 +112,12 @@ public final class ClientPorts implements AutoCloseable {
   }
 
   private static CommandDispatch dispatch(
-      PortMode mode, ServedNode node, InfoReport info, RandomGenerator random) {
+      PortMode mode, ServedNode node, InfoReport info, ScanCoverage scans, RandomGenerator random) {
     ClusterView view = node.cluster();
     KeyRouting keys =
         switch (mode) {
           case PLAIN -> new AnyKeyRouting(node.router(), view.layout());
-          case CLUSTER -> new RedirectingRouting(node.router(), view);
+          case CLUSTER -> new RedirectingRouting(node.router(), view, scans);
         };
     WholeKeyspace keyspace = new WholeKeyspace(node.router(), view.layout(), keys, random);
     Map<String, ConnectionCommand> commands = new HashMap<>();
@@ -119,7 +125,7 @@ public final class ClientPorts implements AutoCloseable {
     commands.putAll(ClientCommands.all());
     commands.putAll(new ServerCommands(mode, info, node, InstantSource.system()).all());
     Map<String, ConnectionCommand> ofCluster =
-        new HashMap<>(new ClusterCommands(view, keyspace).all());
+        new HashMap<>(new ClusterCommands(view, keyspace, node.clusterPort()).all());
     if (mode == PortMode.PLAIN) {
       // StackExchange.Redis takes who answers CLUSTER NODES for a cluster, and leaves this port.
       ofCluster.replaceAll((name, command) -> answering((connection, arguments) -> NO_CLUSTER));
@@ -215,6 +221,7 @@ public final class ClientPorts implements AutoCloseable {
   @Override
   public void close() {
     timeoutWatch.cancel(false);
+    roleWatch.cancel(false);
     stopListening();
     for (ClientConnection connection : directory.all()) {
       connection.kill("the node is closing");

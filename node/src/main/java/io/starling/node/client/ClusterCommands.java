@@ -10,6 +10,7 @@ import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.command.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.settings.ClusterPortSettings;
 import io.starling.storage.id.HashSlot;
 import java.util.List;
 import java.util.Map;
@@ -17,12 +18,21 @@ import java.util.OptionalLong;
 
 /** CLUSTER and its subcommands, READONLY, READWRITE and ASKING. */
 final class ClusterCommands {
+  /**
+   * Client libraries that keep one role per address. Every node is both a primary and a replica, so
+   * with replica reads ioredis is redirected endlessly and node-redis cannot connect. A framework
+   * may add a suffix to the name.
+   */
+  private static final List<String> SINGLE_ROLE_LIBRARIES = List.of("ioredis", "node-redis");
+
   private final ClusterView view;
   private final WholeKeyspace keyspace;
+  private final ClusterPortSettings settings;
 
-  ClusterCommands(ClusterView view, WholeKeyspace keyspace) {
+  ClusterCommands(ClusterView view, WholeKeyspace keyspace, ClusterPortSettings settings) {
     this.view = view;
     this.keyspace = keyspace;
+    this.settings = settings;
   }
 
   Map<String, ConnectionCommand> all() {
@@ -30,14 +40,15 @@ final class ClusterCommands {
         Map.entry(
             "cluster|info", answering((connection, arguments) -> ClusterTopology.of(view).info())),
         Map.entry(
-            "cluster|nodes",
-            answering((connection, arguments) -> ClusterTopology.of(view).nodes())),
+            "cluster|nodes", answering((connection, arguments) -> topologyFor(connection).nodes())),
         Map.entry(
             "cluster|slots",
-            answering((connection, arguments) -> ClusterTopology.of(view).slots())),
+            answering(
+                (connection, arguments) ->
+                    topologyFor(connection).slots(listsReplicas(connection.session())))),
         Map.entry(
             "cluster|shards",
-            answering((connection, arguments) -> ClusterTopology.of(view).shards())),
+            answering((connection, arguments) -> topologyFor(connection).shards(settings.tls()))),
         Map.entry(
             "cluster|myid",
             answering((connection, arguments) -> Reply.Bulk.of(ClusterNode.redisId(view.self())))),
@@ -49,6 +60,19 @@ final class ClusterCommands {
         Map.entry("readonly", answering((connection, arguments) -> readOnly(connection, true))),
         Map.entry("readwrite", answering((connection, arguments) -> readOnly(connection, false))),
         Map.entry("asking", answering((connection, arguments) -> ask(connection))));
+  }
+
+  private ClusterTopology topologyFor(ClientConnection connection) {
+    connection.session().scanState().activeAt(System.nanoTime());
+    return ClusterTopology.of(view);
+  }
+
+  private boolean listsReplicas(Session session) {
+    return switch (settings.replicas()) {
+      case ALWAYS -> true;
+      case NEVER -> false;
+      case AUTO -> SINGLE_ROLE_LIBRARIES.stream().noneMatch(session.libraryName()::startsWith);
+    };
   }
 
   private void countKeysInSlot(

@@ -88,7 +88,7 @@ final class CommandDispatch {
         // Nothing overtakes a FLUSHALL on the way to a segment, nor is overtaken by it.
         connection.holdUntilAnswered();
         connection.whenAllBeforeAreAnswered(
-            () -> keyspace.submit(command, arguments, session.levels(), reply));
+            () -> keyspace.submit(command, arguments, session, reply));
       }
       case Evaluation.ByConnection byConnection -> {
         ConnectionCommand evaluator = connectionCommands.get(command.name());

@@ -1,6 +1,7 @@
 package io.starling.node.client;
 
 import io.starling.node.client.keys.Caller;
+import io.starling.node.client.keys.ScanState;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.resp.RespVersion;
@@ -23,6 +24,7 @@ final class Session implements Caller {
   private final boolean trusted;
   private final CoAccess coAccess;
   private final long connection;
+  private final ScanState scanState = new ScanState(System.nanoTime());
 
   private boolean authenticated;
   private RespVersion version = RespVersion.RESP2;
@@ -189,6 +191,11 @@ final class Session implements Caller {
 
   void rename(String chosen) {
     name = chosen;
+  }
+
+  @Override
+  public ScanState scanState() {
+    return scanState;
   }
 
   String libraryName() {

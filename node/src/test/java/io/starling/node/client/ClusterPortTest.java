@@ -1,13 +1,18 @@
 package io.starling.node.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.client.cluster.SegmentPlacement;
 import io.starling.node.routing.Levels.Detour;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.ReadShare;
+import io.starling.node.settings.ClusterPortSettings;
+import io.starling.node.settings.ClusterPortSettings.ReplicaListing;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -219,6 +224,56 @@ class ClusterPortTest {
       client.exchange("ASKING\r\nSET foo 1\r\nSET bar 1\r\n", "+OK\r\n+OK\r\n+OK\r\n");
       client.exchange("DBSIZE\r\n", ":1\r\n");
       client.exchange("KEYS *\r\n", "*1\r\n$3\r\nbar\r\n");
+    }
+  }
+
+  @Test
+  void flushesTheSegmentsOfOtherPrimariesToo() throws IOException {
+    try (RawClient client = port.connect(PortMode.CLUSTER);
+        RawClient plain = port.connect(PortMode.PLAIN)) {
+      plain.exchange("MSET foo 1 bar 1\r\n", "+OK\r\n");
+      client.exchange("FLUSHALL\r\n", "+OK\r\n");
+      plain.exchange("DBSIZE\r\n", ":0\r\n");
+    }
+  }
+
+  @Test
+  void hidesReplicasFromLibrariesThatKeepOneRolePerNode() throws IOException {
+    assertFalse(listsReplicas(ReplicaListing.AUTO, "ioredis"));
+    assertFalse(listsReplicas(ReplicaListing.AUTO, "node-redis(framework)"));
+    assertTrue(listsReplicas(ReplicaListing.AUTO, "redis-py"));
+    assertTrue(listsReplicas(ReplicaListing.ALWAYS, "ioredis"));
+    assertFalse(listsReplicas(ReplicaListing.NEVER, "redis-py"));
+  }
+
+  @Test
+  void reportsTheTlsPortOnlyWithTls() throws IOException {
+    String request = "CLUSTER SHARDS\r\n";
+    String encrypted = replies(ReplicaListing.AUTO, /* tls= */ true, request);
+    assertTrue(encrypted.contains("\ntls-port\r\n:7002"));
+    assertTrue(encrypted.contains("\nport\r\n:7002"));
+    assertFalse(replies(ReplicaListing.AUTO, /* tls= */ false, request).contains("tls-port"));
+  }
+
+  /** The third node leads nothing, so it can appear only as a replica. */
+  private boolean listsReplicas(ReplicaListing listing, String library) throws IOException {
+    String slots =
+        replies(
+            listing,
+            /* tls= */ false,
+            "CLIENT SETINFO LIB-NAME " + library + "\r\nCLUSTER SLOTS\r\n");
+    assertTrue(slots.contains(":7002"), slots);
+    return slots.contains(":7003");
+  }
+
+  private String replies(ReplicaListing listing, boolean tls, String requests) throws IOException {
+    try (TestPort other = new TestPort(new ClusterPortSettings(listing, Duration.ZERO, tls));
+        RawClient client = other.connect(PortMode.CLUSTER)) {
+      other.node.nodes = port.node.nodes;
+      other.node.placements = port.node.placements;
+      client.send(requests);
+      client.closeOutput();
+      return client.readToEnd();
     }
   }
 

@@ -35,18 +35,16 @@ final class TestPort implements AutoCloseable {
 
   final NodeMetrics metrics = new NodeMetrics(loops);
 
+  /** Without a scan window, whose own requests would mix with those of the test. */
   TestPort() {
+    this(new ClusterPortSettings(ClusterPortSettings.ReplicaListing.AUTO, Duration.ZERO, false));
+  }
+
+  TestPort(ClusterPortSettings clusterPort) {
     ParameterTable parameters = new ParameterTable(ClientParameters.of(settings));
     ports =
         new ClientPorts(
-            new ServedNode(
-                node,
-                node,
-                node,
-                parameters,
-                metrics,
-                new ClusterPortSettings(
-                    ClusterPortSettings.ReplicaListing.AUTO, Duration.ofMinutes(5), false)),
+            new ServedNode(node, node, node, parameters, metrics, clusterPort),
             loops,
             settings::get,
             new Random(7));

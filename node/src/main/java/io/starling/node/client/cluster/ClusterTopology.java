@@ -44,8 +44,10 @@ public final class ClusterTopology {
    * Reply of CLUSTER SLOTS: a row a range, its primary first. redis-py and node-redis take a node
    * for what it is in the first row that names it, and send FLUSHALL, DBSIZE or SCAN only to those
    * that they take for primaries. So each primary has a first row, of one slot, to itself.
+   *
+   * @param withReplicas whether the other members follow the primary
    */
-  public Reply slots() {
+  public Reply slots(boolean withReplicas) {
     if (isCutOff()) {
       return CUT_OFF;
     }
@@ -60,7 +62,9 @@ public final class ClusterTopology {
         first++;
       }
       if (first <= range.last()) {
-        rows.add(slotsRow(first, range.last(), primaryFirst(range.placement())));
+        SegmentPlacement placement = range.placement();
+        List<NodeId> listed = withReplicas ? primaryFirst(placement) : List.of(contact(placement));
+        rows.add(slotsRow(first, range.last(), listed));
       }
     }
     introductions.addAll(rows);
@@ -116,8 +120,10 @@ public final class ClusterTopology {
   /**
    * Reply of CLUSTER SHARDS: for each node the slots it is primary of, and who backs all of them
    * up.
+   *
+   * @param tls whether the port is also reported as {@code tls-port}
    */
-  public Reply shards() {
+  public Reply shards(boolean tls) {
     if (isCutOff()) {
       return CUT_OFF;
     }
@@ -129,8 +135,8 @@ public final class ClusterTopology {
         bounds.add(Reply.number(range.last()));
       }
       List<Reply> members = new ArrayList<>();
-      members.add(shardsNode(node, "master"));
-      backupsOf(node.id()).forEach(backup -> members.add(shardsNode(backup, "replica")));
+      members.add(shardsNode(node, "master", tls));
+      backupsOf(node.id()).forEach(backup -> members.add(shardsNode(backup, "replica", tls)));
       shards.add(
           new Reply.Pairs(
               List.of(
@@ -168,23 +174,29 @@ public final class ClusterTopology {
         .toList();
   }
 
-  private static Reply shardsNode(ClusterNode node, String role) {
-    return new Reply.Pairs(
-        List.of(
-            Reply.Bulk.of("id"),
-            Reply.Bulk.of(node.redisId()),
-            Reply.Bulk.of("port"),
-            Reply.number(node.ports().cluster()),
-            Reply.Bulk.of("ip"),
-            Reply.Bulk.of(node.host()),
-            Reply.Bulk.of("endpoint"),
-            Reply.Bulk.of(node.host()),
-            Reply.Bulk.of("role"),
-            Reply.Bulk.of(role),
-            Reply.Bulk.of("replication-offset"),
-            Reply.number(0),
-            Reply.Bulk.of("health"),
-            Reply.Bulk.of(node.health().inShards())));
+  private static Reply shardsNode(ClusterNode node, String role, boolean tls) {
+    List<Reply> fields =
+        new ArrayList<>(
+            List.of(
+                Reply.Bulk.of("id"),
+                Reply.Bulk.of(node.redisId()),
+                Reply.Bulk.of("port"),
+                Reply.number(node.ports().cluster()),
+                Reply.Bulk.of("ip"),
+                Reply.Bulk.of(node.host()),
+                Reply.Bulk.of("endpoint"),
+                Reply.Bulk.of(node.host()),
+                Reply.Bulk.of("role"),
+                Reply.Bulk.of(role),
+                Reply.Bulk.of("replication-offset"),
+                Reply.number(0),
+                Reply.Bulk.of("health"),
+                Reply.Bulk.of(node.health().inShards())));
+    if (tls) {
+      fields.add(Reply.Bulk.of("tls-port"));
+      fields.add(Reply.number(node.ports().cluster()));
+    }
+    return new Reply.Pairs(fields);
   }
 
   /** Reply of CLUSTER NODES: a line a node. */

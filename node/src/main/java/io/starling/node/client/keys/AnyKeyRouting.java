@@ -11,6 +11,7 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.SegmentLayout;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
 /** The plain port: any node answers for any key. */
@@ -74,5 +75,10 @@ public final class AnyKeyRouting implements KeyRouting {
   @Override
   public boolean covers(int segment) {
     return true;
+  }
+
+  @Override
+  public IntPredicate scannedSegments(Caller caller, boolean first) {
+    return this::covers;
   }
 }

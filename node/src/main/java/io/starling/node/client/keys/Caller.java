@@ -21,6 +21,9 @@ public interface Caller {
   /** Whether it sent ASKING just before; true once for each ASKING. */
   boolean takeAsking();
 
+  /** Its state for SCAN on the cluster port. */
+  ScanState scanState();
+
   /** A command of it, or a part of one, is for this segment: the next after the one before. */
   void accesses(int segment);
 }

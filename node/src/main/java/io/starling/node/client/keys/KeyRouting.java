@@ -4,6 +4,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.Evaluation.BySegment;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** Takes commands on keys to the segments that hold them. */
 public interface KeyRouting {
@@ -16,6 +17,9 @@ public interface KeyRouting {
    */
   void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply);
 
-  /** Whether commands about all keys, such as SCAN, speak of this segment too. */
+  /** Whether KEYS, DBSIZE and RANDOMKEY include this segment. */
   boolean covers(int segment);
+
+  /** The segments that one SCAN call includes; {@code first} if its cursor is zero. */
+  IntPredicate scannedSegments(Caller caller, boolean first);
 }

@@ -17,6 +17,7 @@ import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -32,10 +33,12 @@ public final class RedirectingRouting implements KeyRouting {
 
   private final SegmentRouter router;
   private final ClusterView view;
+  private final ScanCoverage scans;
 
-  public RedirectingRouting(SegmentRouter router, ClusterView view) {
+  public RedirectingRouting(SegmentRouter router, ClusterView view, ScanCoverage scans) {
     this.router = router;
     this.view = view;
+    this.scans = scans;
   }
 
   @Override
@@ -52,6 +55,7 @@ public final class RedirectingRouting implements KeyRouting {
     }
     int segment = view.layout().segmentOfSlot(slot);
     caller.accesses(segment);
+    scans.onKeyCommand(caller.scanState());
     SegmentPlacement placement = view.placement(segment);
     boolean asking = caller.takeAsking();
     if (placement.primary().equals(view.self())) {
@@ -99,6 +103,11 @@ public final class RedirectingRouting implements KeyRouting {
       }
     }
     return NOT_SERVED;
+  }
+
+  @Override
+  public IntPredicate scannedSegments(Caller caller, boolean first) {
+    return scans.segmentsFor(caller.scanState(), first);
   }
 
   /** Cluster clients ask every primary and add up. */

@@ -12,6 +12,7 @@ import io.starling.storage.id.SegmentLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -39,9 +40,10 @@ public final class WholeKeyspace {
   }
 
   /** Answers a command that is evaluated by every segment. */
-  public void submit(Command command, List<byte[]> arguments, Levels levels, ReplyReceiver reply) {
+  public void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
+    Levels levels = caller.levels();
     switch (command.name()) {
-      case "scan" -> scan(arguments, levels, reply);
+      case "scan" -> scan(arguments, caller, reply);
       case "keys" ->
           new KeysSearch(router, coveredSegments(), levels, reply).start(arguments.get(1));
       case "randomkey" ->
@@ -62,22 +64,30 @@ public final class WholeKeyspace {
     new SlotSearch(router, layout.segmentOfSlot(slot), slot, levels).keys(keyCountMax, reply);
   }
 
-  private void scan(List<byte[]> arguments, Levels levels, ReplyReceiver reply) {
+  private void scan(List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
     ScanCursor.parse(arguments.get(1))
         .ifPresentOrElse(
-            cursor ->
-                new ScanStep(router, coveredSegments(), arguments, levels).from(cursor, reply),
+            cursor -> {
+              int[] scanned =
+                  segments(routing.scannedSegments(caller, cursor.equals(ScanCursor.START)));
+              new ScanStep(router, scanned, arguments, caller.levels()).from(cursor, reply);
+            },
             () -> reply.receive(Reply.failure(ErrorCode.ERR, "invalid cursor")));
   }
 
   private void count(Levels levels, ReplyReceiver reply) {
     sweep(
         COUNT,
+        coveredSegments(),
         levels,
         (failures, sum) ->
             reply.receive(failures.any() ? failures.merged(false) : Reply.number(sum)));
   }
 
+  /**
+   * Flushes the whole cluster on either port: a client may not know every primary, and roles move
+   * while it asks them.
+   */
   private void flush(List<byte[]> arguments, Levels levels, ReplyReceiver reply) {
     if (arguments.size() > 2 || (arguments.size() == 2 && !isFlushMode(arguments.get(1)))) {
       reply.receive(Reply.failure(ErrorCode.ERR, "syntax error"));
@@ -85,6 +95,7 @@ public final class WholeKeyspace {
     }
     sweep(
         FLUSH,
+        segments(segment -> true),
         levels,
         (failures, sum) -> reply.receive(failures.any() ? failures.merged(true) : Reply.OK));
   }
@@ -95,14 +106,17 @@ public final class WholeKeyspace {
     return mode.equals("async") || mode.equals("sync");
   }
 
-  private void sweep(byte[] name, Levels levels, SegmentSweep.Outcome outcome) {
-    new SegmentSweep(
-            router, coveredSegments(), new SegmentRequest(0, List.of(name), levels), outcome)
+  private void sweep(byte[] name, int[] segments, Levels levels, SegmentSweep.Outcome outcome) {
+    new SegmentSweep(router, segments, new SegmentRequest(0, List.of(name), levels), outcome)
         .start();
   }
 
   private int[] coveredSegments() {
-    return IntStream.range(0, layout.segmentCount()).filter(routing::covers).toArray();
+    return segments(routing::covers);
+  }
+
+  private int[] segments(IntPredicate wanted) {
+    return IntStream.range(0, layout.segmentCount()).filter(wanted).toArray();
   }
 
   static byte[] ascii(String text) {
