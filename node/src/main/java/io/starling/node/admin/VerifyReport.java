@@ -33,6 +33,11 @@ public record VerifyReport(
    */
   public record CopyReport(int segment, String node, boolean equal, int leaves) {}
 
+  /** The entry in {@code pending} for a segment that has no copy left to compare. */
+  public static String lost(int segment) {
+    return "segment " + segment + " lost all copies: closed until `starling accept-loss --yes`";
+  }
+
   /** As JSON. */
   public String toJson() {
     try {

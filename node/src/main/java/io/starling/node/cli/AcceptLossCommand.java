@@ -14,25 +14,27 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code starling accept-loss}: tells every node that one of them never returns. */
+/** {@code starling accept-loss}: gives up lost segments, or a node that never returns. */
 @Command(
     name = "accept-loss",
-    header = "Give up a node that never returns.",
+    header = "Give up lost segments, or a node that never returns.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nFor segments that stay closed after many nodes lost power at once: such a segment waits"
-          + " for",
-      "all of its members, since any of them may hold the last copy of a write. What only NODE"
-          + " held",
-      "is lost for good. A majority of the members must still be there. A node that restarts before",
-      "its segments are open must be told again."
+      "%nWithout NODE: opens the segments that have lost all their copies, with whatever",
+      "their members still hold, usually nothing. It does not cover a later loss.",
+      "%nWith NODE: after many nodes lost power at once, a segment waits for all its",
+      "members, since any may hold the last copy of a write. This stops waiting for",
+      "NODE; what only NODE held is lost. A node that restarts before its segments are",
+      "open must be told again. If a majority is gone, see `starling recover`."
     },
     footer = {
       "%nExamples:",
+      "    starling accept-loss --yes --segment 17",
       "    starling accept-loss --yes 3f2a9c01",
       "    starling accept-loss --admin 10.0.0.2:9379 --segment 17 --yes 3f2a9c01",
       "%nExit codes: 0 every node was told, 1 one was not, 2 wrong command line."
@@ -47,14 +49,22 @@ final class AcceptLossCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Option(names = "--yes", description = "Yes, lose what only this node held.")
+  @Option(names = "--yes", description = "Confirm the loss of data.")
   private boolean yes;
 
-  @Parameters(paramLabel = "NODE", description = "Its id, or the first eight digits.")
-  private String node = "";
+  @Parameters(
+      paramLabel = "NODE",
+      arity = "0..1",
+      description = "Its id, or the first eight digits.")
+  private @Nullable String node;
 
   @Override
   public Integer call() throws CommandFailedException {
+    if (!yes && node == null) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "Name a NODE, or add --yes to give up the segments that lost all their copies.");
+    }
     if (!yes) {
       throw new CommandFailedException(
           "what only node " + node + " held would be lost for good: say --yes to accept that");
@@ -79,7 +89,10 @@ final class AcceptLossCommand implements Callable<Integer> {
   }
 
   private boolean tell(NodeReport told, PrintWriter out) throws CommandFailedException {
-    Map<String, String> parameters = new TreeMap<>(Map.of("node", node));
+    Map<String, String> parameters = new TreeMap<>();
+    if (node != null) {
+      parameters.put("node", node);
+    }
     parameters.put("segment", segment == null ? "all" : segment.toString());
     HostAndPort address = new HostAndPort(told.host(), told.adminPort());
     try {

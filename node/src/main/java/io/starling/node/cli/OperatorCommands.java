@@ -30,6 +30,7 @@ public final class OperatorCommands implements CommandContribution {
         new ResumeMovesCommand(),
         new VerifyCommand(),
         new AcceptLossCommand(),
+        new RecoverCommand(),
         new RehearseCommand(launcher));
   }
 }

@@ -49,10 +49,14 @@ final class Verification {
   void run(long millis, IntConsumer progress) throws CommandFailedException, InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     round(progress);
-    while (!missing.isEmpty() && System.nanoTime() - deadline < 0) {
+    while (isWorthRetrying() && System.nanoTime() - deadline < 0) {
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
       round(progress);
     }
+  }
+
+  private boolean isWorthRetrying() {
+    return !missing.stream().map(VerifyReport::lost).allMatch(obstacles::contains);
   }
 
   private void round(IntConsumer progress) throws CommandFailedException {

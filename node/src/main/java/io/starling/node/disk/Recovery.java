@@ -78,7 +78,10 @@ final class Recovery {
     }
     if (failure.isThere()) {
       LOG.warn(
-          "a disk sync failed before the last stop: all copies are verified before they count");
+          "{}: all copies are verified before they count",
+          failure.isDiskError()
+              ? "a disk sync failed before the last stop"
+              : "the previous start failed while opening the stores");
       segments.all().keySet().forEach(segment -> mark(segment, CopyMarks::asSuspect));
     }
     // A stop in the middle of a sync leaves part of it. What the next start would trust because of

@@ -6,17 +6,25 @@ import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.cluster.KnownConfigurations;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
+import io.starling.node.recovery.SegmentList;
+import io.starling.node.replication.Replica;
+import io.starling.node.replication.TotalLoss;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@code accept-loss}: an operator says that a node never returns. Segments of which no majority of
- * sound copies is left then open without it; what only that node held is lost.
+ * sound copies is left then open without it; what only that node held is lost. Without a node, it
+ * opens the segments that have lost all their copies.
  */
 final class AcceptLoss implements AdminAction {
+  private static final Logger LOG = LoggerFactory.getLogger(AcceptLoss.class);
   private static final int PREFIX_LENGTH_MIN = 8;
 
   private final NodeLoops loops;
@@ -36,13 +44,19 @@ final class AcceptLoss implements AdminAction {
   public Outcome perform(Map<String, String> parameters) {
     String named = parameters.getOrDefault("node", "");
     String segment = parameters.getOrDefault("segment", "all");
-    if (named.length() < PREFIX_LENGTH_MIN || !segment.matches("all|\\d{1,5}")) {
+    boolean totalLoss = !parameters.containsKey("node") && parameters.containsKey("segment");
+    if ((!totalLoss && named.length() < PREFIX_LENGTH_MIN) || !segment.matches("all|\\d{1,5}")) {
       return new Refused("say which: {\"node\": ID, \"segment\": NUMBER or \"all\"}");
     }
     if (!segment.equals("all") && Integer.parseInt(segment) >= configurations.segmentCount()) {
       return new Refused(
           "there is no segment %s: the last one is %d"
               .formatted(segment, configurations.segmentCount() - 1));
+    }
+    OptionalInt only =
+        segment.equals("all") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(segment));
+    if (totalLoss) {
+      return acceptTotalLoss(only);
     }
     List<NodeId> found =
         configurations.members().values().stream()
@@ -54,14 +68,33 @@ final class AcceptLoss implements AdminAction {
       return new Refused(found.size() + " members of segments are called " + named);
     }
     if (present.get().contains(found.get(0))) {
-      return new Refused("node " + named + " is here: stop it first, or let it serve");
+      return new Refused(
+          "node "
+              + named
+              + " is here: stop it first, or let it serve. For segments that lost all their copies,"
+              + " name no node");
     }
-    return accept(found.get(0), segment);
+    return accept(found.get(0), segment, only);
   }
 
-  private Outcome accept(NodeId node, String segment) {
-    OptionalInt only =
-        segment.equals("all") ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(segment));
+  private Outcome acceptTotalLoss(OptionalInt only) {
+    List<Integer> accepted =
+        LoopCalls.onReplicas(loops, replica -> acceptIfMeant(replica, only)).stream()
+            .flatMap(Optional::stream)
+            .toList();
+    if (accepted.isEmpty()) {
+      return new Done("nothing to accept on this node");
+    }
+    LOG.warn("An operator accepted the loss of {}", SegmentList.of(accepted));
+    return new Done("accepted the loss of " + SegmentList.of(accepted));
+  }
+
+  private static Optional<Integer> acceptIfMeant(Replica replica, OptionalInt only) {
+    boolean meant = only.isEmpty() || only.getAsInt() == replica.segment();
+    return meant && TotalLoss.accept(replica) ? Optional.of(replica.segment()) : Optional.empty();
+  }
+
+  private Outcome accept(NodeId node, String segment, OptionalInt only) {
     for (NodeLoop loop : loops.all()) {
       loop.run(() -> loop.acceptLoss(node, only));
     }
@@ -69,7 +102,7 @@ final class AcceptLoss implements AdminAction {
     String warning =
         "; %d of them stay closed, for most of their members are not here: bring one back and say this"
                 .formatted(closed)
-            + " again, or read what is left with CLIENT LEVELS READ one, then SCAN and GET";
+            + " again, or see `starling recover --help`";
     return new Done(
         "the loss of node %s is accepted, segments: %s%s"
             .formatted(node.toHex(), segment, closed == 0 ? "" : warning));

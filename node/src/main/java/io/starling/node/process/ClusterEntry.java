@@ -26,7 +26,8 @@ record ClusterEntry(
     NettyPeerTransport transport,
     long incarnation,
     Founding founding,
-    KnownPeers knownPeers) {
+    KnownPeers knownPeers,
+    RemovalRegistry removed) {
 
   /**
    * Opens the peer port and blocks until this node belongs to a cluster.
@@ -51,6 +52,7 @@ record ClusterEntry(
     PeerIdentity identity =
         new PeerIdentity(disk.nodeId(), incarnation, facts == null ? null : facts.id());
     NettyPeerTransport transport = NettyPeerTransport.open(loops, identity, peers, random);
+    RemovalRegistry removed = RemovalRegistry.enforce(disk, transport, loops.next());
     founding.listenTo(transport);
     KnownPeers knownPeers = new KnownPeers(disk.metadata());
     if (facts != null && knownPeers.areNone()) {
@@ -73,6 +75,6 @@ record ClusterEntry(
       transport.start();
       facts = founding.join(transport, seeds);
     }
-    return new ClusterEntry(facts, transport, incarnation, founding, knownPeers);
+    return new ClusterEntry(facts, transport, incarnation, founding, knownPeers, removed);
   }
 }

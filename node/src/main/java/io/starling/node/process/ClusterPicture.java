@@ -21,6 +21,7 @@ import io.starling.node.cluster.KnownConfigurations;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.loop.SegmentSnapshot;
+import io.starling.node.recovery.SegmentList;
 import io.starling.node.settings.NodeSettings;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -56,10 +58,12 @@ final class ClusterPicture implements StatusSource, Readiness {
   private final Supplier<SortedMap<NodeId, Duration>> away;
   private final LastSeen lastSeen;
   private final Supplier<List<MoveStatus>> moves;
+  private final Supplier<SortedSet<Integer>> lost;
   private volatile boolean stopping;
 
   /**
    * @param moves of this node, all of them
+   * @param lost the segments that have lost all their copies
    */
   ClusterPicture(
       NodeId self,
@@ -72,7 +76,8 @@ final class ClusterPicture implements StatusSource, Readiness {
       OwnLoad load,
       Supplier<SortedMap<NodeId, Duration>> away,
       LastSeen lastSeen,
-      Supplier<List<MoveStatus>> moves) {
+      Supplier<List<MoveStatus>> moves,
+      Supplier<SortedSet<Integer>> lost) {
     this.self = self;
     this.facts = facts;
     this.settings = settings;
@@ -84,6 +89,7 @@ final class ClusterPicture implements StatusSource, Readiness {
     this.away = away;
     this.lastSeen = lastSeen;
     this.moves = moves;
+    this.lost = lost;
   }
 
   private List<SegmentSnapshot> segments() {
@@ -109,6 +115,10 @@ final class ClusterPicture implements StatusSource, Readiness {
     if (stopping) {
       obstacles.add("this node is stopping");
     }
+    SortedSet<Integer> withoutCopies = lost.get();
+    if (!withoutCopies.isEmpty()) {
+      obstacles.add(SegmentList.lost(withoutCopies));
+    }
     int unknown = facts.layout().segmentCount() - segments.size();
     if (unknown > 0) {
       obstacles.add(unknown + " segments were not heard of yet");
@@ -117,6 +127,12 @@ final class ClusterPicture implements StatusSource, Readiness {
         obstacles,
         segments.stream().filter(segment -> !isServed(segment, present)).toList(),
         "segments are not served by a primary that this node can reach");
+    add(
+        obstacles,
+        segments.stream()
+            .filter(segment -> !isServed(segment, present) && lacksMajority(segment, present))
+            .toList(),
+        "segments lack a majority (if it is gone for good, see `starling recover --help`)");
     int elsewhere = unservedElsewhere(present);
     if (elsewhere > 0) {
       obstacles.add(elsewhere + " segments are not served yet, as their primaries say");
@@ -126,6 +142,11 @@ final class ClusterPicture implements StatusSource, Readiness {
         segments.stream().filter(SegmentSnapshot::isUnverified).toList(),
         "copies of this node were not yet made equal to their primaries");
     return obstacles;
+  }
+
+  private static boolean lacksMajority(SegmentSnapshot segment, NavigableSet<NodeId> present) {
+    Configuration known = segment.configuration();
+    return known.members().stream().filter(present::contains).count() < known.majority();
   }
 
   /** Segments that other nodes lead, but do not serve. */
@@ -156,7 +177,9 @@ final class ClusterPicture implements StatusSource, Readiness {
 
   private boolean isServed(SegmentSnapshot segment, NavigableSet<NodeId> present) {
     NodeId primary = segment.configuration().primary();
-    return primary.equals(self) ? segment.serving() : present.contains(primary);
+    return primary.equals(self)
+        ? segment.serving()
+        : present.contains(primary) && !lost.get().contains(segment.configuration().segment());
   }
 
   @Override
@@ -285,7 +308,7 @@ final class ClusterPicture implements StatusSource, Readiness {
   private SegmentReport segment(SegmentSnapshot snapshot, NavigableSet<NodeId> present) {
     Configuration configuration = snapshot.configuration();
     int index = configuration.segment();
-    boolean opening = configuration.primary().equals(self) && !snapshot.open();
+    boolean opening = configuration.primary().equals(self) && !snapshot.open() && !snapshot.lost();
     SegmentState state =
         isServed(snapshot, present)
             ? SegmentState.OPEN

@@ -78,6 +78,7 @@ final class ControlPlane {
   private final OwnHistory history;
   private final OwnHealth health;
   private final OwnReport report;
+  private final NodeRecovery recovery;
   private final ClusterPicture picture;
   private int steps;
 
@@ -150,6 +151,8 @@ final class ControlPlane {
             reserve::report,
             moveControl.book()::report,
             health::report);
+    this.recovery =
+        new NodeRecovery(disk.nodeId(), parts.removed(), transport, loops, this::present);
     this.picture = newPicture(parts.facts());
   }
 
@@ -165,7 +168,8 @@ final class ControlPlane {
         load,
         steering::away,
         lastSeen,
-        moveControl.book()::moves);
+        moveControl.book()::moves,
+        recovery::lostSegments);
   }
 
   ClusterPicture picture() {
@@ -201,11 +205,18 @@ final class ControlPlane {
     membership.addListener(new Arrivals(control, () -> gossip.compare(present())));
   }
 
-  /** Starts the periodic work. */
-  void start(KnownPeers knownPeers) {
+  /**
+   * Starts the periodic work.
+   *
+   * @param removed stops this node if the cluster has removed it
+   */
+  void start(KnownPeers knownPeers, Runnable removed) {
     var unused =
         control.scheduleWithFixedDelay(
-            () -> steerSafely(() -> steer(knownPeers)), 0, STEER_MILLIS, TimeUnit.MILLISECONDS);
+            () -> steerSafely(() -> steer(knownPeers, removed)),
+            0,
+            STEER_MILLIS,
+            TimeUnit.MILLISECONDS);
   }
 
   /** Handles an event of a replica, on its event loop. */
@@ -255,7 +266,8 @@ final class ControlPlane {
         .orElse(Leave.STAYS);
   }
 
-  private void steer(KnownPeers knownPeers) {
+  private void steer(KnownPeers knownPeers, Runnable removed) {
+    recovery.run(steering, removed);
     List<NodeId> members = present();
     if (steps++ % STATUS_STEPS == 0) {
       NodeReading now = vitals.read(load.load(), load.networkBytes());
@@ -294,6 +306,7 @@ final class ControlPlane {
     int segments = configurations.segmentCount();
     int replicas = settings.cluster().replicas();
     actions.put("accept-loss", new AcceptLoss(loops, configurations, this::present));
+    actions.putAll(recovery.actions(segments));
     actions.put("verify", new VerifyCopies(disk.nodeId(), loops, segments));
     actions.putAll(new LoadActions(disk.nodeId(), load, events, loops, segments, control).byName());
     actions.putAll(events.actions());

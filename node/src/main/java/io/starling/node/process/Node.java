@@ -76,6 +76,7 @@ public final class Node implements RunningNode {
         new NodeRoom(
             given.process().loops(),
             new MemoryLimit(given.memory().maxmemoryBytes(), given.memory().policy()));
+    new RemovalMarker(given.data().directory()).requireAbsent();
     this.disk = openDisk(given);
     this.eventLoops = Threads.loops(given.process());
     this.metrics = new NodeMetrics(eventLoops);
@@ -113,7 +114,8 @@ public final class Node implements RunningNode {
                 transport,
                 configurations,
                 loops,
-                membership),
+                membership,
+                entry.removed()),
             self,
             random,
             this::giveUp);
@@ -226,7 +228,7 @@ public final class Node implements RunningNode {
               }
               entry.founding().welcome();
             });
-    plane.start(entry.knownPeers());
+    plane.start(entry.knownPeers(), this::stopAsRemoved);
     clientSettings.bind(clients, tls.forClients().orElse(null));
     LOG.info(
         "node {} of cluster {} serves port {} and cluster port {}",
@@ -234,6 +236,16 @@ public final class Node implements RunningNode {
         facts.id(),
         settings.network().port(),
         settings.network().clusterPort());
+  }
+
+  private void stopAsRemoved() {
+    new RemovalMarker(settings.data().directory()).write();
+    failed = true;
+    try {
+      stop(Duration.ZERO);
+    } finally {
+      stopped.countDown();
+    }
   }
 
   private void diskFailed(RuntimeException failure) {

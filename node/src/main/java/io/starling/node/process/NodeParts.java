@@ -22,4 +22,5 @@ record NodeParts(
     NettyPeerTransport transport,
     KnownConfigurations configurations,
     NodeLoops loops,
-    ScaleCubeMembership membership) {}
+    ScaleCubeMembership membership,
+    RemovalRegistry removed) {}

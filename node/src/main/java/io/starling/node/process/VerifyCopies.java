@@ -7,6 +7,7 @@ import io.starling.node.admin.VerifyReport;
 import io.starling.node.admin.VerifyReport.CopyReport;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
+import io.starling.node.loop.SegmentSnapshot;
 import io.starling.node.replication.CopyComparison;
 import io.starling.node.replication.CopyComparison.Finding;
 import io.starling.storage.id.NodeId;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * {@code verify}: compares all copies of some segments of which this node is the primary. A copy
@@ -70,7 +72,16 @@ final class VerifyCopies implements AdminAction {
         self.toHex(),
         done.stream().map(SegmentVerdict::segment).toList(),
         done.stream().flatMap(verdict -> verdict.copies().stream()).toList(),
-        open.stream().map(SegmentVerdict::obstacle).toList());
+        Stream.concat(lost(first, end), open.stream().map(SegmentVerdict::obstacle)).toList());
+  }
+
+  private Stream<String> lost(int first, int end) {
+    return loops.all().stream()
+        .flatMap(loop -> loop.snapshot().stream())
+        .filter(SegmentSnapshot::lost)
+        .map(snapshot -> snapshot.configuration().segment())
+        .filter(segment -> segment >= first && segment < end)
+        .map(VerifyReport::lost);
   }
 
   private void ask(SegmentVerdict verdict) {

@@ -179,6 +179,11 @@ final class RealNode implements AutoCloseable {
                 && report.totals().underReplicated() == 0);
   }
 
+  /** Waits until it stops by itself; false if it failed. */
+  boolean awaitStopped() throws InterruptedException {
+    return node.awaitStopped();
+  }
+
   /** Stops it as SIGTERM does. */
   void stop() {
     stop(PATIENCE);

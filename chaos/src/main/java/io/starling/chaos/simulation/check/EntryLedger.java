@@ -127,6 +127,21 @@ public final class EntryLedger {
         .computeIfAbsent(key, unused -> new Known());
   }
 
+  /** An operator gives up the committed entries that none of the surviving copies holds. */
+  public void lossAccepted(int segment, List<SegmentCopy> surviving) {
+    bySegment
+        .getOrDefault(segment, new TreeMap<>())
+        .forEach(
+            (key, known) -> {
+              Version held = Version.ZERO;
+              for (SegmentCopy copy : surviving) {
+                EntryHeader header = copy.header(key);
+                held = header == null ? held : later(held, header.version());
+              }
+              known.committed.tailSet(held, false).clear();
+            });
+  }
+
   /** A primary opens its epoch with this copy. It may be late: a later epoch may be open too. */
   public void opened(int segment, long epoch, SegmentCopy copy) {
     bySegment
