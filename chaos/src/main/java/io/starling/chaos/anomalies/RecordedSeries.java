@@ -1,6 +1,7 @@
 package io.starling.chaos.anomalies;
 
 import io.starling.node.input.InputException;
+import io.starling.node.table.CellKind;
 import io.starling.node.table.SeriesReader;
 import io.starling.node.table.Table;
 import io.starling.node.table.TableHints;
@@ -43,6 +44,9 @@ record RecordedSeries(String name, List<Sample> samples) {
   static RecordedSeries read(Path file, TableHints hints, @Nullable String column)
       throws IOException {
     try (Table table = Table.open(file, hints, Table.BYTES_MAX)) {
+      if (column == null && table.name(0).equals("V1") && table.kind(0) == CellKind.TEXT) {
+        throw table.error("it has a series in each row; this command needs a sample in each row");
+      }
       SeriesReader series = new SeriesReader(table, column, null, MILLIS_WITHOUT_TIMES);
       List<Sample> samples =
           series.isEvents() ? perSecond(table, series) : asRecorded(table, series);

@@ -8,7 +8,6 @@ import io.starling.gossip.transport.wire.Hello;
 import io.starling.gossip.transport.wire.Proof;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
-import java.security.MessageDigest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +62,8 @@ final class AcceptorHandshake extends HandshakeHandler {
     if (!step.hasProof()) {
       throw malformed();
     }
-    SessionKeys keys = asked.keys();
-    if (!MessageDigest.isEqual(keys.dialerProof(), step.getProof().getMac().toByteArray())) {
+    SessionKeys keys = asked.keys().provedByDialer(step.getProof());
+    if (keys == null) {
       throw otherSecret();
     }
     NodeId dialer = asked.dialer().nodeId();
@@ -73,7 +72,8 @@ final class AcceptorHandshake extends HandshakeHandler {
           JoinRefused.Reason.REMOVED, RemovedNodes.describe(dialer), keys.removalProof());
     }
     if (!asked.joined() || asked.hello().hasProbe()) {
-      byte[] last = asked.joined() ? proof(keys.acceptorProof()) : answerWithoutCluster(asked);
+      byte[] last =
+          asked.joined() ? proof(keys.acceptorProof()) : answerWithoutCluster(asked, keys);
       succeeded();
       send(ctx, last).addListener(ChannelFutureListener.CLOSE);
       return;
@@ -85,7 +85,7 @@ final class AcceptorHandshake extends HandshakeHandler {
   }
 
   /** A node without a cluster answers probes and refuses connections. */
-  private byte[] answerWithoutCluster(Challenge asked) throws JoinRefused {
+  private byte[] answerWithoutCluster(Challenge asked, SessionKeys keys) throws JoinRefused {
     ProbeHandler handler = local.probeHandler();
     Greeting dialer = asked.dialer();
     if (handler != null && dialer.clusterId() != null) {
@@ -101,7 +101,7 @@ final class AcceptorHandshake extends HandshakeHandler {
     Proof.Builder proof =
         Proof.newBuilder()
             .setAnswer(ByteString.copyFrom(answer))
-            .setMac(ByteString.copyFrom(asked.keys().answerProof(answer)));
+            .setMac(ByteString.copyFrom(keys.answerProof(answer)));
     return Handshake.newBuilder().setProof(proof).build().toByteArray();
   }
 

@@ -5,7 +5,6 @@ import io.starling.gossip.transport.wire.Handshake;
 import io.starling.gossip.transport.wire.Refusal;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +73,7 @@ final class DialerHandshake extends HandshakeHandler {
     }
     expected.check(acceptor);
     SessionKeys keys = local.keys(dialer, acceptor);
-    send(ctx, proof(keys.dialerProof()));
+    send(ctx, keys.dialerProofStep());
     return new Challenge(acceptor, keys);
   }
 
@@ -83,8 +82,8 @@ final class DialerHandshake extends HandshakeHandler {
     if (!step.hasProof()) {
       throw malformed();
     }
-    SessionKeys keys = asked.keys();
-    if (!MessageDigest.isEqual(keys.acceptorProof(), step.getProof().getMac().toByteArray())) {
+    SessionKeys keys = asked.keys().matching(step.getProof().getMac(), SessionKeys::acceptorProof);
+    if (keys == null) {
       throw otherSecret();
     }
     local.adoptCluster(asked.acceptor());
@@ -98,8 +97,7 @@ final class DialerHandshake extends HandshakeHandler {
   JoinRefused refusedWith(Refusal refusal) {
     if (refusal.getReason() == Refusal.Reason.REMOVED) {
       if (challenge == null
-          || !MessageDigest.isEqual(
-              challenge.keys().removalProof(), refusal.getMac().toByteArray())) {
+          || challenge.keys().matching(refusal.getMac(), SessionKeys::removalProof) == null) {
         return malformed();
       }
       local.removed().refusedBy(challenge.acceptor().nodeId());

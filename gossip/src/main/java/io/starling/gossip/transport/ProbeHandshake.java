@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import io.netty.channel.ChannelHandlerContext;
 import io.starling.gossip.transport.wire.Handshake;
 import java.io.IOException;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The dialer's side of a handshake that carries one query and its answer, and then closes. */
@@ -42,7 +42,7 @@ final class ProbeHandshake extends HandshakeHandler {
     if (acceptor == null) {
       acceptor = Greeting.read(step, asSent);
       local.refuseSelf(acceptor);
-      send(ctx, proof(local.keys(dialer, acceptor).dialerProof()));
+      send(ctx, local.keys(dialer, acceptor).dialerProofStep());
     } else {
       ProbeResult result = verify(acceptor, step);
       succeeded();
@@ -58,8 +58,9 @@ final class ProbeHandshake extends HandshakeHandler {
     SessionKeys keys = local.keys(dialer, peer);
     ByteString answer = step.getProof().getAnswer();
     boolean joined = peer.clusterId() != null;
-    byte[] expected = joined ? keys.acceptorProof() : keys.answerProof(answer.toByteArray());
-    if (!MessageDigest.isEqual(expected, step.getProof().getMac().toByteArray())) {
+    Function<SessionKeys, byte[]> expected =
+        each -> joined ? each.acceptorProof() : each.answerProof(answer.toByteArray());
+    if (keys.matching(step.getProof().getMac(), expected) == null) {
       throw otherSecret();
     }
     return joined

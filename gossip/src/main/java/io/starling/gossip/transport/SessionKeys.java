@@ -1,10 +1,15 @@
 package io.starling.gossip.transport;
 
+import com.google.protobuf.ByteString;
+import io.starling.gossip.transport.wire.Handshake;
+import io.starling.gossip.transport.wire.Proof;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.function.Function;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys of one connection, derived from the secret and everything both Hello steps say (see the
@@ -20,23 +25,56 @@ final class SessionKeys {
   private final boolean checksLengths;
   private final boolean keyed;
 
+  /** The keys under the second reading of the secret, if it has one. */
+  private final @Nullable SessionKeys alternative;
+
   private SessionKeys(
-      byte[] pseudoRandomKey, byte[] transcriptHash, boolean checksLengths, boolean keyed) {
+      byte[] pseudoRandomKey,
+      byte[] transcriptHash,
+      boolean checksLengths,
+      boolean keyed,
+      @Nullable SessionKeys alternative) {
     this.pseudoRandomKey = pseudoRandomKey;
     this.transcriptHash = transcriptHash;
     this.checksLengths = checksLengths;
     this.keyed = keyed;
+    this.alternative = alternative;
   }
 
   static SessionKeys derive(SharedSecret secret, Greeting dialer, Greeting acceptor) {
     byte[] salt = new byte[2 * NONCE_BYTES];
     System.arraycopy(dialer.nonce(), 0, salt, 0, NONCE_BYTES);
     System.arraycopy(acceptor.nonce(), 0, salt, NONCE_BYTES, NONCE_BYTES);
+    SharedSecret second = secret.alternative();
     return new SessionKeys(
         hmac(salt).doFinal(secret.bytes()),
         hash(dialer, acceptor),
         dialer.checksLengths() && acceptor.checksLengths(),
-        !(secret.isEmpty() && dialer.takesChecksums() && acceptor.takesChecksums()));
+        !(secret.isEmpty() && dialer.takesChecksums() && acceptor.takesChecksums()),
+        second == null ? null : derive(second, dialer, acceptor));
+  }
+
+  /** The dialer's handshake step: a proof for each reading of the secret. */
+  byte[] dialerProofStep() {
+    Proof.Builder proof = Proof.newBuilder().setMac(ByteString.copyFrom(dialerProof()));
+    if (alternative != null) {
+      proof.setAlternativeMac(ByteString.copyFrom(alternative.dialerProof()));
+    }
+    return Handshake.newBuilder().setProof(proof).build().toByteArray();
+  }
+
+  /** The keys of the reading that the dialer proved; null if it proved none. */
+  @Nullable SessionKeys provedByDialer(Proof proof) {
+    SessionKeys first = matching(proof.getMac(), SessionKeys::dialerProof);
+    return first != null ? first : matching(proof.getAlternativeMac(), SessionKeys::dialerProof);
+  }
+
+  /** The keys of the reading under which a MAC is the expected one; null if there is none. */
+  @Nullable SessionKeys matching(ByteString mac, Function<SessionKeys, byte[]> expected) {
+    if (MessageDigest.isEqual(expected.apply(this), mac.toByteArray())) {
+      return this;
+    }
+    return alternative == null ? null : alternative.matching(mac, expected);
   }
 
   byte[] dialerProof() {

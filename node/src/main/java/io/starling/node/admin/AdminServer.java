@@ -43,7 +43,7 @@ public final class AdminServer implements AutoCloseable {
   /** Listens and serves all routes at once; see {@link #listen} and {@link #serve}. */
   public static AdminServer start(
       InetSocketAddress address, String ownName, @Nullable String secret, AdminPorts ports) {
-    AdminServer server = listen(address, List.of(ownName), secret);
+    AdminServer server = listen(address, List.of(ownName), secret, null);
     server.serve(ports);
     return server;
   }
@@ -54,13 +54,17 @@ public final class AdminServer implements AutoCloseable {
    * @param address port 0 takes a free one
    * @param names the host names that requests may use
    * @param secret what a change from another machine must show; null: none is let in
+   * @param legacySecret also accepted in its place, unless null
    * @throws UncheckedIOException if the address cannot be had
    */
   public static AdminServer listen(
-      InetSocketAddress address, List<String> names, @Nullable String secret) {
+      InetSocketAddress address,
+      List<String> names,
+      @Nullable String secret,
+      @Nullable String legacySecret) {
     LoopResources loops = LoopResources.create("admin", 1, true);
     Workers workers = new Workers(threads("admin-reader"), threads("admin-worker"));
-    AdminGate gate = new AdminGate(new RequestGuard(names, secret));
+    AdminGate gate = new AdminGate(new RequestGuard(names, secret, legacySecret));
     try {
       DisposableServer server =
           AdminLimits.apply(HttpServer.create())

@@ -26,15 +26,23 @@ final class RequestGuard {
   private static final List<String> MONITORING_PATHS = List.of("/healthz", "/readyz", "/metrics");
 
   private final List<String> names;
-  private final @Nullable String secret;
+  private final List<String> secrets;
 
   /**
    * @param names the host names of this node
    * @param secret null: changes only from this machine
    */
   RequestGuard(List<String> names, @Nullable String secret) {
+    this(names, secret, null);
+  }
+
+  /** The same with a second reading of the secret, unless that is null. */
+  RequestGuard(List<String> names, @Nullable String secret, @Nullable String legacySecret) {
     this.names = names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
-    this.secret = secret;
+    this.secrets =
+        secret == null
+            ? List.of()
+            : legacySecret == null ? List.of(secret) : List.of(secret, legacySecret);
   }
 
   /** The refusal of a request; empty: it is let in. */
@@ -69,11 +77,12 @@ final class RequestGuard {
   }
 
   private boolean authorized(@Nullable String authorization) {
-    if (secret == null || authorization == null || !authorization.startsWith(SCHEME)) {
+    if (authorization == null || !authorization.startsWith(SCHEME)) {
       return false;
     }
     byte[] shown = authorization.substring(SCHEME.length()).getBytes(StandardCharsets.UTF_8);
-    return MessageDigest.isEqual(shown, secret.getBytes(StandardCharsets.UTF_8));
+    return secrets.stream()
+        .anyMatch(secret -> MessageDigest.isEqual(shown, secret.getBytes(StandardCharsets.UTF_8)));
   }
 
   private boolean known(String host) {

@@ -27,6 +27,7 @@ public final class AccessLog {
   private final int keyColumn;
   private final int countColumn;
   private final NumberColumn counts;
+  private final boolean counted;
   private final boolean totals;
 
   /**
@@ -58,7 +59,13 @@ public final class AccessLog {
     free.remove(Integer.valueOf(keyColumn));
     this.countColumn = count == null ? findCount(free) : namedCount;
     this.counts = new NumberColumn(table, countColumn);
+    this.counted =
+        table.kind(countColumn) != CellKind.MISSING
+            || ColumnName.COUNT.matches(table.name(countColumn));
     this.totals = key == null && lacksKeys();
+    if (!totals && table.sample().stream().allMatch(row -> row.cell(keyColumn).isEmpty())) {
+      throw table.error("'" + table.name(keyColumn) + "' holds no keys; see --key and --total");
+    }
     boolean choice =
         free.stream().anyMatch(i -> i != countColumn && table.kind(i) != CellKind.MISSING);
     if (!totals && key == null && (choice || isUnnamedNumber(keyColumn))) {
@@ -144,7 +151,9 @@ public final class AccessLog {
     }
     table.requireWidth(row, Math.max(table.width(), countColumn + 1));
     long atMillis = times.read(row);
-    double count = row.cell(countColumn).isEmpty() ? 1 : counts.read(row);
+    boolean single =
+        countColumn >= row.cells().size() || (row.cell(countColumn).isEmpty() && !counted);
+    double count = single ? 1 : counts.read(row);
     if (Double.isNaN(count)) {
       throw table.error(row, countColumn, "is not a count");
     }

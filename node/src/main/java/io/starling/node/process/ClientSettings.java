@@ -16,7 +16,6 @@ import io.starling.node.room.NodeRoom;
 import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,7 +39,7 @@ final class ClientSettings {
                 DescriptorLimit.ofThisProcess().fit(settings.clients()),
                 password == null
                     ? Credentials.OPEN
-                    : Credentials.ofPassword(password.getBytes(StandardCharsets.UTF_8)),
+                    : Credentials.ofPassword(password, settings.security().legacyPassword()),
                 /* protectedMode= */ true,
                 settings.cluster().levels()));
   }

@@ -50,7 +50,8 @@ final class EarlyAdminPort implements AutoCloseable {
           AdminServer.listen(
               new InetSocketAddress(network.bind(), network.adminPort()),
               Stream.concat(Stream.of(network.advertise()), network.adminHosts().stream()).toList(),
-              settings.security().secret());
+              settings.security().secret(),
+              settings.security().legacySecret());
     }
     return server;
   }

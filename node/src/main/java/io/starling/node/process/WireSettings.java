@@ -33,7 +33,9 @@ final class WireSettings {
         PeerSettings.of(
             new PeerAddress(network.bind().getHostAddress(), network.peerPort()),
             new PeerAddress(network.advertise(), network.advertisedPorts().peerPort()),
-            secret == null ? SharedSecret.none() : SharedSecret.of(secret));
+            secret == null
+                ? SharedSecret.none()
+                : SharedSecret.of(secret, settings.security().legacySecret()));
     return tls.forPeers().map(peers::withTls).orElse(peers);
   }
 

@@ -15,6 +15,7 @@ public final class Columns {
   public static final int NONE = -1;
 
   private static final int EXAMINED_MAX = 4096;
+  private static final double EPOCH_OF_2001 = 1e9;
   private static final Pattern DATE_LIKE =
       Pattern.compile(
           ".{0,30}\\b(19|20)\\d\\d\\D.{0,20}\\d:\\d\\d.*|\\d{1,4}[-/]\\d\\d?[-/]\\d{2,4}");
@@ -53,7 +54,13 @@ public final class Columns {
     }
     int index = first(i -> (isTimeName(i) && isNumericTime(i)) || isDate(i));
     if (index == NONE) {
-      index = first(i -> table.mostly(i, TimeColumn::isEpoch) && (i == 0 || isMonotonic(i)));
+      index =
+          first(
+              i ->
+                  table.mostly(i, TimeColumn::isEpoch)
+                      && (isMonotonic(i)
+                          || (i == 0
+                              && Arrays.stream(numbers(i)).allMatch(n -> n >= EPOCH_OF_2001))));
     }
     // Times that cannot be read must end in an error, not in a series without times.
     return index != NONE

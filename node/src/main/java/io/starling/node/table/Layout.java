@@ -93,7 +93,10 @@ final class Layout {
   private boolean isHeading(int index) {
     Row row = sample.get(index);
     String marker = row.cell(anchor);
-    if (row.width() == 0 || (index > 0 && row.cells().stream().allMatch(CellKind::isMissing))) {
+    if (row.width() == 0
+        || (index > 0
+            && kinds.get(anchor) != CellKind.DATE
+            && row.cells().stream().allMatch(CellKind::isMissing))) {
       return false;
     }
     if (ColumnName.TIME.matches(marker)

@@ -33,8 +33,7 @@ public final class NumberColumn {
       if (CellKind.isMissing(row.cell(at))) {
         return Double.NaN;
       }
-      throw table.error(
-          row, at, "is not a number, or has an unknown unit; correct it or leave the cell empty");
+      throw table.error(row, at, "is not a number, or has an unknown unit");
     }
     if (mark == null && number.point() != number.comma()) {
       mark = number.evidence() != null ? number.evidence() : settle(row, at);

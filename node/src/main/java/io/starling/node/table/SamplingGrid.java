@@ -25,8 +25,10 @@ public record SamplingGrid(long stepMillis, long phaseMillis) {
       return Optional.empty();
     }
     long median = intervals[(intervals.length - 1) / 2];
-    if (Arrays.stream(intervals).allMatch(each -> each % median == 0)) {
-      return Optional.of(new SamplingGrid(median, Math.floorMod(times[0], median)));
+    long shortest = intervals[0];
+    if (shortest >= JITTER_MAX * median
+        && Arrays.stream(intervals).allMatch(each -> each % shortest == 0)) {
+      return Optional.of(new SamplingGrid(shortest, Math.floorMod(times[0], shortest)));
     }
     long step =
         rounded(

@@ -25,7 +25,7 @@ public final class SeriesReader {
   private double value;
   private long samples;
   private long gaps;
-  private long firstGapLine;
+  private String firstGap = "";
   private boolean otherSeries;
 
   /**
@@ -79,8 +79,8 @@ public final class SeriesReader {
           gaps
               + " of "
               + samples
-              + " samples have no value and count as gaps, the first in row "
-              + firstGapLine);
+              + " samples have no value and count as gaps, the first in "
+              + firstGap);
     }
     if (otherSeries) {
       table.warn("using the series " + Table.quoted(name()) + "; --column selects another");
@@ -100,7 +100,7 @@ public final class SeriesReader {
     }
     samples++;
     if (Double.isNaN(value) && gaps++ == 0) {
-      firstGapLine = row.line();
+      firstGap = table.place(row);
     }
   }
 

@@ -294,7 +294,7 @@ public final class Table implements Closeable {
         file, place(row), quoted(row.cell(column)) + " in " + quoted(name(column)) + " " + problem);
   }
 
-  private String place(Row row) {
+  String place(Row row) {
     return (format == Format.JSON ? "sample " : "line ") + row.line();
   }
 

@@ -27,6 +27,14 @@ class RequestGuardTest {
   }
 
   @Test
+  void eitherReadingOfTheSecretAuthorisesAChange() {
+    RequestGuard both = new RequestGuard(List.of("one.example"), SECRET, "'" + SECRET + "'");
+    assertEquals(0, refusal(both, "POST", false, "Bearer " + SECRET));
+    assertEquals(0, refusal(both, "POST", false, "Bearer '" + SECRET + "'"));
+    assertEquals(401, refusal(guard, "POST", false, "Bearer '" + SECRET + "'"));
+  }
+
+  @Test
   void aChangeFromThisMachineNeedsNone() {
     assertEquals(0, refusal(guard, "POST", true, null));
     assertEquals(0, refusal(guard, "DELETE", true, null));

@@ -109,6 +109,14 @@ class AccessLogTest {
   }
 
   @Test
+  void refusesAnEmptyColumnOfKeys() {
+    assertTrue(
+        assertThrows(InputException.class, () -> read("time,key,count\n1700000000,,5"))
+            .getMessage()
+            .contains("holds no keys"));
+  }
+
+  @Test
   void spreadsTotalsOverMinutesAndSegments() throws IOException {
     long start = 1_793_577_600_000L;
     LoggedLoad expected = new LoggedLoad(start + 86_400_000);

@@ -58,6 +58,7 @@ class SeriesReaderTest {
         ",time,n\n0,$1,1234\n1,$2,5.5",
         "id,time,n\n7,$1,1234\n9,$2,5.5",
         ",0\n$1,1234\n$2,5.5",
+        "time,n\n,-\n$1,1234\n$2,5.5",
         "Time,200\n$1,1234\n$2,5.5",
         "n,time,\n1234,$1,\n,,\n5.5,$2,",
         "Report\n\ntime,n\n,ms\n$1,1234\n$2,5.5\nTotal,1239.5",
