@@ -48,12 +48,13 @@ import org.jspecify.annotations.Nullable;
  *
  * Until it is stored the copy must not be said to hold anything.
  *
- * <p>Thread rule: belongs to one loop. Nothing here blocks but {@link #open} and a flush or purge,
- * which may read the whole store.
+ * <p>Thread rule: belongs to one loop. Nothing here blocks but {@link #open}, a flush and {@link
+ * #finishPurge}, which may read the whole store.
  */
 public final class SegmentCopy {
   private final TrackedStore entries;
   private final SegmentJournal journal;
+  private final PurgeSweep sweep;
   private Version floor;
   private Version lastPurge = Version.ZERO;
   private Version purgedThrough = Version.ZERO;
@@ -62,6 +63,7 @@ public final class SegmentCopy {
   private SegmentCopy(TrackedStore entries, SegmentJournal journal, Version floor) {
     this.entries = entries;
     this.journal = journal;
+    this.sweep = new PurgeSweep(entries);
     this.floor = floor;
     entries.saw(floor);
   }
@@ -179,7 +181,9 @@ public final class SegmentCopy {
 
   private boolean isNews(Entry entry, @Nullable EntryHeader held) {
     return entry.version().isAfter(floor)
-        && entry.version().isAfter(held == null ? purgedThrough : held.version());
+        && entry
+            .version()
+            .isAfter(held == null || sweep.covers(held) ? purgedThrough : held.version());
   }
 
   /**
@@ -286,7 +290,10 @@ public final class SegmentCopy {
     switch (write) {
       case Write.Put put -> entries.putAll(entries.steps(put.entries()));
       case Write.Floor laid -> lay(laid.version());
-      case Write.Purge purge -> drop(purge);
+      case Write.Purge purge -> {
+        drop(purge);
+        finishPurge();
+      }
     }
   }
 
@@ -298,6 +305,7 @@ public final class SegmentCopy {
   /** Forgets everything again, as the journal says. */
   public void replayedReset() {
     entries.clear();
+    sweep.cancel();
     floor = Version.ZERO;
     purgedThrough = Version.ZERO;
   }
@@ -315,8 +323,35 @@ public final class SegmentCopy {
     if (purge.through().isAfter(purgedThrough)) {
       purgedThrough = purge.through();
     }
-    entries.removeTombstonesThrough(purge.through());
+    sweep.start(purge.through());
     entries.saw(purge.version());
+  }
+
+  /** Whether purged tombstones await removal. Until then they are part of tree and counts. */
+  public boolean isPurging() {
+    return sweep.isRunning();
+  }
+
+  /** Removes the purged tombstones of one slice, and returns the {@link ScanCost}. */
+  public long continuePurge() {
+    return sweep.step();
+  }
+
+  /** Removes all purged tombstones. Copies sweep at their own pace: call it before comparing. */
+  public void finishPurge() {
+    while (sweep.isRunning()) {
+      sweep.step();
+    }
+  }
+
+  /** The first rank from this one on, wrapping around, that may hold an expired key; or -1. */
+  public int nextExpiredRank(int fromRank, long wallMillis) {
+    return entries.deadlines().nextDue(fromRank, wallMillis);
+  }
+
+  /** Scans from a rank to its {@link #runEnd}, and updates {@link #nextExpiredRank}. */
+  public void scanForExpiry(int rank, LeafVisitor visitor) {
+    entries.scanForExpiry(rank, visitor);
   }
 
   /** What a key maps to, tombstones and expired entries included; null if nothing. */
@@ -389,6 +424,11 @@ public final class SegmentCopy {
 
   public long tombstoneCount() {
     return entries.census().tombstoneCount();
+  }
+
+  /** Bytes of keys and overhead that tombstones take. */
+  public long tombstoneBytes() {
+    return entries.census().tombstoneBytes();
   }
 
   /** Number of keys that map to a value with a deadline, passed or not. */

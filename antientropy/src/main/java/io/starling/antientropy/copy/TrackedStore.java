@@ -28,6 +28,7 @@ final class TrackedStore {
   private final SegmentStore store;
   private final MerkleTree tree = new MerkleTree();
   private final Census census = new Census();
+  private final Deadlines deadlines = new Deadlines();
   private Version highest = Version.ZERO;
 
   TrackedStore(SegmentStore store) {
@@ -175,6 +176,7 @@ final class TrackedStore {
 
   void clear() {
     store.clear();
+    deadlines.reset(0, ScanOrder.LEAF_COUNT);
     tree.clear();
     census.clear();
   }
@@ -190,26 +192,37 @@ final class TrackedStore {
     }
   }
 
-  /** Removes every tombstone at or below a version; slices without tombstones are not read. */
-  void removeTombstonesThrough(Version version) {
-    for (int rank = 0; rank < ScanOrder.LEAF_COUNT; rank = runEnd(rank)) {
-      if (census.hasTombstone(rank, runEnd(rank))) {
-        removeWhere(rank, header -> header.isTombstone() && !header.version().isAfter(version));
-      }
-    }
-  }
-
-  private void removeWhere(int rank, Predicate<EntryHeader> unwanted) {
+  /** Removes entries from one run of leaves, and returns the {@link ScanCost}. */
+  long removeWhere(int rank, Predicate<EntryHeader> unwanted) {
     List<Key> found = new ArrayList<>();
+    long[] cost = {ScanCost.SLICE};
     scanLeaves(
         rank,
         runEnd(rank),
         (leaf, key, header, value) -> {
+          cost[0] += ScanCost.ofVisit(key);
           if (unwanted.test(header)) {
             found.add(key);
+            cost[0] += ScanCost.ofRemoval(key, header);
           }
         });
     found.forEach(this::remove);
+    return cost[0];
+  }
+
+  Deadlines deadlines() {
+    return deadlines;
+  }
+
+  void scanForExpiry(int rank, LeafVisitor visitor) {
+    deadlines.reset(rank, runEnd(rank));
+    scanLeaves(
+        rank,
+        runEnd(rank),
+        (leaf, key, header, value) -> {
+          deadlines.add(key, header);
+          visitor.visit(leaf, key, header, value);
+        });
   }
 
   int runEnd(int rank) {
@@ -240,6 +253,7 @@ final class TrackedStore {
     census.replace(key, old, now);
     if (now != null) {
       saw(now.version());
+      deadlines.add(key, now);
     }
     return true;
   }

@@ -126,6 +126,7 @@ public final class SourceSession {
 
   private void offer(long now) {
     offered = source.marker().get();
+    source.copy().finishPurge();
     conversation.send(
         new SyncOffer(
             conversation.syncId(),
@@ -154,6 +155,7 @@ public final class SourceSession {
       return;
     }
     conversation.progressed(now);
+    source.copy().finishPurge();
     int[] differing = source.copy().tree().differing(message.leaves());
     if (firstDifference.isEmpty()) {
       firstDifference = OptionalInt.of(differing.length);

@@ -110,6 +110,7 @@ final class SyncSource {
     if (nextLeaf == leaves.length) {
       return;
     }
+    copy.finishPurge();
     int fromRank = ScanOrder.rankOf(leaves[nextLeaf]);
     int endRank = copy.runEnd(fromRank);
     ListedLeaves listed = new ListedLeaves(fromRank, endRank);

@@ -85,6 +85,7 @@ public final class TargetSession {
       return;
     }
     try {
+      copy.finishPurge();
       switch (message) {
         case SyncOffer offer -> offered(offer, now);
         case SyncFrame frame -> apply(frame, now);

@@ -31,11 +31,21 @@ class SegmentCopyLawsTest {
       Write write = Samples.write(random, version(random, i), KEYS);
       store.slices(1 << random.nextInt(12));
       copy.apply(write);
+      if (write instanceof Write.Purge) {
+        purgeWhileResizing(random, copy, store);
+      }
       bounds = applyTo(model, bounds, write);
     }
     assertEquals(model, store.content());
     assertEquals(bounds.floor(), copy.floor());
     assertTracked(copy, store);
+  }
+
+  private static void purgeWhileResizing(Random random, SegmentCopy copy, FakeStore store) {
+    while (copy.isPurging()) {
+      copy.continuePurge();
+      store.slices(1 << random.nextInt(12));
+    }
   }
 
   /** What is at or below the floor is gone, and what is purged does not come back. */
@@ -61,6 +71,7 @@ class SegmentCopyLawsTest {
         recovered = new FakeStore(store);
       }
       step(random, copy, store, i);
+      copy.finishPurge();
     }
     SegmentCopy again = SegmentCopy.open(0, recovered, new FakeLog(), floorAtCut);
     log.replay(cut, again);

@@ -95,6 +95,7 @@ class SegmentCopyTest {
     copy.apply(put(key(2), Entry.tombstone(at(1, 3), 0)));
     copy.apply(put(key(3), value(at(1, 2), "stays")));
     copy.apply(new Write.Purge(at(1, 4), at(1, 2)));
+    copy.finishPurge();
     assertNull(copy.get(key(1)));
     assertEquals(1, copy.tombstoneCount());
     assertEquals(1, copy.keyCount());
@@ -108,6 +109,8 @@ class SegmentCopyTest {
     copy.apply(written);
     copy.apply(put(key(1), Entry.tombstone(at(1, 2), 0)));
     copy.apply(new Write.Purge(at(1, 3), at(1, 2)));
+    copy.apply(written);
+    copy.finishPurge();
     copy.apply(written);
     assertNull(copy.get(key(1)));
   }
@@ -276,5 +279,16 @@ class SegmentCopyTest {
   void aLoadBeginsWithNothing() {
     copy.apply(put(key(1), value(at(1, 1), "a")));
     assertThrows(IllegalStateException.class, () -> SegmentCopy.beginLoad(7, store, log));
+  }
+
+  @Test
+  void findsTheLeafOfAnExpiredKeyUntilAScanShowsThatItsDeadlineHasMoved() {
+    copy.apply(put(key(1), Entry.of(at(1, 1), 1000, 0, new byte[3])));
+    assertEquals(-1, copy.nextExpiredRank(0, 999));
+    int rank = copy.nextExpiredRank(0, 1000);
+    copy.apply(put(key(1), Entry.of(at(1, 2), 2000, 0, new byte[3])));
+    copy.scanForExpiry(rank, (leaf, key, header, value) -> {});
+    assertEquals(-1, copy.nextExpiredRank(0, 1999));
+    assertEquals(rank, copy.nextExpiredRank(rank + 1, 2000));
   }
 }

@@ -132,9 +132,11 @@ class MakeEqualLawsTest {
         boolean both = random.nextInt(10) < likeness;
         if (both || random.nextBoolean()) {
           copy.apply(write);
+          copy.finishPurge();
         }
         if (both || random.nextBoolean()) {
           other.apply(write);
+          other.finishPurge();
         }
       }
     }
@@ -221,6 +223,8 @@ class MakeEqualLawsTest {
     }
 
     void assertEqualCopies() {
+      copy.finishPurge();
+      other.finishPurge();
       assertEquals(sourceStore.content(), targetStore.content());
       assertEquals(copy.floor(), other.floor());
       assertEquals(copy.root(), other.root());

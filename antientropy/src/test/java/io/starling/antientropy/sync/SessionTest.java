@@ -211,6 +211,7 @@ class SessionTest {
     Write purge = new Write.Purge(at(1, 3), at(1, 2));
     sourceCopy.apply(removal);
     sourceCopy.apply(purge);
+    sourceCopy.finishPurge();
     targetCopy.apply(removal);
     targetCopy.apply(purge);
     target.received(fromSource.frames().get(0), 0);

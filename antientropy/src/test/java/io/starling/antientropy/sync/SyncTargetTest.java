@@ -126,6 +126,7 @@ class SyncTargetTest {
     receive(LEAF_BEGUN, BATCH_BEGUN, new Shown(BATCH.entries().get(0)));
     copy.apply(put(key(9), Entry.tombstone(at(1, 10), 0)));
     copy.apply(new Write.Purge(at(1, 11), at(1, 10)));
+    copy.finishPurge();
     receive(new Shown(BATCH.entries().get(1)), new Shown(BATCH.entries().get(2)), LEAF_ENDED);
     assertEquals(0, store.entryCount());
   }

@@ -142,7 +142,7 @@ public final class PeerMessageSeeds {
         ReplicaCodec.encode(
             new SegmentRecord(
                 chain,
-                new CopyMarks(3, true, VERSION, new CopyMarks.Staged(4, 2), VERSION, true))));
+                new CopyMarks(3, true, VERSION, new CopyMarks.Staged(4, 2), VERSION, true, 2))));
   }
 
   private static KeyedEntry entry(String key, Entry entry) {
@@ -161,6 +161,7 @@ public final class PeerMessageSeeds {
             new ReplicaMessage.Gather(CONFIGURATION),
             new ReplicaMessage.Departing(CONFIGURATION),
             new ReplicaMessage.DepartureNoted(5, 4),
+            new ReplicaMessage.EvictionWanted(5, 4, 1000),
             new ReplicaMessage.CopySummary(5, 3, 2, true, VERSION, -1),
             new ReplicaMessage.Sync(5, 3, new SyncMessage.PullRequest(8)),
             new ReplicaMessage.Barrier(5, 3, 17),

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * The simulator is worth something only if it finds bugs. Two proposals in one ballot take it
  * hundreds of seeds, and {@code starling simulate-faults --planted} finds them; the others that are
- * left out here are brought about on purpose in {@link ScenarioTest}.
+ * left out here are brought about on purpose in {@link ScenarioTest} or {@link AbsentMemberTest}.
  */
 class PlantedBugsTest {
   private static final int SEEDS_MAX = 1_000;
@@ -26,6 +26,7 @@ class PlantedBugsTest {
         "UNNOTICED_DAMAGE",
         "ORDER_BY_WALL_CLOCK",
         "RESUMED_STREAM",
+        "RENEWAL_KEEPS_THE_BASE",
         "WRITES_AFTER_THE_SEAL"
       })
   void findsWhatIsWrong(PlantedBug bug) {

@@ -97,7 +97,7 @@ final class CommandExecution {
     if (needsMemory && disksFull + recipients.membersShortOf(Shortage.MEMORY) > spare) {
       return Reply.failure(ErrorCode.OOM, "too many members use all of their 'maxmemory'");
     }
-    return needsMemory ? context.eviction().refusal(context.nanos()) : null;
+    return needsMemory ? context.eviction().refusal() : null;
   }
 
   /** Carries a command out. */

@@ -16,9 +16,16 @@ import io.starling.storage.entry.Version;
  *     UndoneFlush}); {@link Version#ZERO} if none
  * @param lost whether the files of the copy were lost and it has not been refilled since; a lost
  *     copy is also suspect
+ * @param formerBase the base that the copy had before it was found damaged; otherwise 0
  */
 public record CopyMarks(
-    long base, boolean suspect, Version floor, Staged staged, Version undone, boolean lost) {
+    long base,
+    boolean suspect,
+    Version floor,
+    Staged staged,
+    Version undone,
+    boolean lost,
+    long formerBase) {
   /**
    * That a copy outside of the configuration may become part of it (ARCHITECTURE.md 3.8).
    *
@@ -32,30 +39,30 @@ public record CopyMarks(
 
   /** A copy that holds nothing yet. */
   public static final CopyMarks EMPTY =
-      new CopyMarks(0, false, Version.ZERO, Staged.NEVER, Version.ZERO, false);
+      new CopyMarks(0, false, Version.ZERO, Staged.NEVER, Version.ZERO, false, 0);
 
   /** A copy whose files are gone. */
   public static final CopyMarks LOST = EMPTY.asLost();
 
   CopyMarks asLost() {
-    return new CopyMarks(base, true, floor, staged, undone, true);
+    return new CopyMarks(base, true, floor, staged, undone, true, 0);
   }
 
   CopyMarks equalTo(long epoch) {
-    return new CopyMarks(epoch, false, floor, staged, Version.ZERO, false);
+    return new CopyMarks(epoch, false, floor, staged, Version.ZERO, false, 0);
   }
 
   CopyMarks withFloor(Version higher) {
-    return new CopyMarks(base, suspect, higher, staged, undone, lost);
+    return new CopyMarks(base, suspect, higher, staged, undone, lost, formerBase);
   }
 
   CopyMarks stagedAs(Staged now) {
-    return new CopyMarks(base, suspect, floor, now, undone, lost);
+    return new CopyMarks(base, suspect, floor, now, undone, lost, formerBase);
   }
 
   CopyMarks undoing(Version flush) {
     return new CopyMarks(
-        base, suspect, floor, staged, flush.isAfter(undone) ? flush : undone, lost);
+        base, suspect, floor, staged, flush.isAfter(undone) ? flush : undone, lost, formerBase);
   }
 
   /** Whether the copy may become that of a member in this epoch. */
@@ -70,7 +77,7 @@ public record CopyMarks(
 
   /** The same copy after something happened that may have lost acknowledged data. */
   public CopyMarks asSuspect() {
-    return new CopyMarks(base, true, floor, staged, undone, lost);
+    return new CopyMarks(base, true, floor, staged, undone, lost, formerBase);
   }
 
   /**
@@ -78,6 +85,6 @@ public record CopyMarks(
    * forgotten others may still hold, though they were not equal to the last primary yet.
    */
   public CopyMarks asDamaged() {
-    return new CopyMarks(0, true, floor, staged, undone, lost);
+    return new CopyMarks(0, true, floor, staged, undone, lost, Math.max(base, formerBase));
   }
 }

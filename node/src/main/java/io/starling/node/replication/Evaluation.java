@@ -28,7 +28,8 @@ public sealed interface Evaluation {
     CHANGING,
     /** This read is another node's to answer, on this primary's word. */
     RAMPING,
-
+    /** It may need memory, and eviction has yet to make room. */
+    EVICTING,
     /** This node holds no copy. */
     NO_COPY
   }

@@ -1,199 +1,295 @@
 package io.starling.node.replication;
 
-import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.antientropy.merkle.ScanOrder;
+import io.starling.antientropy.copy.ScanCost;
 import io.starling.node.command.ErrorCode;
 import io.starling.node.command.Reply;
 import io.starling.node.room.LoopRoom;
-import io.starling.storage.entry.EntryHeader;
-import io.starling.storage.entry.Key;
 import io.starling.storage.eviction.EvictionPolicy;
-import io.starling.storage.eviction.VictimChooser.Candidate;
-import io.starling.storage.segment.EntrySize;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+import io.starling.storage.id.NodeId;
 import java.util.Collection;
-import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a node within its memory limit: refuses writes, or gives up entries of the primaries of one
- * loop, by tombstones like any removal (ARCHITECTURE.md 3.4). Backups never evict.
+ * One loop's part in keeping a node within its memory limit (docs/cache.md). Only primaries evict,
+ * by tombstones like any removal.
  *
- * <p>Victims come from a sample: all entries of one slice of one segment, cut into small groups of
- * which each gives up one. A sample costs reading a slice and feeds up to {@link #VICTIMS_MAX}
- * evictions; so the work that one command can cause is bounded and the work per eviction is small.
+ * <p>At each tick the excess is divided among all copies of the node by their number of keys. The
+ * loop evicts the share of its primaries, and requests that of its backups from their primaries.
+ * Between ticks, writes evict for themselves. They wait while the node is far over its limit, and
+ * are refused only if eviction makes no progress.
  */
 final class Eviction {
-  /** Victims that a sample yields at most. */
-  static final int VICTIMS_MAX = 64;
-
-  /** Entries of which one is given up, if a sample is not larger. */
+  /** Candidates for each victim; fewer while writes wait. */
   private static final int GROUP = 16;
 
-  /** Entries that one write removes at most. */
-  private static final int BATCH_MAX = 16;
+  private static final int URGENT_GROUP = 5;
 
-  /** Slices that are read until one has something to give up. */
-  private static final int SAMPLES_MAX = 4;
+  /** Work for a tick, in units of {@link ScanCost}. Each write earns some more. */
+  private static final long BUDGET = 32_000;
 
-  private static final int BATCHES_PER_COMMAND_MAX = 2;
-  private static final int BATCHES_PER_TICK_MAX = 32;
+  private static final long BUDGET_PER_WRITE = 64;
+  private static final long WRITTEN_BYTES_PER_BUDGET_UNIT = 8;
+
+  /** A loop that leads less than this part of an even share of the keys evicts only at ticks. */
+  private static final int MINOR_SHARE_DIVISOR = 8;
+
+  /** Writes of at least this part of the limit are protected while room is made for them. */
+  private static final int LARGE_WRITE_DIVISOR = 1024;
+
+  private static final long STALL_NANOS = 1_200_000_000;
+
+  /** Writes wait while a backup wants more than this evicted. */
+  private static final long REQUESTED_BYTES_MAX = 8L << 20;
+
+  /** The excess that a backup accepts whatever its limit: several of the largest writes. */
+  private static final long BACKUP_EXCESS_MAX = 64L << 20;
+
+  /** What is to be evicted from the segments of which one node is a member. */
+  private final class Demand {
+    private final NodeId member;
+    private final VictimPool pool = new VictimPool(use, random);
+    private long bytes;
+    private long requestedAtNanos;
+
+    Demand(NodeId member) {
+      this.member = member;
+    }
+  }
 
   private final LoopRoom room;
   private final RandomGenerator random;
   private final KeyUse use;
-  private final Deque<Key> victims = new ArrayDeque<>();
-  private List<Leader> leaders = List.of();
-  private @Nullable Leader owner;
-  private long sampledAtNanos;
+  private final EvictionRequests requests;
+  private final Demand own;
+  private final TreeMap<NodeId, Demand> requested = new TreeMap<>();
 
-  Eviction(LoopRoom room, RandomGenerator random) {
+  /** Primaries whose removals may still be queued behind a write in flight. */
+  private final Set<Replica> removing = new LinkedHashSet<>();
+
+  private Collection<Replica> replicas = List.of();
+  private long ledKeys;
+  private boolean writtenSinceCount;
+  private long budget = BUDGET;
+  private long evictedSinceTick;
+  private long excessAtLastTick;
+  private long progressAtNanos;
+  private boolean stalled;
+  private boolean backupIsFarOver;
+
+  Eviction(NodeId self, LoopRoom room, ReplicaOutput output, RandomGenerator random) {
     this.room = room;
     this.random = random;
     this.use = new KeyUse(random);
+    this.requests = new EvictionRequests(output, random);
+    this.own = new Demand(self);
   }
 
-  /** Notes which keys a command used, if the policy wants to know. */
+  /** Notes which keys a command used, and how much it wrote. */
   void used(CommandView view, long nowNanos) {
+    if (!evicts()) {
+      return;
+    }
     if (use.isWatching()) {
       view.forEachKey(key -> use.used(key, nowNanos));
     }
+    long bytes = view.changedBytes();
+    if (bytes > 0) {
+      writtenSinceCount = true;
+      budget = Math.min(BUDGET, budget + BUDGET_PER_WRITE + bytes / WRITTEN_BYTES_PER_BUDGET_UNIT);
+      if (bytes >= room.limitBytes() / LARGE_WRITE_DIVISOR && bytes < room.limitBytes()) {
+        use.protect(view, bytes, nowNanos);
+      }
+    }
   }
 
-  /** The refusal of a command that may need memory; null if there is room, made just now or not. */
-  @Nullable Reply refusal(long nowNanos) {
+  /** Evicts for a command that may need memory, and tells whether it must wait for more. */
+  boolean mustWait(long nowNanos) {
+    if (room.excessBytes() == 0 || !evicts()) {
+      return backupIsFarOver;
+    }
+    if (ledKeys == 0 && (writtenSinceCount || room.nodeEvictableKeys() == 0)) {
+      countKeys();
+    }
+    double share = share(ledKeys);
+    if (share * room.loopCount() * MINOR_SHARE_DIVISOR >= 1) {
+      long leftToOthers = (long) ((1 - share) * room.evictionMarginBytes() / 2);
+      own.bytes = netExcess() - leftToOthers;
+      evict(own, nowNanos);
+    }
+    return backupIsFarOver || (isFarOver() && canMakeRoom());
+  }
+
+  /** The refusal of a command that may need memory and need not wait; null if it may run. */
+  @Nullable Reply refusal() {
     if (room.isDiskShort()) {
       return Reply.failure(
           ErrorCode.DISKFULL, "the disk is nearly full: writes go on when there is room again");
     }
-    if (room.excessBytes() == 0) {
-      return null;
-    }
-    boolean madeSome = makeRoom(BATCHES_PER_COMMAND_MAX, nowNanos);
-    return room.excessBytes() == 0 || (madeSome && room.hasRoomWhileEvicting())
+    return room.excessBytes() == 0 || canMakeRoom()
         ? null
         : Reply.failure(ErrorCode.OOM, "command not allowed when used memory > 'maxmemory'.");
   }
 
-  /**
-   * Makes room for what backups and other loops hold, too.
-   *
-   * @param replicas all of this loop
-   */
-  void tick(Collection<Replica> replicas, long nowNanos) {
-    leaders =
-        room.policy() == EvictionPolicy.NOEVICTION
-            ? List.of()
-            : replicas.stream().flatMap(replica -> replica.leader().stream()).toList();
-    use.watch(room.policy(), room.entriesExpected(), nowNanos);
-    if (room.excessBytes() > 0) {
-      boolean unused = makeRoom(BATCHES_PER_TICK_MAX, nowNanos);
+  /** Whether a backup takes a write that needs memory. */
+  boolean admitsReplicatedWrite() {
+    return room.hasRoomForBackup()
+        || (evicts() && !stalled && room.excessBytes() <= BACKUP_EXCESS_MAX);
+  }
+
+  /** A backup wants bytes evicted. One that is behind may hold what was evicted long ago. */
+  void requested(Recipient backup, long bytes, long nowNanos) {
+    if (evicts() && backup.isInSync() && !backup.isLearner()) {
+      Demand demand = requested.computeIfAbsent(backup.node(), Demand::new);
+      // The latest evictions may have crossed the request.
+      demand.bytes = bytes - evictedSinceTick;
+      demand.requestedAtNanos = nowNanos;
     }
   }
 
-  /** Gives up entries until the node is within its limit; answers whether any was given up. */
-  private boolean makeRoom(int batchesMax, long nowNanos) {
-    if (room.policy() == EvictionPolicy.NOEVICTION) {
+  /**
+   * @param all the replicas of this loop
+   */
+  void tick(Collection<Replica> all, long nowNanos) {
+    replicas = all;
+    budget = BUDGET;
+    evictedSinceTick = 0;
+    backupIsFarOver = false;
+    use.watch(room.policy(), room.entriesExpected(), nowNanos);
+    watchProgress(nowNanos);
+    if (!evicts()) {
+      return;
+    }
+    countKeys();
+    long excess = netExcess();
+    if (excess > 0) {
+      requests.send(replicas, room.policy(), keys -> quota(excess, keys), nowNanos);
+      own.bytes = quota(excess, ledKeys);
+      evict(own, nowNanos);
+    }
+    requested
+        .values()
+        .removeIf(demand -> nowNanos - demand.requestedAtNanos > EvictionRequests.TIMEOUT_NANOS);
+    for (Demand demand : requested.values()) {
+      evict(demand, nowNanos);
+      backupIsFarOver |= demand.bytes > REQUESTED_BYTES_MAX;
+    }
+  }
+
+  private void watchProgress(long nowNanos) {
+    long excess = room.excessBytes();
+    boolean farOver = evicts() && Math.min(excess, excessAtLastTick) > room.evictionMarginBytes();
+    boolean fell = excess < excessAtLastTick;
+    if (!farOver || fell) {
+      progressAtNanos = nowNanos;
+    }
+    use.reviewProtection(/* stillNeeded= */ farOver && fell, nowNanos);
+    stalled = nowNanos - progressAtNanos > STALL_NANOS;
+    excessAtLastTick = excess;
+  }
+
+  private boolean evicts() {
+    return room.policy() != EvictionPolicy.NOEVICTION;
+  }
+
+  private boolean canMakeRoom() {
+    return evicts() && !stalled && (room.policy().watchesUse() || room.nodeEvictableKeys() > 0);
+  }
+
+  private boolean isFarOver() {
+    return netExcess() > room.evictionMarginBytes() || !room.hasRoomForBackup();
+  }
+
+  /** The excess of the node once the queued removals of this loop are applied. */
+  private long netExcess() {
+    removing.removeIf(replica -> queuedBytes(replica) == 0);
+    long excess = room.excessBytes();
+    for (Replica replica : removing) {
+      excess -= queuedBytes(replica);
+    }
+    return excess;
+  }
+
+  private static long queuedBytes(Replica replica) {
+    return replica.role() instanceof Leader leader ? leader.stream().queuedRemovalBytes() : 0;
+  }
+
+  private void countKeys() {
+    long held = 0;
+    ledKeys = 0;
+    for (Replica replica : replicas) {
+      long keys = VictimPool.evictableKeys(replica, room.policy());
+      held += keys;
+      ledKeys += replica.isPrimary() ? keys : 0;
+    }
+    room.evictableKeys(held);
+    writtenSinceCount = false;
+  }
+
+  private double share(long keys) {
+    return (double) keys / Math.max(1, room.nodeEvictableKeys());
+  }
+
+  /** The part of the excess that falls to so many keys. A fraction of a key is drawn by lot. */
+  private long quota(long excess, long keys) {
+    double excessKeys = (double) room.nodeEvictableKeys() * excess / (room.limitBytes() + excess);
+    boolean drawn = random.nextDouble() < share(keys) * Math.max(1, excessKeys);
+    return drawn ? (long) Math.ceil(share(keys) * excess) : 0;
+  }
+
+  private void evict(Demand demand, long nowNanos) {
+    while (demand.bytes > 0 && budget > 0 && findVictims(demand, nowNanos)) {
+      Replica owner = demand.pool.nextOwner();
+      if (!mayEvict(owner, demand)) {
+        demand.pool.clear();
+      } else if (!owner.repair().soundly(() -> remove(owner, demand, nowNanos)).orElse(true)) {
+        demand.pool.clear();
+        return;
+      }
+    }
+  }
+
+  private boolean findVictims(Demand demand, long nowNanos) {
+    EvictionPolicy policy = room.policy();
+    if (!demand.pool.hasVictims(policy)) {
+      List<Replica> primaries =
+          replicas.stream()
+              .filter(each -> mayEvict(each, demand) && VictimPool.evictableKeys(each, policy) > 0)
+              .toList();
+      budget -= demand.pool.refill(primaries, policy, isFarOver() ? URGENT_GROUP : GROUP, nowNanos);
+    }
+    return demand.pool.hasVictims(policy);
+  }
+
+  private static boolean mayEvict(Replica replica, Demand demand) {
+    return replica.role() instanceof Leader leader
+        && leader.mayEvict()
+        && replica.configuration().hasMember(demand.member);
+  }
+
+  /** Makes one write, which counts for all members of its segment; false if it is not taken. */
+  private boolean remove(Replica owner, Demand demand, long nowNanos) {
+    WriteStream stream = owner.leader().orElseThrow().stream();
+    Removal removal = demand.pool.take(stream, demand.bytes, nowNanos);
+    budget -= removal.cost();
+    if (removal.isEmpty()) {
+      return true;
+    }
+    if (!stream.remove(removal.keys())) {
       return false;
     }
-    int batches = 0;
-    while (batches < batchesMax && room.excessBytes() > 0 && evictBatch(nowNanos)) {
-      batches++;
+    removing.add(owner);
+    progressAtNanos = nowNanos;
+    stalled = false;
+    evictedSinceTick += removal.freedBytes();
+    own.bytes -= removal.freedBytes();
+    for (Demand each : requested.values()) {
+      each.bytes -= owner.configuration().hasMember(each.member) ? removal.freedBytes() : 0;
     }
-    return batches > 0;
-  }
-
-  /** Victims of an earlier sample may have gone or been used since: then it takes another one. */
-  private boolean evictBatch(long nowNanos) {
-    for (int tries = 0; tries < SAMPLES_MAX; tries++) {
-      if (victims.isEmpty()) {
-        owner = chooseLeader();
-      }
-      Leader leader = owner;
-      if (leader == null || !leader.mayEvict()) {
-        victims.clear();
-      } else if (leader.repair().soundly(() -> evictBatch(leader, nowNanos)).orElse(false)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean evictBatch(Leader leader, long nowNanos) {
-    if (victims.isEmpty()) {
-      sample(leader.copy(), nowNanos);
-    }
-    List<Key> batch = batch(leader.copy(), nowNanos);
-    return !batch.isEmpty() && leader.stream().remove(batch);
-  }
-
-  private List<Key> batch(SegmentCopy copy, long nowNanos) {
-    List<Key> batch = new ArrayList<>(BATCH_MAX);
-    long freedBytes = 0;
-    while (!victims.isEmpty() && batch.size() < BATCH_MAX && freedBytes < room.excessBytes()) {
-      Key key = victims.removeFirst();
-      EntryHeader header = copy.header(key);
-      if (header == null || header.isTombstone()) {
-        continue;
-      }
-      if (!use.isUsedSince(key, sampledAtNanos, nowNanos)) {
-        batch.add(key);
-        freedBytes += EntrySize.of(key, header);
-      }
-    }
-    return batch;
-  }
-
-  private void sample(SegmentCopy copy, long nowNanos) {
-    sampledAtNanos = nowNanos;
-    List<Candidate> candidates = candidates(copy);
-    int groups = Math.clamp(candidates.size() / GROUP, 1, VICTIMS_MAX);
-    for (int group = 0; group < groups; group++) {
-      int from = candidates.size() * group / groups;
-      int end = candidates.size() * (group + 1) / groups;
-      use.choose(room.policy(), candidates.subList(from, end), nowNanos)
-          .ifPresent(victims::addLast);
-    }
-  }
-
-  /** One of the primaries that have something to give up: the more, the likelier. */
-  private @Nullable Leader chooseLeader() {
-    long total = leaders.stream().mapToLong(this::evictable).sum();
-    long pick = total == 0 ? 0 : random.nextLong(total);
-    for (Leader leader : leaders) {
-      pick -= evictable(leader);
-      if (pick < 0) {
-        return leader;
-      }
-    }
-    return null;
-  }
-
-  private long evictable(Leader leader) {
-    if (!leader.mayEvict()) {
-      return 0;
-    }
-    SegmentCopy copy = leader.copy();
-    return room.policy() == EvictionPolicy.VOLATILE_TTL ? copy.expiringCount() : copy.keyCount();
-  }
-
-  /** The entries of one run of leaves that the policy may give up. */
-  private List<Candidate> candidates(SegmentCopy copy) {
-    boolean onlyExpiring = room.policy() == EvictionPolicy.VOLATILE_TTL;
-    int run = copy.runEnd(0);
-    int from = random.nextInt(ScanOrder.LEAF_COUNT / run) * run;
-    List<Candidate> candidates = new ArrayList<>();
-    copy.scanLeaves(
-        from,
-        from + run,
-        (leaf, key, header, value) -> {
-          if (!header.isTombstone() && (header.expires() || !onlyExpiring)) {
-            candidates.add(new Candidate(key, header));
-          }
-        });
-    return candidates;
+    return true;
   }
 }

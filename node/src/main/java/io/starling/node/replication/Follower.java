@@ -16,6 +16,7 @@ import io.starling.node.replication.ReplicaMessage.Departing;
 import io.starling.node.replication.ReplicaMessage.DepartureNoted;
 import io.starling.node.replication.ReplicaMessage.EntryTold;
 import io.starling.node.replication.ReplicaMessage.EntryWanted;
+import io.starling.node.replication.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.ReplicaMessage.Gather;
 import io.starling.node.replication.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.ReplicaMessage.NowOpen;
@@ -33,6 +34,7 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.StoreFullException;
+import io.starling.storage.segment.StoreUnavailableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -135,6 +137,7 @@ final class Follower implements Role {
       case Appended strayed -> {}
       case AppendRefused strayed -> {}
       case CopySummary strayed -> {}
+      case EvictionWanted strayed -> {}
       case BarrierReached strayed -> {}
       case ReplicaMessage.ConfigurationWanted answered -> {}
     }
@@ -206,6 +209,8 @@ final class Follower implements Role {
           .whenAcknowledgeable(
               position,
               () -> context.output().send(primary, new Appended(segment, epoch, sequence, counts)));
+    } catch (StoreUnavailableException unavailable) {
+      // The disk is not full: treated as a lost append, which the primary sends again.
     } catch (StoreFullException | OutcomeUnknownException full) {
       context.output().send(primary, new AppendRefused(segment, epoch, sequence, Shortage.DISK));
     }
@@ -243,7 +248,7 @@ final class Follower implements Role {
     return replica.isMember()
         && write instanceof Write.Put put
         && put.setsValue()
-        && !context.room().hasRoomForBackup();
+        && !context.eviction().admitsReplicatedWrite();
   }
 
   /**
@@ -272,7 +277,8 @@ final class Follower implements Role {
                 marks.suspect() || replica.repair().isNeeded() || UndoneFlush.isHalfDone(replica),
                 copy == null ? Version.ZERO : copy.floor(),
                 copy == null ? 0 : copy.root(),
-                marks.lost()));
+                marks.lost(),
+                marks.formerBase()));
   }
 
   @Override

@@ -184,6 +184,10 @@ final class FollowerSync {
   }
 
   void tick() {
+    SegmentCopy copy = replica.copy();
+    if (copy != null) {
+      context.cleanup().continuePurge(replica.segment(), copy, context.nanos());
+    }
     TargetSession becomingEqual = target;
     if (becomingEqual != null) {
       becomingEqual.tick(context.nanos());
@@ -206,6 +210,15 @@ final class FollowerSync {
     source = null;
     prepared = null;
     undoing = null;
+    finishPurge(replica);
+  }
+
+  /** The next epoch begins by comparing roots, and would transfer every leaf that is not swept. */
+  static void finishPurge(Replica replica) {
+    SegmentCopy copy = replica.copy();
+    if (copy != null) {
+      replica.repair().watch(copy::finishPurge);
+    }
   }
 
   private void shown(SyncOutcome outcome) {

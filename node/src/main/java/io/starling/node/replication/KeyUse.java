@@ -5,8 +5,11 @@ import io.starling.storage.eviction.AccessSketch;
 import io.starling.storage.eviction.EvictionPolicy;
 import io.starling.storage.eviction.VictimChooser;
 import io.starling.storage.eviction.VictimChooser.Candidate;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -18,7 +21,12 @@ final class KeyUse {
   private static final int CELLS_MAX = 1 << 20;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
+  private static final long PROTECTION_NANOS = 500_000_000;
+
   private final RandomGenerator random;
+  private Set<Key> protectedKeys = Collections.emptySet();
+  private long protectedBytes;
+  private long protectedAtNanos;
   private AccessSketch sketch = new AccessSketch(1, 0);
   private boolean watching;
 
@@ -49,6 +57,34 @@ final class KeyUse {
   boolean isUsedSince(Key key, long thenNanos, long nowNanos) {
     long sinceMillis = millis(nowNanos) - millis(thenNanos);
     return watching && sketch.idleMillis(key.placementHash(), millis(nowNanos)) < sinceMillis;
+  }
+
+  /**
+   * Exempts the keys of a large write from eviction, unless a much larger one is protected. They
+   * may be the only keys that this loop leads, and would then be evicted to make room for
+   * themselves.
+   */
+  void protect(CommandView write, long bytes, long nowNanos) {
+    if (2 * bytes >= protectedBytes) {
+      protectedKeys = new LinkedHashSet<>();
+      write.forEachKey(protectedKeys::add);
+      protectedBytes = bytes;
+      protectedAtNanos = nowNanos;
+    }
+  }
+
+  /** Ends the protection half a second after it was last needed. */
+  void reviewProtection(boolean stillNeeded, long nowNanos) {
+    if (stillNeeded) {
+      protectedAtNanos = nowNanos;
+    } else if (nowNanos - protectedAtNanos > PROTECTION_NANOS) {
+      protectedKeys = Collections.emptySet();
+      protectedBytes = 0;
+    }
+  }
+
+  boolean isProtected(Key key) {
+    return protectedKeys.contains(key);
   }
 
   /** The one to give up. */

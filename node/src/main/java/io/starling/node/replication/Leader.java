@@ -19,6 +19,7 @@ import io.starling.node.replication.ReplicaMessage.Departing;
 import io.starling.node.replication.ReplicaMessage.DepartureNoted;
 import io.starling.node.replication.ReplicaMessage.EntryTold;
 import io.starling.node.replication.ReplicaMessage.EntryWanted;
+import io.starling.node.replication.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.ReplicaMessage.Gather;
 import io.starling.node.replication.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.ReplicaMessage.LearnerReport.State;
@@ -91,7 +92,7 @@ final class Leader implements Role {
     this.confirmations =
         new Confirmations(replica, context, pending, () -> refusalToServe() == null);
     this.handover = new Handover(replica, context, recipients, pending, sync, confirmations);
-    this.upkeep = new Upkeep(replica, context, recipients, pending, stream);
+    this.upkeep = new Upkeep(replica, context, recipients, pending, stream, handover);
     this.execution = new CommandExecution(replica, context, recipients, pending, stream);
     this.lease = lease;
     this.succeeds = succeeds;
@@ -117,6 +118,7 @@ final class Leader implements Role {
   static Leader successor(Replica replica, ReplicaContext context, HeldLease lease) {
     Leader successor = new Leader(replica, context, lease, /* succeeds= */ true);
     successor.sync.letClientsGoFirst();
+    successor.upkeep.handedOver();
     return successor;
   }
 
@@ -197,6 +199,9 @@ final class Leader implements Role {
     Ramp ramp = handover.ramp();
     if (ramp != null && ramp.sendsOn(request)) {
       return new NotServed(Reason.RAMPING, ramp.newcomer());
+    }
+    if (request.is(CommandFlag.DENYOOM) && context.eviction().mustWait(context.nanos())) {
+      return new NotServed(Reason.EVICTING, null);
     }
     Reply denied = execution.denial(request);
     if (denied != null) {
@@ -308,6 +313,8 @@ final class Leader implements Role {
         sync.receive(recipient, step.step());
         openIfReady();
       }
+      case EvictionWanted it ->
+          context.eviction().requested(recipient, it.bytes(), context.nanos());
       case BarrierReached reached -> recipient.barrierReached(reached.sequence());
       case CopySummary summary -> {
         sync.answered(recipient);

@@ -79,10 +79,15 @@ final class LeaderSync {
   }
 
   void tick() {
+    context.cleanup().continuePurge(replica.segment(), replica.ownCopy(), context.nanos());
     if (!sessions.isEmpty()) {
       sessions.values().stream().toList().forEach(session -> session.tick(context.nanos()));
     }
     for (Recipient recipient : recipients.all()) {
+      if (recipient.isExcluded()
+          && context.peers().isReachable(recipient.node(), context.nanos())) {
+        recipient.include();
+      }
       Long notBefore = tryAgainNanos.get(recipient.node());
       boolean due = notBefore == null || context.nanos() - notBefore >= 0;
       if (recipient.state() != State.SYNCING && due) {
@@ -96,7 +101,7 @@ final class LeaderSync {
    * Offers the root to those in sync as well: what their disks have lost shows, and is made good.
    */
   private void compareIfDue() {
-    if (context.nanos() - compareAtNanos < 0) {
+    if (context.nanos() - compareAtNanos < 0 || replica.ownCopy().isPurging()) {
       return;
     }
     compareAtNanos = context.nanos() + compareInterval();
@@ -142,6 +147,7 @@ final class LeaderSync {
       context.output().send(recipient.node(), new Gather(replica.configuration()));
       pause(recipient);
     } else if (recipient.state() == State.BEHIND
+        && !replica.ownCopy().isPurging()
         && (!recipient.isLearner() || context.moveBudget().mayBegin(recipient.node(), isSmall()))
         && context.permits().tryAcquire(recipient.node())) {
       start(recipient);
@@ -277,6 +283,7 @@ final class LeaderSync {
   /** The epoch is over. */
   void end() {
     sessions.values().stream().toList().forEach(SourceSession::cancel);
+    FollowerSync.finishPurge(replica);
   }
 
   private void finished(Recipient recipient, SyncOutcome outcome) {

@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,12 +39,8 @@ import org.jspecify.annotations.Nullable;
  * suspect and the others suffice, that goes for all that it held.
  */
 final class Opening implements Role {
-  /** A member and what it said of its copy. */
-  private record Held(NodeId member, CopySummary summary) {
-    long base() {
-      return summary.base();
-    }
-  }
+  /** A member, what it said of its copy, and the base with which that counts. */
+  private record Held(NodeId member, CopySummary summary, long base) {}
 
   private final Replica replica;
   private final ReplicaContext context;
@@ -205,10 +202,15 @@ final class Opening implements Role {
    */
   private void merge(boolean suspectsCount) {
     gathering = false;
-    ownBase = isOwnSuspect() && !suspectsCount ? SyncMode.Merge.NOTHING : replica.marks().base();
+    long restored = suspectsCount ? baseLostToDamage() : 0;
+    CopyMarks own = replica.marks();
+    ownBase =
+        isOwnSuspect() && !suspectsCount
+            ? SyncMode.Merge.NOTHING
+            : Math.max(own.base(), Math.min(own.formerBase(), restored));
     List<Held> chosen =
         summaries.entrySet().stream()
-            .map(entry -> new Held(entry.getKey(), entry.getValue()))
+            .map(entry -> held(entry.getKey(), entry.getValue(), restored))
             .filter(held -> suspectsCount || !held.summary().suspect())
             .sorted(Comparator.comparingLong(Held::base).reversed())
             .toList();
@@ -218,6 +220,31 @@ final class Opening implements Role {
     }
     toPull.addAll(chosen);
     pullNext();
+  }
+
+  private static Held held(NodeId member, CopySummary summary, long restored) {
+    return new Held(
+        member, summary, Math.max(summary.base(), Math.min(summary.formerBase(), restored)));
+  }
+
+  /**
+   * The base that a majority had reached, if damage has taken it from all of them; otherwise 0.
+   * They count with it again, or a member that was away would have the highest base and bring back
+   * keys whose tombstones were purged without it ({@link TombstonePurge}).
+   */
+  private long baseLostToDamage() {
+    long reached =
+        Stream.concat(
+                Stream.of(replica.marks().formerBase()),
+                summaries.values().stream().map(CopySummary::formerBase))
+            .sorted(Comparator.reverseOrder())
+            .skip(configuration.majority() - 1L)
+            .findFirst()
+            .orElse(0L);
+    boolean survives =
+        replica.marks().base() >= reached
+            || summaries.values().stream().anyMatch(each -> each.base() >= reached);
+    return survives ? 0 : reached;
   }
 
   private void pullNext() {

@@ -31,6 +31,7 @@ final class Recipient {
   private long barrierReached = -1;
   private boolean staged;
   private boolean heard;
+  private boolean excluded;
   private int fallsBehind;
   private long followsSinceNanos;
   private long acknowledgedTo;
@@ -76,11 +77,26 @@ final class Recipient {
    * sent.
    */
   boolean takesWrites() {
-    return !learner || isTracked();
+    return learner ? isTracked() : !excluded;
+  }
+
+  /** Sends this member no writes until it is heard. Only before the first write of the epoch. */
+  void exclude() {
+    excluded = true;
+  }
+
+  void include() {
+    excluded = false;
+  }
+
+  /** Whether it was sent no entry in this epoch, by a write or by a synchronisation. */
+  boolean isExcluded() {
+    return excluded;
   }
 
   void become(State next) {
     state = next;
+    excluded &= next == State.BEHIND;
     if (next == State.IN_SYNC) {
       shortage = null;
     }
@@ -105,6 +121,7 @@ final class Recipient {
   /** It has said something in this epoch. */
   void hear() {
     heard = true;
+    include();
   }
 
   /**

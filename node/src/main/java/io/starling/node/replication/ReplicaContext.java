@@ -41,6 +41,7 @@ public final class ReplicaContext {
   private final HotKeys hotKeys = new HotKeys();
   private final ReplicationBacklog backlog = new ReplicationBacklog();
   private final Eviction eviction;
+  private final CleanupBudget cleanup = new CleanupBudget();
   private final Scrub scrub;
   private final SyncPermits permits;
   private final HandoverTurns handovers;
@@ -67,7 +68,7 @@ public final class ReplicaContext {
     this.output = output;
     this.random = random;
     this.room = room;
-    this.eviction = new Eviction(room, random);
+    this.eviction = new Eviction(self, room, output, random);
     this.scrub = new Scrub(settings.audit(), start.monotonicNanos());
     this.granted = granted;
     this.now = start;
@@ -234,6 +235,10 @@ public final class ReplicaContext {
 
   ReplicationBacklog backlog() {
     return backlog;
+  }
+
+  CleanupBudget cleanup() {
+    return cleanup;
   }
 
   SyncPermits permits() {

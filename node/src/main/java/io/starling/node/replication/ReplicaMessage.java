@@ -51,12 +51,19 @@ public sealed interface ReplicaMessage {
 
   /** Answer to {@link Gather}, or to a sender whose epoch is right. */
   record CopySummary(
-      int segment, long epoch, long base, boolean suspect, Version floor, long root, boolean lost)
+      int segment,
+      long epoch,
+      long base,
+      boolean suspect,
+      Version floor,
+      long root,
+      boolean lost,
+      long formerBase)
       implements ReplicaMessage {
-    /** The summary of a copy that is not {@linkplain CopyMarks#lost lost}. */
+    /** The summary of a copy that is not {@linkplain CopyMarks#lost lost} or damaged. */
     public CopySummary(
         int segment, long epoch, long base, boolean suspect, Version floor, long root) {
-      this(segment, epoch, base, suspect, floor, root, false);
+      this(segment, epoch, base, suspect, floor, root, false, 0);
     }
   }
 
@@ -71,6 +78,19 @@ public sealed interface ReplicaMessage {
 
   /** Primary to recipient: tell me when all that I sent up to here is synced to disk. */
   record Barrier(int segment, long epoch, long sequence) implements ReplicaMessage {}
+
+  /**
+   * Backup to primary: I am over my memory limit.
+   *
+   * @param bytes to evict from segments of which the sender is a member; at least 1
+   */
+  record EvictionWanted(int segment, long epoch, long bytes) implements ReplicaMessage {
+    public EvictionWanted {
+      if (bytes < 1) {
+        throw new IllegalArgumentException("cannot evict " + bytes + " bytes");
+      }
+    }
+  }
 
   /** Answer to {@link Barrier}. */
   record BarrierReached(int segment, long epoch, long sequence) implements ReplicaMessage {}

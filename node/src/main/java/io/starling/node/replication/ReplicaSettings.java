@@ -20,7 +20,8 @@ import java.time.Duration;
  * @param audit how often copies are checked although nothing looks wrong
  * @param ramp of the reads that others than the primary answer
  * @param barrierInterval how often a primary asks whether tombstones may be dropped
- * @param sweepInterval how often a primary looks for expired entries in one slice of a segment
+ * @param sweepInterval the longest pause between two scans of a primary for expired entries
+ * @param tombstonesMax of a segment, beyond a tenth of its keys; more are purged urgently
  * @param pendingWritesMax writes of a segment that may wait for a majority; more are refused
  * @param pendingBytesMax bytes of values in them
  * @param syncsMax synchronisations that a loop drives with one peer at the same time; more wait,
@@ -40,6 +41,7 @@ public record ReplicaSettings(
     RampSettings ramp,
     Duration barrierInterval,
     Duration sweepInterval,
+    int tombstonesMax,
     int pendingWritesMax,
     long pendingBytesMax,
     int syncsMax,
@@ -85,6 +87,7 @@ public record ReplicaSettings(
         otherRamp,
         barrierInterval,
         sweepInterval,
+        tombstonesMax,
         pendingWritesMax,
         pendingBytesMax,
         syncsMax,
@@ -106,6 +109,7 @@ public record ReplicaSettings(
         RampSettings.DEFAULT,
         Duration.ofSeconds(10),
         Duration.ofSeconds(1),
+        1_000,
         16_384,
         64L << 20,
         32,

@@ -56,9 +56,29 @@ public final class LoopRoom {
     return limit == 0 ? 0 : Math.max(0, node.usedBytes() - limit);
   }
 
-  /** Whether a primary that is making room may go on writing meanwhile. */
-  public boolean hasRoomWhileEvicting() {
-    return excessBytes() <= node.limit().bytes() / EVICTING_MARGIN_DIVISOR;
+  /** The limit of the node; 0 if there is none. */
+  public long limitBytes() {
+    return node.limit().bytes();
+  }
+
+  /** The excess up to which a primary goes on writing while room is made. */
+  public long evictionMarginBytes() {
+    return limitBytes() / EVICTING_MARGIN_DIVISOR;
+  }
+
+  /** Publishes how many keys in the copies of this loop the policy may evict. */
+  public void evictableKeys(long keys) {
+    node.evictableKeys(loop, keys);
+  }
+
+  /** The sum of {@link #evictableKeys} over all loops. */
+  public long nodeEvictableKeys() {
+    return node.evictableKeys();
+  }
+
+  /** How many loops share the room of the node. */
+  public int loopCount() {
+    return node.loopCount();
   }
 
   /** Whether a backup takes writes that need memory. */

@@ -9,6 +9,7 @@ public final class NodeRoom {
   private final AtomicReference<MemoryLimit> limit;
   private final AtomicLongArray usedByLoop;
   private final AtomicLongArray reservedByLoop;
+  private final AtomicLongArray evictableByLoop;
   private volatile boolean diskShort;
 
   /**
@@ -17,6 +18,7 @@ public final class NodeRoom {
   public NodeRoom(int loopCount, MemoryLimit limit) {
     this.usedByLoop = new AtomicLongArray(loopCount);
     this.reservedByLoop = new AtomicLongArray(loopCount);
+    this.evictableByLoop = new AtomicLongArray(loopCount);
     this.limit = new AtomicReference<>(limit);
   }
 
@@ -78,5 +80,13 @@ public final class NodeRoom {
 
   void used(int loop, long bytes) {
     usedByLoop.lazySet(loop, bytes);
+  }
+
+  void evictableKeys(int loop, long keys) {
+    evictableByLoop.lazySet(loop, keys);
+  }
+
+  long evictableKeys() {
+    return sum(evictableByLoop);
   }
 }

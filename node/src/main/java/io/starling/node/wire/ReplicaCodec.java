@@ -18,6 +18,7 @@ import io.starling.node.replication.ReplicaMessage.Departing;
 import io.starling.node.replication.ReplicaMessage.DepartureNoted;
 import io.starling.node.replication.ReplicaMessage.EntryTold;
 import io.starling.node.replication.ReplicaMessage.EntryWanted;
+import io.starling.node.replication.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.ReplicaMessage.Gather;
 import io.starling.node.replication.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.ReplicaMessage.NowOpen;
@@ -60,6 +61,10 @@ public final class ReplicaCodec {
       case NowOpen m -> proto.setNowOpen(NowOpenProto.getDefaultInstance());
       case Departing m -> proto.setDeparting(AgreementCodec.toProto(m.configuration()));
       case DepartureNoted m -> proto.setDepartureNoted(DepartureNotedProto.getDefaultInstance());
+      case EvictionWanted m ->
+          proto
+              .setDepartureNoted(DepartureNotedProto.getDefaultInstance())
+              .setEvictionBytes(m.bytes());
       case LearnerReport m ->
           proto.setLearnerReport(
               LearnerReportProto.newBuilder().setTerm(m.term()).setState(toProto(m.state())));
@@ -114,6 +119,7 @@ public final class ReplicaCodec {
         .setFloor(WriteCodec.toProto(message.floor()))
         .setRoot(message.root())
         .setLost(message.lost())
+        .setFormerBase(message.formerBase())
         .build();
   }
 
@@ -159,7 +165,8 @@ public final class ReplicaCodec {
             m.getSuspect(),
             WriteCodec.fromProto(m.getFloor()),
             m.getRoot(),
-            m.getLost());
+            m.getLost(),
+            m.getFormerBase());
       }
       case PRESENCE_WANTED -> new PresenceWanted(segment, epoch, proto.getPresenceWanted());
       case PRESENCE_TOLD -> new PresenceTold(segment, epoch, proto.getPresenceTold());
@@ -171,7 +178,10 @@ public final class ReplicaCodec {
       case RELEASE -> new Release(segment, epoch, proto.getRelease());
       case NOW_OPEN -> new NowOpen(segment, epoch);
       case DEPARTING -> new Departing(AgreementCodec.fromProto(proto.getDeparting()));
-      case DEPARTURE_NOTED -> new DepartureNoted(segment, epoch);
+      case DEPARTURE_NOTED ->
+          proto.getEvictionBytes() == 0
+              ? new DepartureNoted(segment, epoch)
+              : new EvictionWanted(segment, epoch, proto.getEvictionBytes());
       case LEARNER_REPORT -> {
         LearnerReportProto m = proto.getLearnerReport();
         yield new LearnerReport(segment, epoch, m.getTerm(), state(m.getState()));
@@ -195,6 +205,7 @@ public final class ReplicaCodec {
                 .setBase(marks.base())
                 .setSuspect(marks.suspect())
                 .setLost(marks.lost())
+                .setFormerBase(marks.formerBase())
                 .setFloor(WriteCodec.toProto(marks.floor()))
                 .setStagedEpoch(marks.staged().epoch())
                 .setStagedTerm(marks.staged().term())
@@ -220,7 +231,8 @@ public final class ReplicaCodec {
               WriteCodec.fromProto(marks.getFloor()),
               new Staged(marks.getStagedEpoch(), marks.getStagedTerm()),
               WriteCodec.fromProto(marks.getUndone()),
-              marks.getLost()));
+              marks.getLost(),
+              marks.getFormerBase()));
     } catch (InvalidProtocolBufferException malformed) {
       throw new IllegalArgumentException("no record of a segment", malformed);
     }

@@ -1,16 +1,31 @@
 package io.starling.node.replication;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.forecast.shed.Placement;
+import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.ErrorCode;
 import io.starling.node.command.Reply;
 import io.starling.node.command.Reply.Failure;
 import io.starling.node.replication.ReplicaEvent.Damaged;
+import io.starling.node.room.LoopRoom;
 import io.starling.node.room.MemoryLimit;
+import io.starling.node.room.NodeRoom;
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.eviction.EvictionPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class EvictionTest {
   private static final int SEGMENTS = 4;
@@ -116,6 +131,88 @@ class EvictionTest {
     }
     long tombstones = primary.copy(0).tombstoneCount();
     assertTrue(tombstones < 2_500, () -> tombstones + " of some 4,500 that were made");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ALLKEYS_LRU", "ALLKEYS_LFU", "VOLATILE_TTL"})
+  void makesRoomForALargeValueWhenAnotherNodeLeadsAllVictims(EvictionPolicy policy) {
+    TestNode other = group.nodes.getLast();
+    Configuration known = primary.replica(1).configuration();
+    primary
+        .replica(1)
+        .aimAt(new Aim(known.epoch(), new Placement<>(other.id, known.members()), List.of()));
+    group.await("handed over", () -> other.replica(1).isFullyInSync());
+    limitTo(policy);
+    for (int i = 0; i < 2_000; i++) {
+      set(primary, 0, "key-" + i, VALUE);
+    }
+
+    set(other, 1, "large", "v".repeat(150_000));
+    set(other, 1, "next", VALUE);
+    group.ticks(200);
+
+    assertEquals(Reply.number(1), other.call(1, "EXISTS", "large"));
+    group.nodes.forEach(EvictionTest::assertNearlyFull);
+  }
+
+  @Test
+  void evictsForBackupsThatHaveLessRoomThanThePrimary() {
+    limitTo(EvictionPolicy.ALLKEYS_LRU);
+    primary.room.changeLimit(was -> was.withBytes(100 * LIMIT));
+    for (int i = 0; i < 5_000; i++) {
+      set(primary, i % SEGMENTS, "key-" + i, i == 2_000 ? "v".repeat(100_000) : VALUE);
+      group.ticks(i % 20 == 0 ? 1 : 0);
+    }
+    group.ticks(50);
+    group.nodes.forEach(EvictionTest::assertNearlyFull);
+  }
+
+  @Test
+  void eachOfASeriesOfLargeValuesReplacesTheOneBefore() {
+    limitTo(EvictionPolicy.ALLKEYS_LRU);
+    for (int i = 0; i < 20; i++) {
+      set(primary, i % SEGMENTS, "key-" + i, "v".repeat(190_000));
+      group.ticks(3);
+      assertEquals(Reply.number(1), primary.call(i % SEGMENTS, "EXISTS", "key-" + i));
+      assertNearlyFull(primary);
+    }
+  }
+
+  @Test
+  void aWriteWaitsForAnotherLoopAndIsRefusedOnlyIfThatStalls() {
+    NodeRoom room = new NodeRoom(2, new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
+    LoopRoom otherLoop = room.ofLoop(1);
+    Eviction eviction = new Eviction(primary.id, room.ofLoop(0), primary, new SplittableRandom(1));
+    long second = 1_000_000_000;
+    for (int i = 0; i < 5; i++) {
+      otherLoop.measured(2 * LIMIT - i, 0);
+      eviction.tick(List.of(), i * second);
+      assertTrue(eviction.mustWait(i * second));
+    }
+    eviction.tick(List.of(), 6 * second);
+    assertFalse(eviction.mustWait(6 * second));
+    assertEquals(ErrorCode.OOM, assertInstanceOf(Failure.class, eviction.refusal()).code());
+    otherLoop.measured(LIMIT, 0);
+    assertNull(eviction.refusal());
+  }
+
+  private static void assertNearlyFull(TestNode node) {
+    long used = node.room.usedBytes();
+    assertTrue(used <= LIMIT && used > LIMIT * 8 / 10, () -> "used " + used);
+  }
+
+  /** Lets time pass while the write waits for room. */
+  private void set(TestNode node, int segment, String key, String value) {
+    List<byte[]> words =
+        Stream.of("SET", key, value, "EX", "1000").map(word -> word.getBytes(UTF_8)).toList();
+    SegmentRequest request = new SegmentRequest(segment, words, Levels.DEFAULT);
+    List<Reply> replies = new ArrayList<>();
+    group.await(
+        "taken",
+        () -> node.shard.submit(request, replies::add, group.now()) instanceof Evaluation.Taken);
+    group.deliver();
+    group.await("answered", () -> !replies.isEmpty());
+    assertEquals(List.of(Reply.OK), replies);
   }
 
   private void limitTo(EvictionPolicy policy) {

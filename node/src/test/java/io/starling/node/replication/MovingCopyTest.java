@@ -34,6 +34,7 @@ class MovingCopyTest {
         usual.ramp(),
         usual.barrierInterval(),
         usual.sweepInterval(),
+        usual.tombstonesMax(),
         usual.pendingWritesMax(),
         usual.pendingBytesMax(),
         usual.syncsMax(),

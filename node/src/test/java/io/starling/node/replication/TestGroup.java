@@ -65,6 +65,7 @@ final class TestGroup {
         usual.ramp(),
         usual.barrierInterval(),
         usual.sweepInterval(),
+        usual.tombstonesMax(),
         pendingWritesMax,
         usual.pendingBytesMax(),
         syncsMax,

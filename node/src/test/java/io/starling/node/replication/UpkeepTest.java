@@ -33,7 +33,7 @@ class UpkeepTest {
   void dropsATombstoneWhenEverybodyHasItOnDisk() {
     deleteSomething();
     ensemble.passUntil(() -> tombstonesAt('a') == 0);
-    ensemble.settle();
+    ensemble.pass(10);
     assertEquals(0, tombstonesAt('b'));
     assertEquals(0, tombstonesAt('c'));
     assertEquals("nil", ensemble.submit('a', "GET k").toString());

@@ -90,6 +90,8 @@ final class WireSamples {
         configurations().map(Gather::new),
         configurations().map(Departing::new),
         Combinators.combine(segments(), epochs()).as(DepartureNoted::new),
+        Combinators.combine(segments(), epochs(), Arbitraries.longs().greaterOrEqual(1))
+            .as(ReplicaMessage.EvictionWanted::new),
         Combinators.combine(
                 segments(),
                 epochs(),
@@ -97,7 +99,8 @@ final class WireSamples {
                 Arbitraries.of(true, false),
                 versions(),
                 Arbitraries.longs(),
-                Arbitraries.of(true, false))
+                Arbitraries.of(true, false),
+                epochs())
             .as(CopySummary::new),
         Combinators.combine(segments(), epochs(), syncMessages()).as(Sync::new),
         Combinators.combine(segments(), epochs(), epochs()).as(Barrier::new),
@@ -222,7 +225,8 @@ final class WireSamples {
                 versions(),
                 Combinators.combine(epochs(), epochs()).as(CopyMarks.Staged::new),
                 versions(),
-                Arbitraries.of(true, false))
+                Arbitraries.of(true, false),
+                epochs())
             .as(CopyMarks::new);
     return Combinators.combine(chains, marks).as(SegmentRecord::new);
   }

@@ -74,6 +74,9 @@ public record RunCharacter(
     3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 7, 1
   };
 
+  /** With few, tombstones are purged without absent members all the time. */
+  private static final int[] TOMBSTONES_MAX = {0, 2, 1_000};
+
   private static final int SEGMENTS_LOG_MAX = 3;
   private static final int DISTANCES = 4;
   private static final int FEW = 2;
@@ -216,6 +219,7 @@ public record RunCharacter(
             millis(random, 20, 500)),
         millis(random, 20, 400),
         millis(random, 10, 200),
+        TOMBSTONES_MAX[sync.frameBytes() % TOMBSTONES_MAX.length],
         random.nextInt(3) == 0 ? random.nextInt(2, 20) : random.nextInt(20, 2000),
         64L << 20,
         random.nextInt(1, 5),

@@ -61,6 +61,10 @@ public enum PlantedBug {
       "I5, tombstone",
       "a member drops its tombstones when it starts",
       BrokenCopies.DropsTombstones::new),
+  RENEWAL_KEEPS_THE_BASE(
+      "I5, tombstone",
+      "the renewal before a purge without a member does not raise the base",
+      BrokenPurge::new),
   UNTOLD_DECISION(
       "I6", "nodes do not tell each other what was decided", BrokenNews.KeepsDecisions::new),
   FORGOTTEN_MOVE(

@@ -1,0 +1,44 @@
+package io.starling.antientropy.copy;
+
+import io.starling.antientropy.merkle.ScanOrder;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import java.util.Arrays;
+
+/**
+ * A lower bound on the expiry times in each leaf, so that expiry skips slices in which nothing is
+ * due. Writes only lower a bound; a scan makes it exact again. Takes 8 KiB once a key has a TTL.
+ */
+final class Deadlines {
+  private long[] earliestByRank = {};
+
+  void add(Key key, EntryHeader header) {
+    if (!header.expires()) {
+      return;
+    }
+    if (earliestByRank.length == 0) {
+      earliestByRank = new long[ScanOrder.LEAF_COUNT];
+      Arrays.fill(earliestByRank, Long.MAX_VALUE);
+    }
+    int rank = ScanOrder.rankOf(ScanOrder.leafOf(key.placementHash()));
+    earliestByRank[rank] = Math.min(earliestByRank[rank], header.expireAtMillis());
+  }
+
+  /** Forgets the bounds of leaves whose entries are about to be added again. */
+  void reset(int fromRank, int endRank) {
+    if (earliestByRank.length > 0) {
+      Arrays.fill(earliestByRank, fromRank, endRank, Long.MAX_VALUE);
+    }
+  }
+
+  /** The first rank from this one on, wrapping around, that may hold an expired key; or -1. */
+  int nextDue(int fromRank, long wallMillis) {
+    for (int i = 0; i < earliestByRank.length; i++) {
+      int rank = (fromRank + i) % ScanOrder.LEAF_COUNT;
+      if (earliestByRank[rank] <= wallMillis) {
+        return rank;
+      }
+    }
+    return -1;
+  }
+}

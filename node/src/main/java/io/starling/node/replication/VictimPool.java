@@ -1,0 +1,152 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.copy.LeafVisitor;
+import io.starling.antientropy.copy.ScanCost;
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.antientropy.merkle.ScanOrder;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import io.starling.storage.eviction.EvictionPolicy;
+import io.starling.storage.eviction.VictimChooser.Candidate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+
+/**
+ * Keys that were chosen for eviction. A sample is a whole slice, or several if they hold few keys;
+ * it is cut into groups, and the policy picks one victim from each.
+ */
+final class VictimPool {
+  private static final int SLICES_PER_SAMPLE_MAX = 16;
+
+  private record Victim(Replica replica, Candidate entry) {}
+
+  private final KeyUse use;
+  private final RandomGenerator random;
+  private final Deque<Victim> victims = new ArrayDeque<>();
+  private EvictionPolicy policy = EvictionPolicy.NOEVICTION;
+  private long sampledAtNanos;
+
+  VictimPool(KeyUse use, RandomGenerator random) {
+    this.use = use;
+    this.random = random;
+  }
+
+  /** How many keys of a member's copy the policy may evict. */
+  static long evictableKeys(Replica replica, EvictionPolicy policy) {
+    SegmentCopy copy = replica.copy();
+    if (copy == null || !replica.isMember()) {
+      return 0;
+    }
+    return policy == EvictionPolicy.VOLATILE_TTL ? copy.expiringCount() : copy.keyCount();
+  }
+
+  /** Draws a replica, weighted by its evictable keys. At least one must have some. */
+  static Replica draw(List<Replica> replicas, EvictionPolicy policy, RandomGenerator random) {
+    long pick = random.nextLong(replicas.stream().mapToLong(it -> evictableKeys(it, policy)).sum());
+    int index = -1;
+    while (pick >= 0) {
+      pick -= evictableKeys(replicas.get(++index), policy);
+    }
+    return replicas.get(index);
+  }
+
+  /** Whether there are victims that this policy has chosen. */
+  boolean hasVictims(EvictionPolicy current) {
+    return policy == current && !victims.isEmpty();
+  }
+
+  /**
+   * Chooses new victims, and returns the {@link ScanCost}.
+   *
+   * @param primaries that have evictable keys
+   * @param groupSize candidates for each victim
+   */
+  long refill(List<Replica> primaries, EvictionPolicy current, int groupSize, long nowNanos) {
+    victims.clear();
+    policy = current;
+    sampledAtNanos = nowNanos;
+    Sample sample = new Sample();
+    int slices = primaries.isEmpty() ? 0 : SLICES_PER_SAMPLE_MAX;
+    for (; slices > 0 && sample.found.size() < groupSize; slices--) {
+      Replica replica = draw(primaries, policy, random);
+      replica.repair().watch(() -> sample.addSlice(replica));
+    }
+    int size = sample.found.size();
+    int groups = Math.max(1, size / groupSize);
+    for (int group = 0; group < groups; group++) {
+      choose(sample.found.subList(size * group / groups, size * (group + 1) / groups));
+    }
+    return sample.cost;
+  }
+
+  private void choose(List<Victim> group) {
+    use.choose(policy, group.stream().map(Victim::entry).toList(), sampledAtNanos)
+        .flatMap(key -> group.stream().filter(it -> it.entry().key().equals(key)).findFirst())
+        .ifPresent(victims::addLast);
+  }
+
+  /** The segment of the next victim. */
+  Replica nextOwner() {
+    return victims.getFirst().replica();
+  }
+
+  /** Takes victims of the {@link #nextOwner} that are unchanged and unused since the sample. */
+  Removal take(WriteStream stream, long bytes, long nowNanos) {
+    Replica owner = nextOwner();
+    Removal removal = new Removal();
+    while (!victims.isEmpty()
+        && nextOwner() == owner
+        && !removal.isFull()
+        && removal.freedBytes() < bytes) {
+      Candidate victim = victims.removeFirst().entry();
+      EntryHeader header = owner.ownCopy().header(victim.key());
+      if (victim.header().equals(header)
+          && !stream.isQueued(victim.key())
+          && !use.isUsedSince(victim.key(), sampledAtNanos, nowNanos)) {
+        removal.add(victim.key(), victim.header());
+      }
+    }
+    return removal;
+  }
+
+  void clear() {
+    victims.clear();
+  }
+
+  private final class Sample {
+    private final List<Victim> found = new ArrayList<>();
+    private final TreeSet<Integer> scanned = new TreeSet<>();
+    private long cost = ScanCost.SLICE;
+
+    void addSlice(Replica replica) {
+      SegmentCopy copy = replica.ownCopy();
+      WriteStream stream = replica.leader().orElseThrow().stream();
+      boolean onlyExpiring = policy == EvictionPolicy.VOLATILE_TTL;
+      int rank = random.nextInt(ScanOrder.LEAF_COUNT);
+      if (onlyExpiring) {
+        rank = Math.max(0, copy.nextExpiredRank(rank, Long.MAX_VALUE - 1));
+      }
+      int from = rank - rank % copy.runEnd(0);
+      if (!scanned.add(replica.segment() * ScanOrder.LEAF_COUNT + from)) {
+        return;
+      }
+      cost += ScanCost.SLICE;
+      LeafVisitor visitor =
+          (leaf, key, header, value) -> {
+            cost += ScanCost.ofVisit(key);
+            if ((onlyExpiring ? header.expires() : !header.isTombstone()) && isFree(key, stream)) {
+              found.add(new Victim(replica, new Candidate(key, header)));
+            }
+          };
+      copy.scanForExpiry(from, visitor);
+    }
+
+    private boolean isFree(Key key, WriteStream stream) {
+      return !stream.isQueued(key) && !use.isProtected(key);
+    }
+  }
+}
