@@ -49,7 +49,9 @@ final class LettuceCluster implements AutoCloseable {
     }
   }
 
-  /** What was sent is not replayed after a reconnect. */
+  /**
+   * Only {@link Recovery#BY_CALLER} prevents every replay: the filter misses commands in flight.
+   */
   private static ClusterClientOptions options(Connecting connecting) {
     ClusterTopologyRefreshOptions refresh =
         ClusterTopologyRefreshOptions.builder()
