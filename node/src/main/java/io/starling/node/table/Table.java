@@ -103,8 +103,8 @@ public final class Table implements Closeable {
     if (Pattern.compile("(?i)\\s*+<(!doctype|html|\\?xml)").matcher(head).lookingAt()) {
       throw error("this is HTML or XML, not a table; the download may have failed");
     }
-    if (Pattern.compile("\\s*+```\\w*\\s+[{\\[]").matcher(head).lookingAt()) {
-      throw error("remove the Markdown code fence around the JSON");
+    if (Pattern.compile("\\s*+(```|//|/\\*).*+\\s+[{\\[]").matcher(head).lookingAt()) {
+      throw error("remove the comment or Markdown code fence above the JSON");
     }
     return head;
   }

@@ -148,6 +148,7 @@ class SeriesReaderTest {
         "time,n | no data rows",
         "{\"data\":[ | cut off",
         "{\"a\":1} | query_range",
+        "// saved~{} | remove the comment",
         "<html> | HTML"
       })
   void namesWhatItCannotRead(String content, String cause) {
