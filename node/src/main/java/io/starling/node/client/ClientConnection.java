@@ -42,9 +42,6 @@ import org.slf4j.LoggerFactory;
 final class ClientConnection implements ReplyStream.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
-  /** Of input that waits, so many bytes are copied rather than kept in their buffer. */
-  private static final int COPIED_BYTES_MAX = 64 * 1024;
-
   private final ClientPort port;
   private final ChannelHandlerContext context;
   private final long id;
@@ -60,7 +57,7 @@ final class ClientConnection implements ReplyStream.Listener {
   private final TurnBudget turns;
   private final Runnable sendAsScheduled = this::sendAsScheduled;
 
-  private @Nullable ByteBuf input;
+  private final ClientInput input;
   private @Nullable PendingReply heldFor;
   private @Nullable Runnable postponed;
   private boolean holdAsked;
@@ -82,15 +79,25 @@ final class ClientConnection implements ReplyStream.Listener {
     this.port = port;
     this.context = context;
     this.id = port.directory().nextId();
+    this.turns = port.turns().apply(context.channel().eventLoop());
     this.replies =
-        new ReplyStream(context, this, () -> port.settings().get().limits().outputBufferBytes());
+        new ReplyStream(
+            context,
+            this,
+            () -> port.settings().get().limits().outputBufferBytes(),
+            turns.newWindow(),
+            port.memory().replies());
     this.throttle = new ErrorThrottle(now);
     this.clock = new ConnectionClock(now);
     this.metrics = port.metrics().of(context.channel().eventLoop());
     this.session =
         new Session(id, settings.levels(), !settings.credentials().required(), metrics.coAccess());
     this.farewell = new Farewell(context);
-    this.turns = port.turns().apply(context.channel().eventLoop());
+    this.input =
+        new ClientInput(
+            context.alloc(),
+            port.memory().requests(),
+            () -> context.executor().execute(this::sendSoon));
     this.memory = port.memory().new Share();
   }
 
@@ -102,13 +109,7 @@ final class ClientConnection implements ReplyStream.Listener {
       packet.release();
       return;
     }
-    ByteBuf rest = input;
-    if (rest == null) {
-      input = packet;
-    } else {
-      rest.writeBytes(packet);
-      packet.release();
-    }
+    input.add(packet);
     decode();
     regulateReading();
   }
@@ -140,12 +141,12 @@ final class ClientConnection implements ReplyStream.Listener {
   void release() {
     ending = true;
     replies.release();
-    releaseInput();
+    input.release();
     memory.end();
   }
 
   private void decode() {
-    ByteBuf bytes = input;
+    ByteBuf bytes = input.buffer();
     if (decoding || bytes == null) {
       return;
     }
@@ -156,6 +157,7 @@ final class ClientConnection implements ReplyStream.Listener {
         List<byte[]> request = decoder.next(bytes, requestLimits());
         if (request == null) {
           tookAll = true;
+          input.expect(session.authenticated() ? decoder.expectedBytes() : 0);
         } else if (turns.spend(taken, bytes.isReadable())) {
           answer(request);
         } else {
@@ -169,8 +171,12 @@ final class ClientConnection implements ReplyStream.Listener {
     } finally {
       decoding = false;
     }
-    clock.partOfRequest(decoder.inRequest());
-    keepRest();
+    clock.partOfRequest(decoder.inRequest() && !input.awaitsPermit());
+    if (ending) {
+      input.release();
+    } else {
+      input.compact();
+    }
   }
 
   private void awaitTurn(List<byte[]> request) {
@@ -186,19 +192,24 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   private boolean mayTakeRequest() {
-    return !ending && !throttled && !awaitsTurn && heldFor == null && !replies.isFull();
+    return !ending
+        && !throttled
+        && !awaitsTurn
+        && heldFor == null
+        && !input.awaitsPermit()
+        && !replies.isFull();
   }
 
   /**
-   * Whether to take what is not carried out yet. Jedis, redis-py and go-redis write a whole
-   * pipeline before they read: else both sides would wait for each other.
+   * Whether to read input that cannot be processed yet. Much is read only from a client that leaves
+   * replies unread: Jedis, redis-py and go-redis write a whole pipeline before they read, and both
+   * sides would wait for each other. Any other client is held back by its socket.
    */
   private boolean mayKeepForLater() {
-    ByteBuf rest = input;
+    boolean readsAhead = !context.channel().isWritable() && port.memory().hasRoomToReadAhead();
     long bytesMax =
-        awaitsTurn ? COPIED_BYTES_MAX : port.settings().get().limits().queryBufferBytes();
-    boolean hasRoom = rest == null || rest.readableBytes() < bytesMax;
-    return !ending && !throttled && session.authenticated() && hasRoom;
+        readsAhead ? port.settings().get().limits().queryBufferBytes() : ClientInput.SMALL_BYTES;
+    return !ending && !throttled && session.authenticated() && input.size() < bytesMax;
   }
 
   private RequestLimits requestLimits() {
@@ -211,7 +222,11 @@ final class ClientConnection implements ReplyStream.Listener {
     parting.onRequest();
     metrics.commands().increment();
     clock.requestCompleted();
-    PendingReply reply = new PendingReply(replies, clock.heardNanos(), decoder.completedBytes());
+    PendingReply reply =
+        new PendingReply(
+            replies, clock.heardNanos(), decoder.completedBytes(), Math.max(1, request.size() / 2));
+    reply.hold(input.takePermit());
+    turns.spendBytes(decoder.completedBytes());
     holdAsked = false;
     int tooLong = decoder.takeTooLong();
     if (tooLong > 0) {
@@ -227,37 +242,9 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   private void answerBroken(ProtocolException broken) {
-    PendingReply reply = new PendingReply(replies, clock.heardNanos(), 0);
+    PendingReply reply = new PendingReply(replies, clock.heardNanos(), 0, 1);
     reply.receive(Reply.failure(ErrorCode.ERR, String.valueOf(broken.getMessage())));
     replies.append(reply);
-  }
-
-  /**
-   * Rests are copied: an idle connection must not hold on to a large buffer, and what has arrived
-   * may be a slice that nothing can be added to.
-   */
-  private void keepRest() {
-    ByteBuf bytes = input;
-    if (bytes == null) {
-      return;
-    }
-    if (ending || !bytes.isReadable()) {
-      releaseInput();
-    } else if (bytes.maxCapacity() < Integer.MAX_VALUE
-        || (bytes.readerIndex() > 0 && bytes.readableBytes() <= COPIED_BYTES_MAX)) {
-      input = context.alloc().buffer(bytes.readableBytes()).writeBytes(bytes);
-      bytes.release();
-    } else {
-      bytes.discardSomeReadBytes();
-    }
-  }
-
-  private void releaseInput() {
-    ByteBuf bytes = input;
-    input = null;
-    if (bytes != null) {
-      bytes.release();
-    }
   }
 
   @Override
@@ -333,9 +320,8 @@ final class ClientConnection implements ReplyStream.Listener {
     metrics.outputBytes().add(replies.takeWrittenBytes());
     replies.count(now, metrics.latency());
     noteOutput(now);
-    ByteBuf rest = input;
-    long kept = rest == null ? 0 : rest.readableBytes();
-    if (!memory.hold(replies.heldBytes() + decoder.heldBytes() + kept)) {
+
+    if (!memory.hold(replies.heldBytes() + decoder.heldBytes() + input.size())) {
       abort("the clients of this node hold too much memory, and this one more than before");
       return;
     }
@@ -350,8 +336,8 @@ final class ClientConnection implements ReplyStream.Listener {
 
   private void endIfDue() {
     boolean answeredAll = replies.isIdle() && heldFor == null;
-    boolean nothingBegun = input == null && !decoder.inRequest();
-    boolean nothingToDecode = inputEnded && mayTakeRequest() && (tookAll || input == null);
+    boolean nothingBegun = input.size() == 0 && !decoder.inRequest();
+    boolean nothingToDecode = inputEnded && mayTakeRequest() && (tookAll || input.size() == 0);
     if (answeredAll
         && (ending
             || nothingToDecode
@@ -420,8 +406,7 @@ final class ClientConnection implements ReplyStream.Listener {
 
   /** Whether the client has sent more than the request being dispatched: it does not wait. */
   boolean moreFollows() {
-    ByteBuf rest = input;
-    return rest != null && rest.isReadable();
+    return input.size() > 0;
   }
 
   Session session() {
@@ -492,7 +477,9 @@ final class ClientConnection implements ReplyStream.Listener {
   /** A client that waits for a reply is not silent: it is we who are slow. */
   private Optional<String> overdue(long nowNanos) {
     Duration idleTimeout =
-        replies.isIdle() ? port.settings().get().limits().idleTimeout() : Duration.ZERO;
+        replies.isIdle() && !input.awaitsPermit()
+            ? port.settings().get().limits().idleTimeout()
+            : Duration.ZERO;
     return clock.overdue(nowNanos, idleTimeout);
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Attempt implements ReplyReceiver {
   private SegmentRequest request;
   private final ReplyReceiver receiver;
-  private final long deadlineNanos;
+  private long deadlineNanos;
   private final long turn;
   private boolean answered;
   private boolean resumes;
@@ -85,6 +85,13 @@ final class Attempt implements ReplyReceiver {
 
   long deadlineNanos() {
     return deadlineNanos;
+  }
+
+  /** Requests ahead of it are making progress: it does not time out before this. */
+  void postpone(long untilNanos) {
+    if (untilNanos - deadlineNanos > 0) {
+      deadlineNanos = untilNanos;
+    }
   }
 
   boolean isLate(long nowNanos) {

@@ -35,11 +35,15 @@ final class Forwards {
 
   private final PipelineOrder order;
   private final long doubtMaxNanos;
+  private final long patienceNanos;
   private final Runnable tryAgainSoon;
   private final Map<Long, Forwarded> byId = new LinkedHashMap<>();
 
   /** How many writes are under way, by connection and segment. */
   private final Map<Origin, Integer> writes = new HashMap<>();
+
+  /** For each node, the oldest request that it has answered since the last tick. */
+  private final Map<NodeId, Attempt> oldestAnswered = new HashMap<>();
 
   private record Origin(long connection, int segment) {
     static Origin of(SegmentRequest request) {
@@ -53,6 +57,7 @@ final class Forwards {
    */
   Forwards(PipelineOrder order, DeskSettings settings, Runnable tryAgainSoon) {
     this.order = order;
+    this.patienceNanos = settings.patience().toNanos();
     this.doubtMaxNanos = settings.doubtMax().toNanos();
     this.tryAgainSoon = tryAgainSoon;
   }
@@ -84,6 +89,33 @@ final class Forwards {
       over(removed.attempt());
     }
     return removed;
+  }
+
+  /** A node has evaluated a request. */
+  void answered(Forwarded request) {
+    oldestAnswered.merge(
+        request.to(), request.attempt(), (one, other) -> one.turn() < other.turn() ? one : other);
+  }
+
+  /**
+   * Restarts the timeout of requests that are queued behind one that was just answered: their node
+   * is busy, not stuck. This ends, since only finitely many requests are ahead of each.
+   */
+  void postponeBehindAnswered(long nowNanos) {
+    if (oldestAnswered.isEmpty()) {
+      return;
+    }
+    long until = nowNanos + patienceNanos;
+    byId.replaceAll(
+        (id, each) -> {
+          Attempt ahead = oldestAnswered.get(each.to());
+          if (ahead == null || ahead.turn() > each.attempt().turn() || each.overtimeNanos() == 0) {
+            return each;
+          }
+          each.attempt().postpone(until);
+          return new Forwarded(each.attempt(), each.to(), until, each.overtimeNanos());
+        });
+    oldestAnswered.clear();
   }
 
   /** Removes some, in the order in which they were sent. */

@@ -2,11 +2,8 @@ package io.starling.node.loop;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.gossip.agreement.AgreementCodec;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.gossip.transport.MessageKind;
 import io.starling.node.lease.LeaseMessage;
 import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.LoopMeasure;
@@ -14,7 +11,6 @@ import io.starling.node.replication.Aim;
 import io.starling.node.replication.CopyComparison;
 import io.starling.node.replication.Evaluation;
 import io.starling.node.replication.Now;
-import io.starling.node.replication.PreparedLoad;
 import io.starling.node.replication.ReadReceiver;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaEvent;
@@ -29,18 +25,14 @@ import io.starling.node.shard.Shard;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.shard.ShardOutput;
 import io.starling.node.wire.ForwardCodec;
-import io.starling.node.wire.LeaseCodec;
 import io.starling.storage.entry.Key;
-import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
-import io.starling.storage.segment.StoreExtent;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +60,8 @@ public final class NodeLoop {
   private final RequestDesk desk;
   private final BugGuard bugs;
   private final Inbox inbox;
-  private final ShardOutput output = new Output();
+  private final AdmissionQueue admission;
+  private final ShardOutput output;
   private final TransitionLog log = new TransitionLog();
   private final LoopMeter meter;
   private final SealMeter seals;
@@ -88,6 +81,8 @@ public final class NodeLoop {
     this.surroundings = surroundings;
     this.place = place;
     this.peers = new PeerSender(surroundings.transport());
+    this.output =
+        new LoopOutput(eventLoop, peers, surroundings.disk(), this::endTurn, this::happened);
     this.shard =
         new Shard(
             place,
@@ -105,6 +100,8 @@ public final class NodeLoop {
             place.loopCount(),
             surroundings.metrics().of(eventLoop).forwards());
     this.bugs = new BugGuard(place.loop());
+    this.admission =
+        new AdmissionQueue(new LoopAdmission(shard, desk, eventLoop, this::admitDelayed));
     this.inbox = new Inbox(eventLoop, surroundings.clock()::now, shard::copy, bugs::met);
     this.seals = new SealMeter(surroundings.metrics().of(eventLoop).seals());
     this.meter =
@@ -157,7 +154,7 @@ public final class NodeLoop {
 
   /** Serves a request; the reply comes in this loop. */
   void serve(SegmentRequest request, ReplyReceiver reply) {
-    inbox.add(request, now -> desk.serve(request, reply, now));
+    inbox.add(request, now -> admission.offer(request, reply, now));
   }
 
   void receive(NodeId from, AgreementMessage message) {
@@ -182,7 +179,7 @@ public final class NodeLoop {
 
   void receive(NodeId from, ForwardMessage message) {
     if (message instanceof ForwardMessage.Forward forward) {
-      inbox.add(forward.request(), now -> desk.serveForwarded(from, forward, now));
+      inbox.add(forward.request(), now -> admission.offer(from, forward, now));
     } else {
       inbox.add(now -> desk.answered(message, now));
     }
@@ -273,6 +270,10 @@ public final class NodeLoop {
     ticks++;
   }
 
+  private void admitDelayed() {
+    bugs.run(() -> admission.nextTurn(now()));
+  }
+
   /** What came in together was taken together. */
   private void endTurn() {
     shard.endTurn(now());
@@ -330,6 +331,19 @@ public final class NodeLoop {
     return readShares.find(segment);
   }
 
+  private void happened(ReplicaEvent event) {
+    log.note(event);
+    seals.note(event, now().monotonicNanos());
+    if (event instanceof ReplicaEvent.Opened || event instanceof ReplicaEvent.SuccessorOpened) {
+      tryAgainSoon();
+    } else if (event instanceof ReplicaEvent.ReadsShared shared) {
+      readShares.set(shared.segment(), shared.with(), shared.percent());
+    } else if (event instanceof ReplicaEvent.Adopted(Configuration decided)) {
+      desk.adopted(decided.segment(), decided.primary(), now());
+    }
+    surroundings.listener().happened(event);
+  }
+
   private Now now() {
     return surroundings.clock().now();
   }
@@ -369,6 +383,13 @@ public final class NodeLoop {
       return shard.isSilent(node, now());
     }
 
+    /** A primary whose writes do not commit stops serving by itself. */
+    @Override
+    public long commitOvertimeNanos(int segment) {
+      Replica replica = shard.replica(segment);
+      return replica != null && replica.isServing() ? surroundings.desk().overtime().toNanos() : 0;
+    }
+
     @Override
     public void tellWhoLeads(NodeId asker, int segment) {
       Replica replica = shard.replica(segment);
@@ -404,97 +425,6 @@ public final class NodeLoop {
       if (replica != null && replica.isPrimary()) {
         replica.demand().turnedAway(request.arguments());
       }
-    }
-  }
-
-  /** What the shard does to the world. A message that cannot be sent is lost, as any may be. */
-  private final class Output implements ShardOutput {
-    @Override
-    public void send(NodeId to, LeaseMessage message) {
-      boolean unused = peers.send(to, PeerKind.LEASE, LeaseCodec.toProto(message));
-    }
-
-    @Override
-    public void send(NodeId to, ReplicaMessage message) {
-      boolean unused = peers.send(to, message);
-    }
-
-    @Override
-    public void send(NodeId to, AgreementMessage message) {
-      boolean unused = peers.send(to, MessageKind.AGREEMENT, AgreementCodec.encode(message));
-    }
-
-    @Override
-    public void endTurnSoon() {
-      eventLoop.execute(NodeLoop.this::endTurn);
-    }
-
-    @Override
-    public void persist(SegmentRecord record, Runnable then) {
-      NodeDisk disk = surroundings.disk();
-      disk.thread().whenRecordSynced(eventLoop, record.segment(), () -> disk.put(record), then);
-    }
-
-    @Override
-    public void persistAgreement(SegmentRecord record, Runnable then) {
-      NodeDisk disk = surroundings.disk();
-      disk.thread().whenAgreementSynced(eventLoop, record.segment(), () -> disk.put(record), then);
-    }
-
-    @Override
-    public void whenAcknowledgeable(long logPosition, Runnable then) {
-      if (surroundings.disk().syncsBeforeAcknowledging()) {
-        surroundings.disk().thread().whenLogSynced(eventLoop, then);
-      } else {
-        then.run();
-      }
-    }
-
-    @Override
-    public void whenLogDurable(Runnable then) {
-      surroundings.disk().thread().whenLogSynced(eventLoop, then);
-    }
-
-    @Override
-    public SegmentCopy openCopy(int segment, Version floor) {
-      return surroundings.disk().openCopy(segment, floor);
-    }
-
-    @Override
-    public void prepareLoad(int segment, StoreExtent expected, Consumer<PreparedLoad> then) {
-      NodeDisk disk = surroundings.disk();
-      disk.fileThread()
-          .execute(
-              () -> {
-                PreparedLoad prepared = disk.prepareLoad(segment, expected);
-                eventLoop.execute(() -> then.accept(prepared));
-              });
-    }
-
-    @Override
-    public void whenStored(int segment, Runnable then) {
-      NodeDisk disk = surroundings.disk();
-      long position = disk.journalPosition();
-      disk.storeThread().whenStored(eventLoop, () -> disk.store(segment, position), then);
-    }
-
-    @Override
-    public void dropCopy(int segment) {
-      surroundings.disk().dropCopy(segment);
-    }
-
-    @Override
-    public void happened(ReplicaEvent event) {
-      log.note(event);
-      seals.note(event, now().monotonicNanos());
-      if (event instanceof ReplicaEvent.Opened || event instanceof ReplicaEvent.SuccessorOpened) {
-        tryAgainSoon();
-      } else if (event instanceof ReplicaEvent.ReadsShared shared) {
-        readShares.set(shared.segment(), shared.with(), shared.percent());
-      } else if (event instanceof ReplicaEvent.Adopted(Configuration decided)) {
-        desk.adopted(decided.segment(), decided.primary(), now());
-      }
-      surroundings.listener().happened(event);
     }
   }
 }

@@ -143,8 +143,7 @@ public final class NodeLoops {
       loop.serve(request, reply);
     } else {
       Consumer<Runnable> home = home();
-      loop.run(
-          () -> loop.serve(request, (Reply answer) -> home.accept(() -> reply.receive(answer))));
+      loop.run(() -> loop.serve(request, new CrossLoopReceiver(reply, home)));
     }
   }
 
@@ -156,5 +155,18 @@ public final class NodeLoops {
       }
     }
     return Runnable::run;
+  }
+
+  private record CrossLoopReceiver(SegmentRouter.ReplyReceiver receiver, Consumer<Runnable> home)
+      implements SegmentRouter.ReplyReceiver {
+    @Override
+    public void receive(Reply reply) {
+      home.accept(() -> receiver.receive(reply));
+    }
+
+    @Override
+    public boolean reserve(long replyBytes) {
+      return receiver.reserve(replyBytes);
+    }
   }
 }

@@ -67,6 +67,11 @@ public final class RequestDesk {
     /** Whether nothing was heard of a node for as long as a lease lasts. */
     boolean isSilent(NodeId node);
 
+    /** How much longer than usual a commit may take, because replicas have a backlog. */
+    default long commitOvertimeNanos(int segment) {
+      return 0;
+    }
+
     /** A node has answered. With one that shares no segment with this, nothing else is said. */
     void heard(NodeId node, Now now);
 
@@ -344,6 +349,7 @@ public final class RequestDesk {
     surroundings.heard(found.to(), now);
     switch (message) {
       case Answer answer -> {
+        forwarded.answered(found);
         if (!found.attempt().isOnDetour()) {
           surroundings.answeredElsewhere(found.attempt().request(), now);
         }
@@ -425,7 +431,8 @@ public final class RequestDesk {
     refusedLines.expire(now.monotonicNanos());
     answers.tick();
     tryAgain(now);
-    underWay.expire(now.monotonicNanos());
+    underWay.expire(now.monotonicNanos(), surroundings::commitOvertimeNanos);
+    forwarded.postponeBehindAnswered(now.monotonicNanos());
     expireForwarded(now);
   }
 
@@ -465,6 +472,11 @@ public final class RequestDesk {
       }
     }
     return counts;
+  }
+
+  /** Whether further requests of local clients would soon be answered BUSY. */
+  boolean isCrowded() {
+    return order.waiting().size() + forwarded.count() >= settings.waitingMax();
   }
 
   /** Requests that have no reply yet. */

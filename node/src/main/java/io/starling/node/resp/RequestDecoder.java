@@ -126,7 +126,14 @@ public final class RequestDecoder {
     return requestBytes == 0 ? 0 : requestBytes - outstandingBytes();
   }
 
-  /** Memory of the latest request that did not come as one line, in bytes. */
+  /**
+   * The size that the incomplete request will have if its other arguments are like those so far.
+   */
+  public long expectedBytes() {
+    return requestBytes * announcedCount / (argumentCount + 1);
+  }
+
+  /** Memory of the latest request, in bytes. */
   public long completedBytes() {
     return completedBytes;
   }
@@ -328,6 +335,7 @@ public final class RequestDecoder {
     int start = in.readerIndex();
     boolean carriageReturn = end > start && in.getByte(end - 1) == '\r';
     byte[] line = new byte[(carriageReturn ? end - 1 : end) - start];
+    completedBytes = line.length;
     in.readBytes(line).readerIndex(end + 1);
     return new InlineRequest(line).split();
   }

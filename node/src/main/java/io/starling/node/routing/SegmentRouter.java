@@ -16,5 +16,14 @@ public interface SegmentRouter {
   @FunctionalInterface
   interface ReplyReceiver {
     void receive(Reply reply);
+
+    /**
+     * Asks for room for a large reply before its request is evaluated. Any thread.
+     *
+     * @return false if the request should wait; ask again later
+     */
+    default boolean reserve(long replyBytes) {
+      return true;
+    }
   }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** For how long the answer to a forwarded request is awaited. */
@@ -60,11 +61,11 @@ class RequestDeskPatienceTest {
     List<String> first = serve("SET k v");
     List<String> second = serve("SET l v");
     pass(PATIENCE.multipliedBy(2).minusNanos(1));
-    desk.answered(new Answer(surroundings.forward(0).id(), Reply.OK), now());
-    assertEquals(List.of("answered"), first);
-    assertEquals(List.of(), second);
+    desk.answered(new Answer(surroundings.forward(1).id(), Reply.OK), now());
+    assertEquals(List.of("answered"), second);
+    assertEquals(List.of(), first);
     pass(Duration.ofNanos(1));
-    assertEquals(List.of("UNKNOWN"), second);
+    assertEquals(List.of("UNKNOWN"), first);
   }
 
   @Test
@@ -101,5 +102,15 @@ class RequestDeskPatienceTest {
     List<String> told = serve("GET k");
     pass(PATIENCE);
     assertEquals(List.of("CLUSTERDOWN"), told);
+  }
+
+  @Test
+  void aRequestDoesNotTimeOutWhileThoseAheadOfItAreAnswered() {
+    List<List<String>> replies = Stream.generate(() -> serve("APPEND k v")).limit(10).toList();
+    for (int i = 0; i < replies.size(); i++) {
+      pass(PATIENCE);
+      desk.answered(new Answer(surroundings.forward(i).id(), Reply.OK), now());
+      assertEquals(List.of("answered"), replies.get(i));
+    }
   }
 }

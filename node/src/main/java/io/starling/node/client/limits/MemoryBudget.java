@@ -13,8 +13,14 @@ public final class MemoryBudget {
   /** Bytes of a connection that do not count. */
   private static final long FREE_BYTES = 1 << 20;
 
+  private static final long TRANSFER_BYTES_MAX = 12L << 20;
+
   private final long bytesMax;
   private final AtomicLong held = new AtomicLong();
+  private final TransferQuota requests =
+      new TransferQuota(TRANSFER_BYTES_MAX, this::hasRoomForTransfer);
+  private final TransferQuota replies =
+      new TransferQuota(TRANSFER_BYTES_MAX, this::hasRoomForTransfer);
 
   public MemoryBudget(long bytesMax) {
     this.bytesMax = bytesMax;
@@ -23,6 +29,31 @@ public final class MemoryBudget {
   /** A part of the memory that this process may use at most. */
   public static MemoryBudget ofThisProcess() {
     return new MemoryBudget(Runtime.getRuntime().maxMemory() / 4);
+  }
+
+  /** The quota for large requests, from their first bytes until they are answered. */
+  public TransferQuota requests() {
+    return requests;
+  }
+
+  /** The quota for large replies, from before they are read from the store until they are sent. */
+  public TransferQuota replies() {
+    return replies;
+  }
+
+  /** Expires old permits; called once a second. */
+  public void tick() {
+    requests.tick();
+    replies.tick();
+  }
+
+  private boolean hasRoomForTransfer() {
+    return held.get() < bytesMax / 4 * 3;
+  }
+
+  /** Whether input that cannot be processed yet may be buffered; it leaves room for transfers. */
+  public boolean hasRoomToReadAhead() {
+    return held.get() < bytesMax / 8 * 5;
   }
 
   /** What one connection holds of it. Belongs to the connection's event loop. */

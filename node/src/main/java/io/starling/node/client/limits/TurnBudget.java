@@ -23,11 +23,15 @@ public final class TurnBudget {
   /** A pipeline is interrupted only after so many requests, or a multiple of them. */
   static final int REQUESTS_IN_A_ROW = 64;
 
+  /** So many bytes of a request cost about as much as one more request. */
+  private static final int BYTES_PER_REQUEST = 2 << 10;
+
   private final Executor laterTurn;
 
   /** Each connection at most once. */
   private final ArrayDeque<Runnable> line = new ArrayDeque<>();
 
+  private final RequestWindows windows = new RequestWindows();
   private int taken;
   private boolean renewalDue;
 
@@ -54,6 +58,19 @@ public final class TurnBudget {
       renewSoon();
     }
     return true;
+  }
+
+  /** Counts the size of a request that was taken. */
+  public void spendBytes(long bytes) {
+    taken += (int) (bytes / BYTES_PER_REQUEST);
+    if (taken >= REQUESTS_MAX / 2) {
+      renewSoon();
+    }
+  }
+
+  /** A request window for a new connection of this loop. */
+  public RequestWindows.Window newWindow() {
+    return windows.new Window();
   }
 
   private boolean isSpent() {

@@ -1,5 +1,6 @@
 package io.starling.node.client.reply;
 
+import io.starling.node.client.limits.TransferQuota.Permit;
 import io.starling.node.command.Reply;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -13,6 +14,9 @@ public final class PendingReply implements ReplyReceiver {
   private final ReplyStream stream;
   private final long arrivedNanos;
   private final long requestBytes;
+  private final int keyCount;
+  private final long sequence;
+  private @Nullable Permit permit;
   private @Nullable Reply reply;
   private RespVersion version = RespVersion.RESP2;
   private boolean queued;
@@ -20,8 +24,11 @@ public final class PendingReply implements ReplyReceiver {
   /**
    * @param arrivedNanos when the request arrived, on a monotonic clock
    * @param requestBytes memory of the request
+   * @param keyCount about how many keys it names; at least 1
    */
-  public PendingReply(ReplyStream stream, long arrivedNanos, long requestBytes) {
+  public PendingReply(ReplyStream stream, long arrivedNanos, long requestBytes, int keyCount) {
+    this.keyCount = keyCount;
+    this.sequence = stream.nextSequence();
     this.stream = stream;
     this.arrivedNanos = arrivedNanos;
     this.requestBytes = requestBytes;
@@ -33,9 +40,30 @@ public final class PendingReply implements ReplyReceiver {
       throw new IllegalStateException("answered with " + reply + " and again with " + answer);
     }
     reply = answer;
+    if (permit != null) {
+      permit.release();
+    }
     if (queued) {
       stream.answered(this);
     }
+  }
+
+  @Override
+  public boolean reserve(long replyBytes) {
+    return stream.reservations().reserve(sequence, replyBytes);
+  }
+
+  /** Keeps the permit of a large request until it is answered. */
+  public void hold(@Nullable Permit requestPermit) {
+    permit = requestPermit;
+  }
+
+  int keyCount() {
+    return keyCount;
+  }
+
+  long sequence() {
+    return sequence;
   }
 
   /** The answer; null before it came. */

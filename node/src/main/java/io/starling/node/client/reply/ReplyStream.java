@@ -3,6 +3,10 @@ package io.starling.node.client.reply;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.ChannelPromise;
+import io.starling.node.client.limits.RequestWindows;
+import io.starling.node.client.limits.TransferQuota;
+import io.starling.node.client.limits.TransferQuota.Permit;
 import io.starling.node.command.Reply;
 import io.starling.node.metrics.LatencyBuckets;
 import io.starling.node.resp.ReplyWriter;
@@ -26,7 +30,7 @@ public final class ReplyStream {
   /** Output, in bytes, at which no more requests are read until the client has read some. */
   public static final int PAUSE_BYTES = 256 * 1024;
 
-  /** Requests and expected replies in flight, in bytes, at which no more requests are read. */
+  /** Expected replies in flight, in bytes, at which no more requests are read. */
   private static final long IN_FLIGHT_BYTES_MAX = 32L << 20;
 
   /** What is expected of a client of which nothing is known: eight requests are in flight. */
@@ -39,11 +43,13 @@ public final class ReplyStream {
   private final ChannelHandlerContext context;
   private final Listener listener;
   private final LongSupplier bytesMax;
+  private final RequestWindows.Window window;
+  private final ReplyReservations reservations;
   private final ReplyTimes times = new ReplyTimes();
   private final ArrayDeque<PendingReply> waiting = new ArrayDeque<>();
   private @Nullable ByteBuf out;
   private long queuedBytes;
-  private long requestBytes;
+  private long nextSequence;
   private long replyBytesExpected = REPLY_BYTES_AT_FIRST;
   private long writtenBytes;
   private long handedOverBytes;
@@ -70,14 +76,32 @@ public final class ReplyStream {
    *
    * @param bytesMax output that a client may leave unread, in bytes
    */
-  public ReplyStream(ChannelHandlerContext context, Listener listener, LongSupplier bytesMax) {
+  public ReplyStream(
+      ChannelHandlerContext context,
+      Listener listener,
+      LongSupplier bytesMax,
+      RequestWindows.Window window,
+      TransferQuota quota) {
+    this.window = window;
+    this.reservations = new ReplyReservations(quota, context.channel()::isWritable);
     this.context = context;
     this.listener = listener;
     this.bytesMax = bytesMax;
   }
 
+  long nextSequence() {
+    return nextSequence++;
+  }
+
+  ReplyReservations reservations() {
+    return reservations;
+  }
+
   /** Takes its place behind all earlier replies; called once the command was dispatched. */
   public void append(PendingReply pending) {
+    if (released) {
+      return;
+    }
     Reply reply = pending.reply();
     if (reply != null && waiting.isEmpty()) {
       write(reply, pending);
@@ -88,7 +112,9 @@ public final class ReplyStream {
     }
     pending.enqueue();
     waiting.add(pending);
-    requestBytes += pending.requestBytes();
+    window.add(pending.keyCount(), pending.requestBytes());
+    // What a client has just written it may well read next.
+    replyBytesExpected = Math.max(replyBytesExpected, pending.requestBytes());
   }
 
   /** A reply that waits here has come. */
@@ -97,7 +123,7 @@ public final class ReplyStream {
       return;
     }
     long size = ReplyWriter.sizeOf(answerOf(pending));
-    replyBytesExpected = Math.max(size, replyBytesExpected / 2);
+    replyBytesExpected = Math.max(Math.max(size, pending.requestBytes()), replyBytesExpected / 2);
     if (waiting.peek() == pending) {
       writeHead();
     } else {
@@ -116,7 +142,7 @@ public final class ReplyStream {
         head != null && head.reply() != null;
         head = waiting.peek()) {
       waiting.remove();
-      requestBytes -= head.requestBytes();
+      window.remove(head.keyCount(), head.requestBytes());
       Reply reply = answerOf(head);
       queuedBytes -= first ? 0 : ReplyWriter.sizeOf(reply);
       first = false;
@@ -144,8 +170,11 @@ public final class ReplyStream {
     ReplyWriter.write(reply, pending.version(), buffer);
     times.written(pending.arrivedNanos());
     listener.onWritten(reply);
-    if (buffer.readableBytes() >= CHUNK_BYTES) {
-      handOver();
+    Permit permit = reservations.written(pending.sequence());
+    if (permit != null) {
+      handOver(context.newPromise().addListener(sent -> permit.release()));
+    } else if (buffer.readableBytes() >= CHUNK_BYTES) {
+      handOver(context.voidPromise());
     }
   }
 
@@ -164,7 +193,7 @@ public final class ReplyStream {
     return buffer;
   }
 
-  private void handOver() {
+  private void handOver(ChannelPromise sent) {
     ByteBuf buffer = out;
     if (buffer != null) {
       out = null;
@@ -173,14 +202,14 @@ public final class ReplyStream {
       handedOverBytes += bytes;
       // The next batch is about as large as this one.
       expectedBytes = Math.clamp(Integer.highestOneBit(bytes) * 2L, BUFFER_BYTES_MIN, CHUNK_BYTES);
-      context.write(buffer, context.voidPromise());
+      context.write(buffer, sent);
       unflushed = true;
     }
   }
 
   /** Sends what was written. */
   public void flush() {
-    handOver();
+    handOver(context.voidPromise());
     if (unflushed) {
       unflushed = false;
       context.flush();
@@ -212,7 +241,8 @@ public final class ReplyStream {
     int waitingLimit = full ? RESUME_WAITING : WAITING_MAX;
     full =
         waiting.size() >= waitingLimit
-            || requestBytes + waiting.size() * replyBytesExpected >= IN_FLIGHT_BYTES_MAX
+            || window.isFull()
+            || waiting.size() * replyBytesExpected >= IN_FLIGHT_BYTES_MAX
             || !context.channel().isWritable()
             || unhandedBytes() >= PAUSE_BYTES;
     return full;
@@ -231,7 +261,7 @@ public final class ReplyStream {
 
   /** Memory of requests in flight and of output that the client has not taken yet, in bytes. */
   public long heldBytes() {
-    return requestBytes + pendingBytes();
+    return window.bytes() + pendingBytes();
   }
 
   /** Output that the client has taken since the beginning, in bytes; about, but it only grows. */
@@ -253,6 +283,8 @@ public final class ReplyStream {
   public void release() {
     released = true;
     waiting.clear();
+    window.clear();
+    reservations.close();
     ByteBuf buffer = out;
     out = null;
     if (buffer != null) {

@@ -1,0 +1,197 @@
+package io.starling.node.loop;
+
+import io.starling.node.replication.Now;
+import io.starling.node.routing.ForwardMessage.Forward;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays requests that would overload an event loop, a segment's replicas or a client's output
+ * buffer. A delayed request holds up the later ones of its connection and nobody else. Its timeout
+ * starts when it is admitted, so waiting here never causes an error.
+ *
+ * <p>The queue is bounded by the request windows of the client connections, here and on the nodes
+ * that forward: while requests wait, their clients are not read.
+ *
+ * <p>Belongs to its event loop.
+ */
+final class AdmissionQueue {
+  /** Work for large requests in one turn of the loop: a few milliseconds. */
+  static final long TURN_BYTES = 1 << 20;
+
+  /**
+   * Work for large requests of local clients that is admitted and unanswered. After a failover or
+   * hand-over it is all evaluated at once, which must take far less than a lease.
+   */
+  static final long IN_FLIGHT_BYTES = 32L << 20;
+
+  /** What admitting a small delayed request takes from the turn. */
+  private static final long SMALL_REQUEST_BYTES = 2 << 10;
+
+  /** The rest of the event loop. */
+  interface Loop {
+    RequestCost costOf(SegmentRequest request);
+
+    /** Whether the request has to wait for work that was admitted earlier. */
+    boolean isBacklogged(SegmentRequest request, RequestCost cost);
+
+    /** Whether so many requests of local clients are unanswered that more would be refused. */
+    boolean isCrowded();
+
+    void serve(SegmentRequest request, ReplyReceiver receiver, Now now);
+
+    void serveForwarded(NodeId from, Forward forward, Now now);
+
+    /**
+     * Calls {@link #nextTurn} after sockets and timers were served.
+     *
+     * @param idle nothing could be admitted, so a short pause is due
+     */
+    void scheduleTurn(boolean idle);
+  }
+
+  /** A client connection; {@code node} is null for a local one. */
+  private record Source(@Nullable NodeId node, long connection) {}
+
+  /** A request that waits. */
+  private interface Delayed {
+    boolean tryAdmit(Now now);
+  }
+
+  private final Loop loop;
+
+  /** In the order of their next chance. */
+  private final LinkedHashMap<Source, ArrayDeque<Delayed>> delayed = new LinkedHashMap<>();
+
+  private long turnBytes;
+  private long inFlightBytes;
+  private long lastUnordered;
+  private boolean turnScheduled;
+
+  /** Whether a delayed request waits for in-flight work to end: new ones must not pass it. */
+  private boolean inFlightContended;
+
+  AdmissionQueue(Loop loop) {
+    this.loop = loop;
+  }
+
+  /** Takes a request of a client of this node. */
+  void offer(SegmentRequest request, ReplyReceiver receiver, Now now) {
+    if (isBehindOthers(null, request) || !tryServe(request, receiver, now)) {
+      delay(null, request, later -> tryServe(request, receiver, later));
+    }
+  }
+
+  /** Takes a request that another node forwarded. */
+  void offer(NodeId from, Forward forward, Now now) {
+    if (isBehindOthers(from, forward.request()) || !tryServe(from, forward, now)) {
+      delay(from, forward.request(), later -> tryServe(from, forward, later));
+    }
+  }
+
+  private boolean isBehindOthers(@Nullable NodeId node, SegmentRequest request) {
+    return !delayed.isEmpty() && delayed.containsKey(new Source(node, request.connection()));
+  }
+
+  private boolean tryServe(SegmentRequest request, ReplyReceiver receiver, Now now) {
+    RequestCost cost = loop.costOf(request);
+    if (!hasRoom(request, cost) || loop.isCrowded()) {
+      return false;
+    }
+    if (!cost.isLarge()) {
+      loop.serve(request, receiver, now);
+      return true;
+    }
+    inFlightContended |= inFlightBytes >= IN_FLIGHT_BYTES;
+    if (inFlightContended || (cost.replyBytes() > 0 && !receiver.reserve(cost.replyBytes()))) {
+      return false;
+    }
+    spend(cost);
+    inFlightBytes += cost.workBytes();
+    loop.serve(
+        request,
+        reply -> {
+          inFlightBytes -= cost.workBytes();
+          receiver.receive(reply);
+        },
+        now);
+    return true;
+  }
+
+  private boolean tryServe(NodeId from, Forward forward, Now now) {
+    RequestCost cost = loop.costOf(forward.request());
+    if (!hasRoom(forward.request(), cost)) {
+      return false;
+    }
+    spend(cost);
+    loop.serveForwarded(from, forward, now);
+    return true;
+  }
+
+  private boolean hasRoom(SegmentRequest request, RequestCost cost) {
+    return (!cost.isLarge() || turnBytes < TURN_BYTES) && !loop.isBacklogged(request, cost);
+  }
+
+  private void spend(RequestCost cost) {
+    if (cost.isLarge()) {
+      turnBytes += cost.workBytes();
+      scheduleTurn();
+    }
+  }
+
+  private void delay(@Nullable NodeId node, SegmentRequest request, Delayed waiting) {
+    long connection =
+        request.connection() == SegmentRequest.UNORDERED ? --lastUnordered : request.connection();
+    delayed
+        .computeIfAbsent(new Source(node, connection), unused -> new ArrayDeque<>())
+        .add(waiting);
+    scheduleTurn();
+  }
+
+  private void scheduleTurn() {
+    if (!turnScheduled) {
+      turnScheduled = true;
+      loop.scheduleTurn(turnBytes == 0);
+    }
+  }
+
+  /** Renews the budget and admits delayed requests; a connection that was served goes last. */
+  void nextTurn(Now now) {
+    turnScheduled = false;
+    turnBytes = 0;
+    inFlightContended = false;
+    try {
+      for (Source source : List.copyOf(delayed.keySet())) {
+        admitFrom(source, Objects.requireNonNull(delayed.get(source)), now);
+      }
+    } finally {
+      if (!delayed.isEmpty() || turnBytes > 0) {
+        scheduleTurn();
+      }
+    }
+  }
+
+  private void admitFrom(Source source, ArrayDeque<Delayed> requests, Now now) {
+    int before = requests.size();
+    while (!requests.isEmpty() && turnBytes < TURN_BYTES) {
+      // Removed first: a request that throws must not be evaluated again.
+      Delayed next = requests.removeFirst();
+      if (!next.tryAdmit(now)) {
+        requests.addFirst(next);
+        break;
+      }
+      turnBytes += SMALL_REQUEST_BYTES;
+    }
+    if (requests.isEmpty()) {
+      delayed.remove(source);
+    } else if (requests.size() < before) {
+      delayed.putLast(source, requests);
+    }
+  }
+}

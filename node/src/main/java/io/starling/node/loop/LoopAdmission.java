@@ -1,0 +1,48 @@
+package io.starling.node.loop;
+
+import io.netty.channel.EventLoop;
+import io.starling.node.replication.Now;
+import io.starling.node.replication.Replica;
+import io.starling.node.replication.ReplicaLoad;
+import io.starling.node.routing.ForwardMessage.Forward;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.shard.Shard;
+import io.starling.storage.id.NodeId;
+import java.util.concurrent.TimeUnit;
+
+/** Connects the {@link AdmissionQueue} of an event loop to its shard and its request desk. */
+record LoopAdmission(Shard shard, RequestDesk desk, EventLoop eventLoop, Runnable nextTurn)
+    implements AdmissionQueue.Loop {
+  @Override
+  public RequestCost costOf(SegmentRequest request) {
+    Replica replica = shard.replica(request.segment());
+    return RequestCost.of(request, replica == null ? 0 : ReplicaLoad.valueBytes(replica, request));
+  }
+
+  @Override
+  public boolean isBacklogged(SegmentRequest request, RequestCost cost) {
+    Replica replica = shard.replica(request.segment());
+    return replica != null && ReplicaLoad.isBacklogged(replica, request, cost.isLarge());
+  }
+
+  @Override
+  public boolean isCrowded() {
+    return desk.isCrowded();
+  }
+
+  @Override
+  public void serve(SegmentRequest request, ReplyReceiver receiver, Now now) {
+    desk.serve(request, receiver, now);
+  }
+
+  @Override
+  public void serveForwarded(NodeId from, Forward forward, Now now) {
+    desk.serveForwarded(from, forward, now);
+  }
+
+  @Override
+  public void scheduleTurn(boolean idle) {
+    eventLoop.schedule(nextTurn, idle ? 1 : 0, TimeUnit.MILLISECONDS);
+  }
+}

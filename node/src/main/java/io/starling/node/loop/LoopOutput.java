@@ -1,0 +1,102 @@
+package io.starling.node.loop;
+
+import io.netty.channel.EventLoop;
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.gossip.agreement.AgreementCodec;
+import io.starling.gossip.agreement.AgreementMessage;
+import io.starling.gossip.transport.MessageKind;
+import io.starling.node.lease.LeaseMessage;
+import io.starling.node.replication.PreparedLoad;
+import io.starling.node.replication.ReplicaEvent;
+import io.starling.node.replication.ReplicaMessage;
+import io.starling.node.replication.SegmentRecord;
+import io.starling.node.shard.ShardOutput;
+import io.starling.node.wire.LeaseCodec;
+import io.starling.storage.entry.Version;
+import io.starling.storage.id.NodeId;
+import io.starling.storage.segment.StoreExtent;
+import java.util.function.Consumer;
+
+/** What the shard does to the world. A message that cannot be sent is lost, as any may be. */
+record LoopOutput(
+    EventLoop eventLoop,
+    PeerSender peers,
+    NodeDisk disk,
+    Runnable endTurn,
+    Consumer<ReplicaEvent> events)
+    implements ShardOutput {
+  @Override
+  public void send(NodeId to, LeaseMessage message) {
+    boolean unused = peers.send(to, PeerKind.LEASE, LeaseCodec.toProto(message));
+  }
+
+  @Override
+  public void send(NodeId to, ReplicaMessage message) {
+    boolean unused = peers.send(to, message);
+  }
+
+  @Override
+  public void send(NodeId to, AgreementMessage message) {
+    boolean unused = peers.send(to, MessageKind.AGREEMENT, AgreementCodec.encode(message));
+  }
+
+  @Override
+  public void endTurnSoon() {
+    eventLoop.execute(endTurn);
+  }
+
+  @Override
+  public void persist(SegmentRecord record, Runnable then) {
+    disk.thread().whenRecordSynced(eventLoop, record.segment(), () -> disk.put(record), then);
+  }
+
+  @Override
+  public void persistAgreement(SegmentRecord record, Runnable then) {
+    disk.thread().whenAgreementSynced(eventLoop, record.segment(), () -> disk.put(record), then);
+  }
+
+  @Override
+  public void whenAcknowledgeable(long logPosition, Runnable then) {
+    if (disk.syncsBeforeAcknowledging()) {
+      disk.thread().whenLogSynced(eventLoop, then);
+    } else {
+      then.run();
+    }
+  }
+
+  @Override
+  public void whenLogDurable(Runnable then) {
+    disk.thread().whenLogSynced(eventLoop, then);
+  }
+
+  @Override
+  public SegmentCopy openCopy(int segment, Version floor) {
+    return disk.openCopy(segment, floor);
+  }
+
+  @Override
+  public void prepareLoad(int segment, StoreExtent expected, Consumer<PreparedLoad> then) {
+    disk.fileThread()
+        .execute(
+            () -> {
+              PreparedLoad prepared = disk.prepareLoad(segment, expected);
+              eventLoop.execute(() -> then.accept(prepared));
+            });
+  }
+
+  @Override
+  public void whenStored(int segment, Runnable then) {
+    long position = disk.journalPosition();
+    disk.storeThread().whenStored(eventLoop, () -> disk.store(segment, position), then);
+  }
+
+  @Override
+  public void dropCopy(int segment) {
+    disk.dropCopy(segment);
+  }
+
+  @Override
+  public void happened(ReplicaEvent event) {
+    events.accept(event);
+  }
+}

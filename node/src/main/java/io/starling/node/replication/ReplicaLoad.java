@@ -1,0 +1,43 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import io.starling.storage.segment.DamagedEntryException;
+import io.starling.storage.segment.StoreFailedException;
+
+/** What admission control needs to know about a replica before a request is evaluated. */
+public final class ReplicaLoad {
+  private ReplicaLoad() {}
+
+  /** Whether the replica serves as primary and this request should wait for earlier writes. */
+  public static boolean isBacklogged(Replica replica, SegmentRequest request, boolean large) {
+    Leader leader = request.is(CommandFlag.WRITE) ? replica.leader().orElse(null) : null;
+    return leader != null && leader.execution().isBacklogged(large) && replica.isServing();
+  }
+
+  /** Bytes of the values that a request's keys hold here; 0 if all values here are small. */
+  public static long valueBytes(Replica replica, SegmentRequest request) {
+    SegmentCopy copy = replica.copy();
+    Command command = request.command();
+    if (copy == null
+        || copy.holdsOnlySmallValues()
+        || command == null
+        || !command.accepts(request.arguments().size())) {
+      return 0;
+    }
+    long bytes = 0;
+    try {
+      for (byte[] key : command.keys().keysOf(request.arguments())) {
+        EntryHeader stored = copy.header(Key.of(key));
+        bytes += stored == null ? 0 : stored.valueLength();
+      }
+    } catch (DamagedEntryException | StoreFailedException damaged) {
+      // Evaluating the request reports the damage and starts the repair.
+    }
+    return bytes;
+  }
+}
