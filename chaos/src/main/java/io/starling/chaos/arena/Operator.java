@@ -38,7 +38,7 @@ public final class Operator {
   /**
    * @param secret of the cluster; null if its nodes are on this machine
    */
-  Operator(ClusterUnderTest cluster, @Nullable String secret) {
+  public Operator(ClusterUnderTest cluster, @Nullable String secret) {
     this.cluster = cluster;
     this.secret = secret;
   }

@@ -43,6 +43,9 @@ public final class EventLoops {
   /** An accept that goes on for ever would keep the limit of open files with which it began. */
   private static final String ACCEPT_MULTISHOT = "io.netty.iouring.acceptMultiShotEnabled";
 
+  /** A multishot receive goes on after reading is paused, so senders would feel no backpressure. */
+  private static final String RECEIVE_MULTISHOT = "io.netty.iouring.recvMultiShotEnabled";
+
   private static final int SUBMISSIONS = 512;
   private static final int COMPLETIONS = 4096;
   private static final short BUFFER_GROUP = 0;
@@ -78,6 +81,7 @@ public final class EventLoops {
   private static boolean hasIoUring() {
     System.getProperties().putIfAbsent(NO_IO_WAIT, "true");
     System.getProperties().putIfAbsent(ACCEPT_MULTISHOT, "false");
+    System.getProperties().putIfAbsent(RECEIVE_MULTISHOT, "false");
     return IoUring.isAvailable()
         && IoUring.isIoringEnterNoIoWaitEnabled()
         && IoUring.isRegisterBufferRingIncSupported();

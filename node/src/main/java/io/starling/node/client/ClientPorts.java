@@ -173,6 +173,7 @@ public final class ClientPorts implements AutoCloseable {
   }
 
   private void watchTimeouts() {
+    memory.tick();
     long now = System.nanoTime();
     for (ClientConnection connection : directory.all()) {
       connection.closeIfOverdue(now);

@@ -336,6 +336,9 @@ public final class NodeLoop {
     seals.note(event, now().monotonicNanos());
     if (event instanceof ReplicaEvent.Opened || event instanceof ReplicaEvent.SuccessorOpened) {
       tryAgainSoon();
+    } else if (event instanceof ReplicaEvent.TakingOver taking
+        && !taking.silentPrimary().equals(place.self())) {
+      surroundings.metrics().of(eventLoop).failovers().increment();
     } else if (event instanceof ReplicaEvent.ReadsShared shared) {
       readShares.set(shared.segment(), shared.with(), shared.percent());
     } else if (event instanceof ReplicaEvent.Adopted(Configuration decided)) {

@@ -11,6 +11,7 @@ import io.starling.node.sketch.CoAccess;
  * @param failures commands answered with an error, other than an unknown outcome
  * @param unknowns commands whose outcome is unknown to the client
  * @param forwards requests sent on to the node that serves their segment
+ * @param failovers attempts to take a segment over from a silent primary
  * @param inputBytes that clients sent
  * @param outputBytes that were sent to clients
  * @param latency from a command read to its reply sent
@@ -24,6 +25,7 @@ public record LoopMetrics(
     LoopCounter failures,
     LoopCounter unknowns,
     LoopCounter forwards,
+    LoopCounter failovers,
     LoopCounter inputBytes,
     LoopCounter outputBytes,
     LatencyBuckets latency,
@@ -31,6 +33,7 @@ public record LoopMetrics(
     LatencyBuckets seals) {
   LoopMetrics() {
     this(
+        new LoopCounter(),
         new LoopCounter(),
         new LoopCounter(),
         new LoopCounter(),

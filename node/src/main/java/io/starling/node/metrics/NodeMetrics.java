@@ -30,6 +30,7 @@ public final class NodeMetrics {
     registerSum("commands.failed", LoopMetrics::failures);
     registerSum("commands.unknown", LoopMetrics::unknowns);
     registerSum("commands.forwarded", LoopMetrics::forwards);
+    registerSum("failovers", LoopMetrics::failovers);
     registerSum("clients.input.bytes", LoopMetrics::inputBytes);
     registerSum("clients.output.bytes", LoopMetrics::outputBytes);
     registry.register(

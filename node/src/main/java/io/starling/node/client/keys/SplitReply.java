@@ -40,6 +40,7 @@ final class SplitReply {
   private long sum;
   private long bytes;
   private int outstanding;
+  private int partCount;
 
   SplitReply(Command command, Split split, ReplyReceiver whole) {
     this.command = command;
@@ -60,6 +61,7 @@ final class SplitReply {
     }
     inOrder = new Reply[split == Split.IN_ORDER ? keyCount : 0];
     outstanding = parts.size();
+    partCount = parts.size();
     return parts.values();
   }
 
@@ -137,6 +139,12 @@ final class SplitReply {
 
     void send(SegmentRouter router, Levels levels, long connection) {
       router.submit(new SegmentRequest(segment, arguments, levels, connection), this);
+    }
+
+    /** The first large part reserves for all, as if they were alike. */
+    @Override
+    public boolean reserve(long replyBytes) {
+      return whole.reserve(Math.min(replyBytes * partCount, KeysSearch.REPLY_BYTES_MAX));
     }
 
     @Override

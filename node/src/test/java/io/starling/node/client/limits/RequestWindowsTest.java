@@ -1,0 +1,36 @@
+package io.starling.node.client.limits;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RequestWindowsTest {
+  private final RequestWindows windows = new RequestWindows();
+
+  private static int fill(RequestWindows.Window window, long bytes) {
+    int taken = 0;
+    for (; !window.isFull(); taken++) {
+      window.add(1, bytes);
+    }
+    return taken;
+  }
+
+  @Test
+  void aConnectionIsBoundedByKeysAndByBytes() {
+    assertEquals(RequestWindows.CONNECTION_KEYS_MAX, fill(windows.new Window(), 10));
+    assertEquals(4, fill(windows.new Window(), RequestWindows.CONNECTION_BYTES_MAX / 4));
+    assertEquals(1, fill(windows.new Window(), 8 << 20));
+  }
+
+  @Test
+  void busyConnectionsShareTheLoop() {
+    List<RequestWindows.Window> busy =
+        Stream.generate(() -> windows.new Window()).limit(63).toList();
+    busy.forEach(window -> fill(window, 10));
+    assertEquals(RequestWindows.LOOP_KEYS_MAX / 64, fill(windows.new Window(), 10));
+    busy.forEach(RequestWindows.Window::clear);
+    assertEquals(RequestWindows.CONNECTION_KEYS_MAX, fill(windows.new Window(), 10));
+  }
+}
