@@ -1,9 +1,11 @@
 package io.starling.node.loop;
 
+import io.starling.node.command.Reply;
 import io.starling.node.replication.Now;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -29,10 +31,12 @@ final class AdmissionQueue {
    * Work for large requests of local clients that is admitted and unanswered. After a failover or
    * hand-over it is all evaluated at once, which must take far less than a lease.
    */
-  static final long IN_FLIGHT_BYTES = 32L << 20;
+  static final long IN_FLIGHT_BYTES = 16L << 20;
 
   /** What admitting a small delayed request takes from the turn. */
   private static final long SMALL_REQUEST_BYTES = 2 << 10;
+
+  private static final int RECENT_EDITS_MAX = 4;
 
   /** The rest of the event loop. */
   interface Loop {
@@ -43,6 +47,9 @@ final class AdmissionQueue {
 
     /** Whether so many requests of local clients are unanswered that more would be refused. */
     boolean isCrowded();
+
+    /** A large request of a local client has succeeded. */
+    void largeRequestAnswered();
 
     void serve(SegmentRequest request, ReplyReceiver receiver, Now now);
 
@@ -65,6 +72,7 @@ final class AdmissionQueue {
   }
 
   private final Loop loop;
+  private final ArrayDeque<Key> recentEdits = new ArrayDeque<>();
 
   /** In the order of their next chance. */
   private final LinkedHashMap<Source, ArrayDeque<Delayed>> delayed = new LinkedHashMap<>();
@@ -100,7 +108,7 @@ final class AdmissionQueue {
   }
 
   private boolean tryServe(SegmentRequest request, ReplyReceiver receiver, Now now) {
-    RequestCost cost = loop.costOf(request);
+    RequestCost cost = costOf(request);
     if (!hasRoom(request, cost) || loop.isCrowded()) {
       return false;
     }
@@ -112,12 +120,15 @@ final class AdmissionQueue {
     if (inFlightContended || (cost.replyBytes() > 0 && !receiver.reserve(cost.replyBytes()))) {
       return false;
     }
-    spend(cost);
+    spend(request, cost);
     inFlightBytes += cost.workBytes();
     loop.serve(
         request,
         reply -> {
           inFlightBytes -= cost.workBytes();
+          if (!(reply instanceof Reply.Failure)) {
+            loop.largeRequestAnswered();
+          }
           receiver.receive(reply);
         },
         now);
@@ -125,11 +136,11 @@ final class AdmissionQueue {
   }
 
   private boolean tryServe(NodeId from, Forward forward, Now now) {
-    RequestCost cost = loop.costOf(forward.request());
+    RequestCost cost = costOf(forward.request());
     if (!hasRoom(forward.request(), cost)) {
       return false;
     }
-    spend(cost);
+    spend(forward.request(), cost);
     loop.serveForwarded(from, forward, now);
     return true;
   }
@@ -138,7 +149,24 @@ final class AdmissionQueue {
     return (!cost.isLarge() || turnBytes < TURN_BYTES) && !loop.isBacklogged(request, cost);
   }
 
-  private void spend(RequestCost cost) {
+  private RequestCost costOf(SegmentRequest request) {
+    RequestCost cost = loop.costOf(request);
+    return cost.kind() == RequestCost.Kind.EDIT && recentEdits.contains(keyOf(request))
+        ? cost.repeated()
+        : cost;
+  }
+
+  private static Key keyOf(SegmentRequest request) {
+    return Key.of(request.arguments().get(1));
+  }
+
+  private void spend(SegmentRequest request, RequestCost cost) {
+    if (cost.kind() == RequestCost.Kind.EDIT) {
+      recentEdits.addLast(keyOf(request));
+      if (recentEdits.size() > RECENT_EDITS_MAX) {
+        recentEdits.removeFirst();
+      }
+    }
     if (cost.isLarge()) {
       turnBytes += cost.workBytes();
       scheduleTurn();

@@ -14,6 +14,7 @@ final class Attempt implements ReplyReceiver {
   private SegmentRequest request;
   private final ReplyReceiver receiver;
   private long deadlineNanos;
+  private final long firstDeadlineNanos;
   private final long turn;
   private boolean answered;
   private boolean resumes;
@@ -28,6 +29,7 @@ final class Attempt implements ReplyReceiver {
     this.receiver = receiver;
     this.deadlineNanos = deadlineNanos;
     this.turn = turn;
+    this.firstDeadlineNanos = deadlineNanos;
   }
 
   SegmentRequest request() {
@@ -92,6 +94,11 @@ final class Attempt implements ReplyReceiver {
     if (untilNanos - deadlineNanos > 0) {
       deadlineNanos = untilNanos;
     }
+  }
+
+  /** By how much its deadline was postponed in all. */
+  long postponedNanos() {
+    return deadlineNanos - firstDeadlineNanos;
   }
 
   boolean isLate(long nowNanos) {

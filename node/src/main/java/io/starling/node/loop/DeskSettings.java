@@ -30,6 +30,11 @@ public record DeskSettings(Duration patience, Duration detourMax, int waitingMax
     return patience;
   }
 
+  /** How long a forwarded request may be on its way and still be awaited. */
+  Duration longestWait() {
+    return patience.plus(overtime()).plus(OverloadTimeouts.EXTENSION_MAX);
+  }
+
   /** How long later requests of a connection wait for one that a silent node may yet refuse. */
   Duration doubtMax() {
     return detourMax;

@@ -105,17 +105,28 @@ final class Forwards {
     if (oldestAnswered.isEmpty()) {
       return;
     }
+    postpone(
+        each -> {
+          Attempt ahead = oldestAnswered.get(each.to());
+          return ahead != null && ahead.turn() < each.attempt().turn();
+        },
+        nowNanos);
+    oldestAnswered.clear();
+  }
+
+  /**
+   * Restarts the timeout of some requests, but not of a detour or of one that is being given up.
+   */
+  void postpone(Predicate<Forwarded> which, long nowNanos) {
     long until = nowNanos + patienceNanos;
     byId.replaceAll(
         (id, each) -> {
-          Attempt ahead = oldestAnswered.get(each.to());
-          if (ahead == null || ahead.turn() > each.attempt().turn() || each.overtimeNanos() == 0) {
+          if (each.overtimeNanos() == 0 || !which.test(each)) {
             return each;
           }
           each.attempt().postpone(until);
           return new Forwarded(each.attempt(), each.to(), until, each.overtimeNanos());
         });
-    oldestAnswered.clear();
   }
 
   /** Removes some, in the order in which they were sent. */

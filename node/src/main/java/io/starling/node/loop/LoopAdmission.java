@@ -23,7 +23,14 @@ record LoopAdmission(Shard shard, RequestDesk desk, EventLoop eventLoop, Runnabl
   @Override
   public boolean isBacklogged(SegmentRequest request, RequestCost cost) {
     Replica replica = shard.replica(request.segment());
-    return replica != null && ReplicaLoad.isBacklogged(replica, request, cost.isLarge());
+    return replica != null
+        && ReplicaLoad.isBacklogged(
+            replica, request, cost.isLarge() && cost.kind() != RequestCost.Kind.REPEATED_EDIT);
+  }
+
+  @Override
+  public void largeRequestAnswered() {
+    desk.timeouts().noteBulkTraffic();
   }
 
   @Override

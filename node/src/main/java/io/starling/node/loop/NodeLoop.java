@@ -185,6 +185,11 @@ public final class NodeLoop {
     }
   }
 
+  /** A large message of a peer has arrived; for any thread. */
+  void noteBulkTraffic() {
+    desk.timeouts().noteBulkTraffic();
+  }
+
   void disconnected(NodeId peer) {
     Now now = nextInTurn();
     shard.disconnected(peer, now);
@@ -384,13 +389,6 @@ public final class NodeLoop {
     @Override
     public boolean isSilent(NodeId node) {
       return shard.isSilent(node, now());
-    }
-
-    /** A primary whose writes do not commit stops serving by itself. */
-    @Override
-    public long commitOvertimeNanos(int segment) {
-      Replica replica = shard.replica(segment);
-      return replica != null && replica.isServing() ? surroundings.desk().overtime().toNanos() : 0;
     }
 
     @Override

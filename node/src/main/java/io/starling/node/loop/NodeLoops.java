@@ -98,7 +98,10 @@ public final class NodeLoops {
    * A message that cannot be read is dropped: the peer is authentic, but perhaps of another
    * version.
    */
-  private static void guarded(NodeId from, ByteBuf payload, Receiver receiver) {
+  private void guarded(NodeId from, ByteBuf payload, Receiver receiver) {
+    if (payload.readableBytes() >= RequestCost.LARGE_BYTES) {
+      loops.forEach(NodeLoop::noteBulkTraffic);
+    }
     try {
       receiver.receive(from, payload);
     } catch (IllegalArgumentException malformed) {

@@ -15,11 +15,23 @@ import java.util.List;
  * @param workBytes bytes that are copied
  * @param replyBytes size of the reply; 0 if it is small
  */
-record RequestCost(long workBytes, long replyBytes) {
+record RequestCost(long workBytes, long replyBytes, Kind kind) {
+  /** How the request relates to a large stored value. */
+  enum Kind {
+    /** It changes a small part of one. */
+    EDIT,
+    /** The same, right after another edit: both are probably replicated as one write. */
+    REPEATED_EDIT,
+    OTHER
+  }
+
+  /** Copying a value in memory costs about this fraction of storing and replicating it. */
+  private static final int COPY_DIVISOR = 16;
+
   /** Below this the fixed cost dominates, and requests are limited by their number. */
   static final long LARGE_BYTES = 16 << 10;
 
-  static final RequestCost SMALL = new RequestCost(0, 0);
+  static final RequestCost SMALL = new RequestCost(0, 0, Kind.OTHER);
 
   /** The cost of one key lookup, in bytes. */
   private static final int ARGUMENT_BYTES = 128;
@@ -44,7 +56,14 @@ record RequestCost(long workBytes, long replyBytes) {
           default -> false;
         };
     long work = returnsValues || request.mayWrite() ? Math.max(own, storedBytes) : own;
-    return new RequestCost(work, returnsValues && storedBytes >= LARGE_BYTES ? storedBytes : 0);
+    boolean edits =
+        (name.equals("append") || name.equals("setrange"))
+            && own <= storedBytes
+            && arguments.getLast().length < LARGE_BYTES;
+    return new RequestCost(
+        work,
+        returnsValues && storedBytes >= LARGE_BYTES ? storedBytes : 0,
+        edits ? Kind.EDIT : Kind.OTHER);
   }
 
   private static boolean isGetOption(byte[] option) {
@@ -61,5 +80,9 @@ record RequestCost(long workBytes, long replyBytes) {
 
   boolean isLarge() {
     return workBytes >= LARGE_BYTES;
+  }
+
+  RequestCost repeated() {
+    return new RequestCost(Math.max(LARGE_BYTES, workBytes / COPY_DIVISOR), 0, Kind.REPEATED_EDIT);
   }
 }

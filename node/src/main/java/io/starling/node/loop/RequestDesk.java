@@ -67,11 +67,6 @@ public final class RequestDesk {
     /** Whether nothing was heard of a node for as long as a lease lasts. */
     boolean isSilent(NodeId node);
 
-    /** How much longer than usual a commit may take, because replicas have a backlog. */
-    default long commitOvertimeNanos(int segment) {
-      return 0;
-    }
-
     /** A node has answered. With one that shares no segment with this, nothing else is said. */
     void heard(NodeId node, Now now);
 
@@ -112,6 +107,7 @@ public final class RequestDesk {
   private final Forwards forwarded;
   private final RefusedLines refusedLines;
   private final AnswerSender answers;
+  private final OverloadTimeouts timeouts;
   private int awaitingWord;
   private long nextId;
   private long nextTurn;
@@ -131,9 +127,10 @@ public final class RequestDesk {
     this.nextId = firstId;
     this.idStep = idStep;
     this.forwards = forwards;
-    this.refusedLines = new RefusedLines(settings.patience().plus(settings.overtime()).toNanos());
+    this.refusedLines = new RefusedLines(settings.longestWait().toNanos());
     this.answers = new AnswerSender(surroundings::send, settings.partBytes());
     this.forwarded = new Forwards(order, settings, surroundings::tryAgainSoon);
+    this.timeouts = new OverloadTimeouts(surroundings, settings, forwarded, order, underWay);
   }
 
   /** Serves a request of a client of this node. */
@@ -426,13 +423,13 @@ public final class RequestDesk {
 
   /** Lets time pass: tries again what waits, and gives up what is late. */
   public void tick(Now now) {
+    timeouts.tick(now.monotonicNanos());
     goOn(now);
     endOldDoubts(now);
     refusedLines.expire(now.monotonicNanos());
     answers.tick();
     tryAgain(now);
-    underWay.expire(now.monotonicNanos(), surroundings::commitOvertimeNanos);
-    forwarded.postponeBehindAnswered(now.monotonicNanos());
+    underWay.expire(now.monotonicNanos());
     expireForwarded(now);
   }
 
@@ -472,6 +469,10 @@ public final class RequestDesk {
       }
     }
     return counts;
+  }
+
+  OverloadTimeouts timeouts() {
+    return timeouts;
   }
 
   /** Whether further requests of local clients would soon be answered BUSY. */

@@ -5,7 +5,6 @@ import io.starling.node.command.Reply;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.function.IntToLongFunction;
 
 /** The requests that a primary here has evaluated, and whose replies wait for a majority. */
 final class TakenRequests {
@@ -26,16 +25,12 @@ final class TakenRequests {
   /**
    * Gives up what is late, and lets go of all that is answered: one that waits long must not keep
    * others in memory.
-   *
-   * @param overtimeNanos by segment, how long after its deadline a request is still awaited
    */
-  void expire(long nowNanos, IntToLongFunction overtimeNanos) {
+  void expire(long nowNanos) {
     if (!attempts.isEmpty()) {
       attempts.removeIf(Attempt::isAnswered);
       attempts.stream()
           .filter(each -> each.isLate(nowNanos))
-          .filter(
-              each -> each.isLate(nowNanos - overtimeNanos.applyAsLong(each.request().segment())))
           .toList()
           .forEach(TakenRequests::giveUp);
     }

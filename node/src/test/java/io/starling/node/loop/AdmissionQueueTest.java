@@ -46,6 +46,9 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
   }
 
   @Override
+  public void largeRequestAnswered() {}
+
+  @Override
   public boolean isCrowded() {
     return false;
   }
@@ -103,7 +106,7 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
   @Test
   void largeRequestsTakeTurnsAndSmallOnesOfOthersPass() {
     for (long connection : List.of(1L, 1L, 1L, 2L, 2L)) {
-      offer(request(connection, "APPEND large x"));
+      offer(request(connection, "SET large x"));
     }
     offer(request(3, "SET small x"));
     assertEquals(List.of(1L, 3L), connectionsServed());
@@ -113,12 +116,20 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
 
   @Test
   void unansweredWorkIsBounded() {
-    IntStream.range(0, 100).forEach(i -> offer(request(1, "APPEND large x")));
+    IntStream.range(0, 100).forEach(i -> offer(request(1, "SET large x")));
     turns(100);
     assertEquals(AdmissionQueue.IN_FLIGHT_BYTES / LARGE_VALUE, served.size());
     unanswered.remove().receive(Reply.OK);
     turns(100);
     assertEquals(AdmissionQueue.IN_FLIGHT_BYTES / LARGE_VALUE + 1, served.size());
+  }
+
+  @Test
+  void severalEditsOfOneValueFitIntoATurn() {
+    IntStream.range(0, 100).forEach(i -> offer(request(1, "APPEND large x")));
+    assertEquals(1, served.size());
+    turns(1);
+    assertEquals(9, served.size());
   }
 
   @Test

@@ -113,4 +113,28 @@ class RequestDeskPatienceTest {
       assertEquals(List.of("answered"), replies.get(i));
     }
   }
+
+  private void passUnderBulkLoad(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      desk.timeouts().noteBulkTraffic();
+      pass(Duration.ofSeconds(1));
+    }
+  }
+
+  @Test
+  void bulkTrafficExtendsTheTimeoutUpToABound() {
+    List<String> told = serve("SET k v");
+    passUnderBulkLoad(15);
+    assertEquals(List.of(), told);
+    passUnderBulkLoad(5);
+    assertEquals(List.of("UNKNOWN"), told);
+  }
+
+  @Test
+  void bulkTrafficDoesNotHideASilentPrimary() {
+    List<String> told = serve("SET k v");
+    surroundings.silent = true;
+    passUnderBulkLoad(2);
+    assertEquals(List.of("UNKNOWN"), told);
+  }
 }

@@ -13,7 +13,7 @@ public final class MemoryBudget {
   /** Bytes of a connection that do not count. */
   private static final long FREE_BYTES = 1 << 20;
 
-  private static final long TRANSFER_BYTES_MAX = 12L << 20;
+  private static final long TRANSFER_BYTES_MAX = 8L << 20;
 
   private final long bytesMax;
   private final AtomicLong held = new AtomicLong();

@@ -8,13 +8,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the bytes of large requests, or of large replies, that all clients of a node transfer at
- * once. Others wait in order of arrival. A permit expires after two ticks, so a slow client cannot
- * block the others; what it holds then still counts against the {@link MemoryBudget}.
+ * once. Others wait in order of arrival. A permit expires after a few ticks, so a slow client
+ * cannot block the others; what it holds then still counts against the {@link MemoryBudget}.
  *
  * <p>A connection waits for one permit at a time. Any thread.
  */
 public final class TransferQuota {
-  private static final int PERMIT_TICKS = 2;
+  private static final int CLIENT_TICKS = 3;
+
+  /** While the cluster is the slow side, more transfers would only make it slower. */
+  private static final int SERVER_TICKS = 20;
 
   private final long bytesMax;
   private final BooleanSupplier hasMemory;
@@ -36,7 +39,7 @@ public final class TransferQuota {
     private final long bytes;
     private final Runnable onGranted;
     private volatile boolean granted;
-    private int ticks;
+    private int ticksLeft = CLIENT_TICKS;
 
     private Permit(long bytes, Runnable onGranted) {
       this.bytes = bytes;
@@ -45,6 +48,22 @@ public final class TransferQuota {
 
     public boolean isGranted() {
       return granted;
+    }
+
+    /** The transfer now waits for the cluster. */
+    public void awaitServer() {
+      expireAfter(SERVER_TICKS);
+    }
+
+    /** The transfer now waits for the client. */
+    public void awaitClient() {
+      expireAfter(CLIENT_TICKS);
+    }
+
+    private void expireAfter(int ticks) {
+      synchronized (TransferQuota.this) {
+        ticksLeft = ticks;
+      }
     }
 
     /** Ends the transfer or the wait; may be called more than once. */
@@ -79,7 +98,7 @@ public final class TransferQuota {
   /** Called once a second. */
   synchronized void tick() {
     for (Permit permit : List.copyOf(active)) {
-      if (++permit.ticks >= PERMIT_TICKS) {
+      if (--permit.ticksLeft <= 0) {
         permit.release();
       }
     }

@@ -56,6 +56,9 @@ public final class PendingReply implements ReplyReceiver {
   /** Keeps the permit of a large request until it is answered. */
   public void hold(@Nullable Permit requestPermit) {
     permit = requestPermit;
+    if (permit != null) {
+      permit.awaitServer();
+    }
   }
 
   int keyCount() {

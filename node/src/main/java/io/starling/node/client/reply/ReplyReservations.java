@@ -51,6 +51,7 @@ final class ReplyReservations {
     if (permit == null) {
       return false;
     }
+    permit.awaitServer();
     used = true;
     reservedBytes += bytes;
     bySequence.put(sequence, new Reservation(permit, bytes));
@@ -71,6 +72,7 @@ final class ReplyReservations {
       return null;
     }
     reservedBytes -= held.bytes();
+    held.permit().awaitClient();
     return held.permit();
   }
 

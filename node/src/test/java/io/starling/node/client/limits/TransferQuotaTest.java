@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.node.client.limits.TransferQuota.Permit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TransferQuotaTest {
@@ -33,9 +34,10 @@ class TransferQuotaTest {
   }
 
   @Test
-  void aSlowClientBlocksOthersForTwoTicksAtMost() {
+  void aSlowClientBlocksOthersForThreeTicksAtMost() {
     request("slow", 100);
     Permit next = request("next", 1);
+    quota.tick();
     quota.tick();
     assertFalse(next.isGranted());
     quota.tick();
@@ -57,5 +59,13 @@ class TransferQuotaTest {
     assertNotNull(quota.tryAcquire(50));
     assertNull(quota.tryAcquire(1));
     assertTrue(request("next", 1).isGranted());
+  }
+
+  @Test
+  void aPermitOutlastsASlowCluster() {
+    request("sent", 100).awaitServer();
+    Permit next = request("next", 1);
+    IntStream.range(0, 10).forEach(second -> quota.tick());
+    assertFalse(next.isGranted());
   }
 }
