@@ -257,6 +257,9 @@ public final class NodeLoop {
   private void letTimePass() {
     Now now = now();
     meter.ticked(now.monotonicNanos());
+    if (desk.timeouts().hadBulkTrafficSinceTick()) {
+      shard.noteBulkTraffic();
+    }
     if (ticks % SHARD_TICKS == 0) {
       bugs.run(() -> shard.tick(now));
     }

@@ -38,6 +38,10 @@ final class OverloadTimeouts {
     bulkTraffic.set(true);
   }
 
+  boolean hadBulkTrafficSinceTick() {
+    return bulkTraffic.get();
+  }
+
   void tick(long nowNanos) {
     forwarded.postponeBehindAnswered(nowNanos);
     if (bulkTraffic.getAndSet(false)) {

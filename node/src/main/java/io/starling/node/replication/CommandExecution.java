@@ -77,13 +77,14 @@ final class CommandExecution {
    * Whether a write should wait for earlier ones to be replicated. It says so well before {@link
    * #denial} would answer BUSY, and sooner for a large write.
    */
-  boolean isBacklogged(boolean large) {
+  boolean isBacklogged(SegmentRequest request, boolean large) {
     ReplicaSettings settings = context.settings();
     boolean crowded =
         pending.size() >= settings.pendingWritesMax() * 3L / 4
             || pending.bytes() >= settings.pendingBytesMax() * (large ? 1 : 3) / 4
             || pending.queue().groupCount() >= (large ? GROUPS_BEFORE_LARGE_MAX : GROUPS_MAX);
-    return crowded && !stream.isBlocked();
+    return (crowded && !stream.isBlocked())
+        || (request.is(CommandFlag.DENYOOM) && context.eviction().mustWait(context.nanos()));
   }
 
   /** What only removes needs no memory; every write needs some room on disk. */

@@ -165,7 +165,7 @@ final class Leader implements Role {
     if (!open) {
       return context.nanos() - closedSinceNanos > CLOSED_LEASES_MAX * lease;
     }
-    return context.nanos() - leaseSeenNanos > 2 * lease
+    return context.nanos() - leaseSeenNanos > 2 * lease + stream.delivery().congestionNanos()
         || (isWritePendingTooLong() && !recipients.tooManyFull());
   }
 
@@ -444,7 +444,7 @@ final class Leader implements Role {
       giveUpOnFull();
     }
     sync.tick();
-    stream.advance();
+    stream.tick();
     openIfReady();
     if (open) {
       handover.tick();

@@ -233,6 +233,11 @@ public final class ReplicaContext {
     scrub.tick(replicas, nanos());
   }
 
+  /** Large values are moving between the nodes: other messages may wait behind them. */
+  public void noteBulkTraffic() {
+    backlog.noteBulkTraffic(nanos());
+  }
+
   ReplicationBacklog backlog() {
     return backlog;
   }

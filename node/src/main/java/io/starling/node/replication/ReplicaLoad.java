@@ -16,7 +16,7 @@ public final class ReplicaLoad {
   /** Whether the replica serves as primary and this request should wait for earlier writes. */
   public static boolean isBacklogged(Replica replica, SegmentRequest request, boolean large) {
     Leader leader = request.is(CommandFlag.WRITE) ? replica.leader().orElse(null) : null;
-    return leader != null && leader.execution().isBacklogged(large) && replica.isServing();
+    return leader != null && leader.execution().isBacklogged(request, large) && replica.isServing();
   }
 
   /** Bytes of the values that a request's keys hold here; 0 if all values here are small. */

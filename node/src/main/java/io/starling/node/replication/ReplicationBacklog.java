@@ -13,10 +13,12 @@ final class ReplicationBacklog {
   private static final long THROTTLE_LARGE_BYTES = 2L << 20;
 
   private static final long THROTTLE_ALL_BYTES = 32L << 20;
-  private static final int THROTTLE_ALL_WRITES = 8_192;
+  private static final int THROTTLE_ALL_WRITES = 1_024;
 
   private long bytes;
   private int writes;
+  private boolean sawBulk;
+  private long bulkAtNanos;
 
   void add(PendingWrite write) {
     bytes += write.bytes() + WRITE_OVERHEAD_BYTES;
@@ -37,5 +39,15 @@ final class ReplicationBacklog {
     return writes >= THROTTLE_ALL_WRITES
         || bytes - write.bytes()
             >= (write.bytes() >= LARGE_WRITE_BYTES ? THROTTLE_LARGE_BYTES : THROTTLE_ALL_BYTES);
+  }
+
+  void noteBulkTraffic(long nowNanos) {
+    sawBulk = true;
+    bulkAtNanos = nowNanos;
+  }
+
+  /** Whether large values, of any segment or node, have used the peer connections since then. */
+  boolean hadBulkTrafficSince(long nanos) {
+    return sawBulk && bulkAtNanos - nanos > 0;
   }
 }

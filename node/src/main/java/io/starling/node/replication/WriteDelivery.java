@@ -17,6 +17,8 @@ final class WriteDelivery {
   /** What each byte of a write adds to the time that its answer may take: 10 MB/s. */
   private static final long NANOS_PER_BYTE = 100;
 
+  private static final int CONGESTION_LEASES = 10;
+
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
@@ -118,7 +120,14 @@ final class WriteDelivery {
    * this loop has sent.
    */
   long patienceNanos() {
-    return twoLeasesNanos() + backlogNanos();
+    return twoLeasesNanos() + Math.max(backlogNanos(), congestionNanos());
+  }
+
+  /** Extra time for any answer while it may be waiting behind other segments' large values. */
+  long congestionNanos() {
+    return context.backlog().hadBulkTrafficSince(context.nanos() - twoLeasesNanos())
+        ? CONGESTION_LEASES * context.settings().lease().grantedNanos()
+        : 0;
   }
 
   private long twoLeasesNanos() {

@@ -24,6 +24,10 @@ final class WriteGroup {
   /** What a rewrite may grow a group to: it must fit into one peer message. */
   private static final long BYTES_MAX = 12L << 20;
 
+  private static final long LINGER_BYTES_MIN = 256 << 10;
+  private static final int LINGER_WRITERS_PER_KEY = 4;
+  private static final int LINGERS_MAX = 8;
+
   /** A command that contributed changes, and the level that its reply waits for. */
   record Writer(Waiter waiter, WriteLevel level) {}
 
@@ -35,6 +39,8 @@ final class WriteGroup {
   private long bytes;
   private long replacedBytes;
   private long evictedBytes;
+  private int lingered;
+  private int writersAtLastLinger;
 
   /**
    * @param flush whether it empties the segment; such a group holds nothing else
@@ -101,6 +107,18 @@ final class WriteGroup {
   void awaitCommit(Waiter reader) {
     reader.expect();
     readers.add(reader);
+  }
+
+  /**
+   * Whether to put off sending once more, because a large value is still being rewritten: each
+   * rewrite that joins saves replicating all of it.
+   */
+  boolean linger() {
+    boolean growing =
+        bytes >= LINGER_BYTES_MIN
+            && writers.size() >= writersAtLastLinger + LINGER_WRITERS_PER_KEY * changes.size();
+    writersAtLastLinger = writers.size();
+    return growing && lingered++ < LINGERS_MAX;
   }
 
   Write toWrite(Version version) {

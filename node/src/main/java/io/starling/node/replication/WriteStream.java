@@ -43,6 +43,7 @@ final class WriteStream {
   private final WriteDelivery delivery;
   private long nextSequence = 1;
   private boolean sendScheduled;
+  private boolean lingering;
 
   WriteStream(
       Replica replica, ReplicaContext context, Recipients recipients, PendingWrites pending) {
@@ -198,10 +199,15 @@ final class WriteStream {
     }
     if (isBlocked()) {
       queue.fail(blockedFailure());
-    } else if (!pending.hasInFlight() && !sendScheduled) {
+    } else if (!pending.hasInFlight() && !sendScheduled && !lingering) {
       sendScheduled = true;
       context.atEndOfTurn(this::sendNextGroup);
     }
+  }
+
+  void tick() {
+    lingering = false;
+    advance();
   }
 
   private void sendNextGroup() {
@@ -210,6 +216,10 @@ final class WriteStream {
       return;
     }
     WriteGroup group = queue.first();
+    if (queue.groupCount() == 1 && group.linger()) {
+      lingering = true;
+      return;
+    }
     PendingWrite sent;
     try {
       sent = send(group.toWrite(nextVersion()), group.size(), group.bytes());

@@ -185,6 +185,11 @@ public final class Shard {
     replicas.all().forEach(replica -> replica.disconnected(peer));
   }
 
+  /** Large values are moving between the nodes. */
+  public void noteBulkTraffic() {
+    context.noteBulkTraffic();
+  }
+
   /** A message of a node has come, for this shard or not. */
   public void heard(NodeId from, Now now) {
     context.step(now);

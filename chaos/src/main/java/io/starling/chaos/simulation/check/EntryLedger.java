@@ -10,6 +10,7 @@ import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.DamagedEntryException;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -84,6 +85,16 @@ public final class EntryLedger {
       throw new InvariantViolatedException(
           Invariant.I10, segment, version + " of " + key + " and of " + other);
     }
+  }
+
+  /** The first write of a key after a version, which an acknowledged command must have made. */
+  public Write firstWriteAfter(int segment, Key key, Version version) {
+    Map.Entry<Version, Entry> next = known(segment, key).written.higherEntry(version);
+    if (next == null) {
+      throw new InvariantViolatedException(
+          Invariant.I3, segment, "a write of " + key + " is acknowledged and in no journal");
+    }
+    return new Write.Put(next.getKey(), List.of(new KeyedEntry(key, next.getValue())));
   }
 
   /** Writes were acknowledged to a client at a level that a majority backs. */

@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.cluster;
 
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.chaos.simulation.check.EntryLedger;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
@@ -22,6 +23,7 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
@@ -30,6 +32,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One process of a node: a shard with what a real node puts around it, on simulated outlets. While
@@ -316,6 +319,9 @@ public final class NodeProcess {
     /** Those that were members when it wrote. */
     private List<NodeId> members = List.of();
 
+    /** For a write that was queued: the version of the write that it waited for. */
+    private @Nullable Version queuedAfter;
+
     private long journalledThrough;
     private boolean succeeded;
     private boolean failed;
@@ -338,8 +344,19 @@ public final class NodeProcess {
       if (surroundings.character().memory().evicts()) {
         surroundings.witness().removals().asked(request.segment(), writes, named);
       }
+      SegmentCopy copy = shard.copy(request.segment());
+      if (!wrote && replica != null && copy != null && alwaysWrites()) {
+        Version epochStart = new Version(replica.configuration().epoch(), 0);
+        queuedAfter =
+            copy.highestVersion().isAfter(epochStart) ? copy.highestVersion() : epochStart;
+      }
       journalledThrough = machine.disk().length();
       noteIfCommitted();
+    }
+
+    private boolean alwaysWrites() {
+      return request.command() != null
+          && List.of("set", "mset", "getset", "incr", "append").contains(request.command().name());
     }
 
     private static boolean concerns(Write write, List<Key> named) {
@@ -359,6 +376,15 @@ public final class NodeProcess {
     }
 
     private void noteIfCommitted() {
+      if (succeeded && queuedAfter != null) {
+        Key key = Key.of(request.arguments().get(1));
+        writes =
+            List.of(
+                surroundings
+                    .witness()
+                    .entries()
+                    .firstWriteAfter(request.segment(), key, queuedAfter));
+      }
       if (!succeeded || writes.isEmpty()) {
         return;
       }

@@ -5,6 +5,9 @@ package io.starling.node.client.limits;
  * every other client waits in, so the bounds are just large enough to keep the replicas busy. When
  * the loop's total is reached, each connection is held to an equal share, and at least one request.
  *
+ * <p>The total follows the throughput: it is what was lately answered in {@link #TARGET_NANOS}, so
+ * queues stay short also on a node that is cold or short of CPU.
+ *
  * <p>Belongs to its event loop.
  */
 public final class RequestWindows {
@@ -13,9 +16,35 @@ public final class RequestWindows {
   static final int LOOP_KEYS_MAX = 4096;
   private static final long LOOP_BYTES_MAX = 4L << 20;
 
+  static final int LOOP_KEYS_MIN = 256;
+  private static final long LOOP_BYTES_MIN = 256 << 10;
+  static final long TARGET_NANOS = 50_000_000;
+
+  private long keysLimit = LOOP_KEYS_MIN;
+  private long bytesLimit = LOOP_BYTES_MIN;
+  private long answeredKeys;
+  private long answeredBytes;
+  private long measuredSinceNanos;
   private long totalKeys;
   private long totalBytes;
   private int busyConnections;
+
+  private void adaptLimits(long nowNanos) {
+    long elapsed = Math.abs(nowNanos - measuredSinceNanos);
+    if (elapsed >= TARGET_NANOS) {
+      keysLimit = Math.clamp(next(keysLimit, answeredKeys, elapsed), LOOP_KEYS_MIN, LOOP_KEYS_MAX);
+      bytesLimit =
+          Math.clamp(next(bytesLimit, answeredBytes, elapsed), LOOP_BYTES_MIN, LOOP_BYTES_MAX);
+      answeredKeys = 0;
+      answeredBytes = 0;
+      measuredSinceNanos = nowNanos;
+    }
+  }
+
+  /** Smoothed, so that one pause does not close the windows. */
+  private static long next(long limit, long answered, long elapsedNanos) {
+    return (limit + answered * TARGET_NANOS / elapsedNanos) / 2;
+  }
 
   /** The unanswered requests of one connection. */
   public final class Window {
@@ -30,7 +59,14 @@ public final class RequestWindows {
     }
 
     public void remove(int keyCount, long requestBytes) {
+      answeredKeys += keyCount;
+      answeredBytes += requestBytes;
       change(-keyCount, -requestBytes);
+    }
+
+    /** Replies were sent. */
+    public void adapt(long nowNanos) {
+      adaptLimits(nowNanos);
     }
 
     /** The connection is closed. */
@@ -53,8 +89,8 @@ public final class RequestWindows {
     public boolean isFull() {
       return keys >= CONNECTION_KEYS_MAX
           || bytes >= CONNECTION_BYTES_MAX
-          || Math.min(totalKeys, keys * busyConnections) >= LOOP_KEYS_MAX
-          || Math.min(totalBytes, bytes * busyConnections) >= LOOP_BYTES_MAX;
+          || Math.min(totalKeys, keys * busyConnections) >= keysLimit
+          || Math.min(totalBytes, bytes * busyConnections) >= bytesLimit;
     }
   }
 }

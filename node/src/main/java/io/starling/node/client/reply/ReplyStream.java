@@ -219,6 +219,7 @@ public final class ReplyStream {
   /** Counts how long the replies took that were flushed since the last call. */
   public void count(long nowNanos, LatencyBuckets latency) {
     times.sent(nowNanos, latency);
+    window.adapt(nowNanos);
   }
 
   /** Whether no reply is to come. */

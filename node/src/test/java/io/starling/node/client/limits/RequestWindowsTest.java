@@ -9,6 +9,32 @@ import org.junit.jupiter.api.Test;
 class RequestWindowsTest {
   private final RequestWindows windows = new RequestWindows();
 
+  private long nowNanos;
+
+  RequestWindowsTest() {
+    answerPerInterval(10_000);
+  }
+
+  private void answerPerInterval(int keys) {
+    RequestWindows.Window window = windows.new Window();
+    for (int interval = 0; interval < 20; interval++) {
+      window.add(keys, 1000L * keys);
+      window.remove(keys, 1000L * keys);
+      nowNanos += RequestWindows.TARGET_NANOS;
+      window.adapt(nowNanos);
+    }
+  }
+
+  @Test
+  void theLimitFollowsTheThroughputDownToAFloor() {
+    RequestWindows.Window window = windows.new Window();
+    answerPerInterval(500);
+    assertEquals(500, fill(window, 10));
+    window.clear();
+    answerPerInterval(1);
+    assertEquals(RequestWindows.LOOP_KEYS_MIN, fill(window, 10));
+  }
+
   private static int fill(RequestWindows.Window window, long bytes) {
     int taken = 0;
     for (; !window.isFull(); taken++) {
