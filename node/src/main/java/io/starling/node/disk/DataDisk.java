@@ -378,8 +378,9 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
         LOG.info("there is room on the disk again: writes go on");
       }
       wasShort = isShort;
-      // Of a disk that is short the journal gives back what it can do without.
-      long lengthMax = isShort ? settings.journal().fileLength() : Long.MAX_VALUE;
+      // The journal is cut before it lacks room for its next file: deletes need one, too.
+      long fileLength = settings.journal().fileLength();
+      long lengthMax = space.hasRoomFor(2 * fileLength) ? Long.MAX_VALUE : fileLength;
       checkpoints.goOn(lengthMax, metadata::sync);
     }
   }

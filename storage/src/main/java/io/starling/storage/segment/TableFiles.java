@@ -1,7 +1,9 @@
 package io.starling.storage.segment;
 
+import io.starling.storage.directory.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import net.openhft.chronicle.core.cleaner.CleanerServiceLocator;
 
 /**
  * Names for the files of one table. Each carries a generation, so that a path is never used twice
@@ -32,6 +35,8 @@ record TableFiles(
   static final String ENTRIES = "entries";
   static final String PARTS = "parts";
   static final String UNFINISHED = ".unfinished";
+
+  private static final int FLUSH_BYTES = 8 << 20;
 
   /** A path that was not used before. */
   Path next() {
@@ -73,10 +78,37 @@ record TableFiles(
    * which all who write to mapped pages wait.
    */
   static void force(Path path) throws IOException {
-    boolean directory = Files.isDirectory(path);
-    StandardOpenOption access = directory ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-    try (FileChannel channel = FileChannel.open(path, access)) {
-      channel.force(/* metaData= */ directory);
+    if (Files.isDirectory(path)) {
+      DurableFiles.forceNames(path);
+      return;
+    }
+    try (FileChannel channel =
+        FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      flushInRanges(channel);
+      channel.force(/* metaData= */ false);
+    }
+  }
+
+  /**
+   * Writes a large file back a range at a time. One fsync would queue all of it at the device, and
+   * the journal, and with it the event loops, would wait behind that.
+   */
+  private static void flushInRanges(FileChannel channel) throws IOException {
+    long length = channel.size();
+    for (long at = 0; at + FLUSH_BYTES < length; at += FLUSH_BYTES) {
+      MappedByteBuffer range;
+      try {
+        range = channel.map(FileChannel.MapMode.READ_WRITE, at, FLUSH_BYTES);
+      } catch (IOException outOfMappings) {
+        return; // The fsync that follows covers the whole file.
+      }
+      try {
+        range.force();
+      } catch (UncheckedIOException e) {
+        throw new IOException(e.getMessage(), e);
+      } finally {
+        CleanerServiceLocator.cleanerService().clean(range);
+      }
     }
   }
 }
