@@ -63,7 +63,8 @@ final class Scheduling {
   static Optional<Scheduling> ofThisProcess() {
     try {
       return Files.isDirectory(THREADS)
-          ? Optional.of(new Scheduling(LibraryLoader.create(LibC.class).load("c")))
+          ? Optional.of(
+              new Scheduling(LibraryLoader.create(LibC.class).failImmediately().load("c")))
           : Optional.empty();
     } catch (LinkageError e) {
       LOG.debug("threads are scheduled as they were", e);
