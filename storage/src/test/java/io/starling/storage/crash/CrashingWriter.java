@@ -14,6 +14,7 @@ import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
+import io.starling.storage.metadata.FileMetadataStore;
 import io.starling.storage.segment.HeapSegmentStore;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreCatalogue;
@@ -48,6 +49,7 @@ final class CrashingWriter {
   private CrashingWriter(Path path) throws IOException {
     directory = DataDirectory.open(path, new NodeId(1, 1), BootId.ofThisMachine());
     acknowledged = acknowledgedIn(path.resolve("acknowledged"));
+    FileMetadataStore.open(directory.metadata()).close();
     directory.beginUse();
     journal = MappedJournal.open(directory.journal(), new JournalSettings(1 << 20), bytes -> true);
     stores =
