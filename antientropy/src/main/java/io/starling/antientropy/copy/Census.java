@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Census {
   private final int[] tombstonesByLeaf = new int[ScanOrder.LEAF_COUNT];
   private long keyCount;
+  private long keysAdded;
   private long tombstoneCount;
   private long tombstoneBytes;
   private long expiringCount;
@@ -21,6 +22,7 @@ final class Census {
     }
     if (now != null) {
       count(key, now, 1);
+      keysAdded += !now.isTombstone() && (old == null || old.isTombstone()) ? 1 : 0;
     }
   }
 
@@ -47,6 +49,10 @@ final class Census {
 
   long keyCount() {
     return keyCount;
+  }
+
+  long keysAdded() {
+    return keysAdded;
   }
 
   long tombstoneCount() {

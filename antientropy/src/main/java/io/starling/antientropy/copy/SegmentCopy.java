@@ -422,6 +422,11 @@ public final class SegmentCopy {
     return entries.census().keyCount();
   }
 
+  /** How often a key without a value got one, those found by {@link #open} included. */
+  public long keysAdded() {
+    return entries.census().keysAdded();
+  }
+
   public long tombstoneCount() {
     return entries.census().tombstoneCount();
   }

@@ -65,6 +65,7 @@ final class Eviction {
   private final RandomGenerator random;
   private final KeyUse use;
   private final EvictionRequests requests;
+  private final EvictionBalance balance = new EvictionBalance();
   private final Demand own;
   private final TreeMap<NodeId, Demand> requested = new TreeMap<>();
 
@@ -118,7 +119,7 @@ final class Eviction {
     double share = share(ledKeys);
     if (share * room.loopCount() * MINOR_SHARE_DIVISOR >= 1) {
       long leftToOthers = (long) ((1 - share) * room.evictionMarginBytes() / 2);
-      own.bytes = netExcess() - leftToOthers;
+      own.bytes = netExcess() + (balance.leadsTooMany() ? headroom() : -leftToOthers);
       evict(own, nowNanos);
     }
     return backupIsFarOver || (isFarOver() && canMakeRoom());
@@ -165,10 +166,11 @@ final class Eviction {
       return;
     }
     countKeys();
+    balance.update(replicas, room.policy());
     long excess = netExcess();
     if (excess > 0) {
       requests.send(replicas, room.policy(), keys -> quota(excess, keys), nowNanos);
-      own.bytes = quota(excess, ledKeys);
+      own.bytes = quota(excess, ledKeys) + (balance.leadsTooMany() ? headroom() : 0);
       evict(own, nowNanos);
     }
     requested
@@ -228,6 +230,11 @@ final class Eviction {
     }
     room.evictableKeys(held);
     writtenSinceCount = false;
+  }
+
+  /** What this loop frees below the limit, so that other primaries need not evict for a while. */
+  private long headroom() {
+    return (long) (share(ledKeys) * room.evictionMarginBytes());
   }
 
   private double share(long keys) {

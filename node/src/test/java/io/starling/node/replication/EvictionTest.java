@@ -136,12 +136,7 @@ class EvictionTest {
   @ParameterizedTest
   @EnumSource(names = {"ALLKEYS_LRU", "ALLKEYS_LFU", "VOLATILE_TTL"})
   void makesRoomForALargeValueWhenAnotherNodeLeadsAllVictims(EvictionPolicy policy) {
-    TestNode other = group.nodes.getLast();
-    Configuration known = primary.replica(1).configuration();
-    primary
-        .replica(1)
-        .aimAt(new Aim(known.epoch(), new Placement<>(other.id, known.members()), List.of()));
-    group.await("handed over", () -> other.replica(1).isFullyInSync());
+    TestNode other = leadSegmentOneElsewhere();
     limitTo(policy);
     for (int i = 0; i < 2_000; i++) {
       set(primary, 0, "key-" + i, VALUE);
@@ -194,6 +189,33 @@ class EvictionTest {
     assertEquals(ErrorCode.OOM, assertInstanceOf(Failure.class, eviction.refusal()).code());
     otherLoop.measured(LIMIT, 0);
     assertNull(eviction.refusal());
+  }
+
+  /** As a primary of the previous release does. */
+  @Test
+  void aPrimaryThatRemovesTheWholeExcessByItselfKeepsItsShareOfTheKeys() {
+    TestNode other = leadSegmentOneElsewhere();
+    primary.room.changeLimit(was -> new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
+    int oldest = 0;
+    for (int i = 0; i < 4_000; i++) {
+      set(primary, 0, "own-" + i, VALUE);
+      while (other.copy(0).usedBytes() + other.copy(1).usedBytes() > LIMIT && oldest < i) {
+        assertEquals(Reply.number(1), other.call(1, "DEL", "key-" + oldest++));
+      }
+      set(other, 1, "key-" + i, VALUE);
+      group.ticks(i % 20 == 0 ? 1 : 0);
+    }
+    assertTrue(other.copy(1).usedBytes() > LIMIT / 3, () -> other.copy(1).keyCount() + " keys");
+  }
+
+  private TestNode leadSegmentOneElsewhere() {
+    TestNode other = group.nodes.getLast();
+    Configuration known = primary.replica(1).configuration();
+    primary
+        .replica(1)
+        .aimAt(new Aim(known.epoch(), new Placement<>(other.id, known.members()), List.of()));
+    group.await("handed over", () -> other.replica(1).isFullyInSync());
+    return other;
   }
 
   private static void assertNearlyFull(TestNode node) {

@@ -1,0 +1,62 @@
+package io.starling.node.replication;
+
+import io.starling.storage.eviction.EvictionPolicy;
+import java.util.Collection;
+
+/**
+ * Tells whether the primaries of a loop hold a larger share of its keys than of its new keys. Their
+ * keys are then older than those of other nodes, and should go first. Without this, a primary of an
+ * older release, which evicts the whole excess by itself, would run out of keys and refuse writes.
+ */
+final class EvictionBalance {
+  /** At each tick, so that about a second is remembered. */
+  private static final double DECAY = 0.98;
+
+  private static final double TOLERANCE = 0.05;
+
+  /** With fewer keys a single victim would be more than the correction. */
+  private static final int LED_KEYS_MIN = 64;
+
+  private long epochs;
+  private long ledAddedBefore;
+  private long allAddedBefore;
+  private double ledRate;
+  private double allRate;
+  private boolean leadsTooMany;
+
+  /** To be called at each tick with all replicas of the loop. */
+  void update(Collection<Replica> replicas, EvictionPolicy policy) {
+    long ledKeys = 0;
+    long allKeys = 0;
+    long ledAdded = 0;
+    long allAdded = 0;
+    long epochsBefore = epochs;
+    epochs = 0;
+    for (Replica replica : replicas) {
+      epochs += replica.configuration().epoch();
+      if (replica.copy() != null && replica.isMember()) {
+        long keys = VictimPool.evictableKeys(replica, policy);
+        long added = replica.ownCopy().keysAdded();
+        allKeys += keys;
+        allAdded += added;
+        ledKeys += replica.isPrimary() ? keys : 0;
+        ledAdded += replica.isPrimary() ? added : 0;
+      }
+    }
+    // After a change of roles the totals are of other copies.
+    if (epochs == epochsBefore) {
+      ledRate = DECAY * ledRate + Math.max(0, ledAdded - ledAddedBefore);
+      allRate = DECAY * allRate + Math.max(0, allAdded - allAddedBefore);
+    }
+    ledAddedBefore = ledAdded;
+    allAddedBefore = allAdded;
+    leadsTooMany =
+        ledKeys >= LED_KEYS_MIN
+            && allRate >= 1
+            && (double) ledKeys / allKeys > ledRate / allRate + TOLERANCE;
+  }
+
+  boolean leadsTooMany() {
+    return leadsTooMany;
+  }
+}
