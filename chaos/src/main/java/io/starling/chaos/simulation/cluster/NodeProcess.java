@@ -9,6 +9,7 @@ import io.starling.gossip.assignment.AssignmentExchange;
 import io.starling.gossip.assignment.AssignmentMap;
 import io.starling.gossip.assignment.AssignmentMessage;
 import io.starling.gossip.assignment.AssignmentOutput;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.Reply;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
 import io.starling.node.replication.Evaluation;
@@ -337,7 +338,11 @@ public final class NodeProcess {
      */
     void rests(List<Write> made) {
       List<Key> named = request.arguments().stream().map(Key::of).toList();
-      boolean wrote = !failed && !made.isEmpty() && concerns(made.getLast(), named);
+      boolean wrote =
+          !failed
+              && !made.isEmpty()
+              && concerns(made.getLast(), named)
+              && !madeRoom(made.getLast());
       writes = wrote ? List.of(made.getLast()) : List.of();
       Replica replica = shard.replica(request.segment());
       members = replica == null ? List.of() : replica.configuration().members();
@@ -352,6 +357,14 @@ public final class NodeProcess {
       }
       journalledThrough = machine.disk().length();
       noteIfCommitted();
+    }
+
+    /** An eviction is the last write made if the command itself is queued behind it. */
+    private boolean madeRoom(Write write) {
+      return surroundings.character().memory().evicts()
+          && request.is(CommandFlag.DENYOOM)
+          && write instanceof Write.Put put
+          && !put.setsValue();
     }
 
     private boolean alwaysWrites() {
