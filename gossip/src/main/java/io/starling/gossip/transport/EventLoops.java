@@ -43,7 +43,7 @@ public final class EventLoops {
   /** An accept that goes on for ever would keep the limit of open files with which it began. */
   private static final String ACCEPT_MULTISHOT = "io.netty.iouring.acceptMultiShotEnabled";
 
-  /** A multishot receive goes on after reading is paused, so senders would feel no backpressure. */
+  /** See {@link PausableReads}. */
   private static final String RECEIVE_MULTISHOT = "io.netty.iouring.recvMultiShotEnabled";
 
   private static final int SUBMISSIONS = 512;
@@ -81,7 +81,8 @@ public final class EventLoops {
   private static boolean hasIoUring() {
     System.getProperties().putIfAbsent(NO_IO_WAIT, "true");
     System.getProperties().putIfAbsent(ACCEPT_MULTISHOT, "false");
-    System.getProperties().putIfAbsent(RECEIVE_MULTISHOT, "false");
+    System.getProperties()
+        .putIfAbsent(RECEIVE_MULTISHOT, String.valueOf(PausableReads.isSupported()));
     return IoUring.isAvailable()
         && IoUring.isIoringEnterNoIoWaitEnabled()
         && IoUring.isRegisterBufferRingIncSupported();

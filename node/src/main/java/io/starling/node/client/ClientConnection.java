@@ -97,7 +97,7 @@ final class ClientConnection implements ReplyStream.Listener {
         new ClientInput(
             context.alloc(),
             port.memory().requests(),
-            () -> context.executor().execute(this::sendSoon));
+            () -> context.executor().execute(this::permitGranted));
     this.memory = port.memory().new Share();
   }
 
@@ -183,6 +183,12 @@ final class ClientConnection implements ReplyStream.Listener {
     decoder.putBack(request);
     awaitsTurn = true;
     turns.await(this::takeTurn);
+  }
+
+  /** The wait for a permit does not count against the client's timeouts. */
+  private void permitGranted() {
+    clock.heard(port.nanoTime().getAsLong());
+    sendSoon();
   }
 
   private void takeTurn() {
@@ -419,7 +425,8 @@ final class ClientConnection implements ReplyStream.Listener {
 
   // From any thread.
 
-  long id() {
+  @Override
+  public long id() {
     return id;
   }
 

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays requests that would overload an event loop, a segment's replicas or a client's output
- * buffer. A delayed request holds up the later ones of its connection and nobody else. Its timeout
- * starts when it is admitted, so waiting here never causes an error.
+ * buffer. A delayed request holds up the later ones of its connection and nobody else. The timeout
+ * of a local request starts when it is admitted; that of a forwarded one is extended by {@link
+ * OverloadTimeouts}.
  *
  * <p>The queue is bounded by the request windows of the client connections, here and on the nodes
  * that forward: while requests wait, their clients are not read.
@@ -31,7 +32,7 @@ final class AdmissionQueue {
    * Work for large requests of local clients that is admitted and unanswered. After a failover or
    * hand-over it is all evaluated at once, which must take far less than a lease.
    */
-  static final long IN_FLIGHT_BYTES = 16L << 20;
+  static final long IN_FLIGHT_BYTES = 8L << 20;
 
   /** What admitting a small delayed request takes from the turn. */
   private static final long SMALL_REQUEST_BYTES = 2 << 10;
@@ -79,7 +80,7 @@ final class AdmissionQueue {
 
   private long turnBytes;
   private long inFlightBytes;
-  private long lastUnordered;
+
   private boolean turnScheduled;
 
   /** Whether a delayed request waits for in-flight work to end: new ones must not pass it. */
@@ -91,20 +92,28 @@ final class AdmissionQueue {
 
   /** Takes a request of a client of this node. */
   void offer(SegmentRequest request, ReplyReceiver receiver, Now now) {
-    if (isBehindOthers(null, request) || !tryServe(request, receiver, now)) {
-      delay(null, request, later -> tryServe(request, receiver, later));
+    long connection =
+        request.connection() == SegmentRequest.UNORDERED
+            ? receiver.connection()
+            : request.connection();
+    if (isBehindOthers(null, connection) || !tryServe(request, receiver, now)) {
+      delay(null, connection, later -> tryServe(request, receiver, later));
     }
   }
 
   /** Takes a request that another node forwarded. */
   void offer(NodeId from, Forward forward, Now now) {
-    if (isBehindOthers(from, forward.request()) || !tryServe(from, forward, now)) {
-      delay(from, forward.request(), later -> tryServe(from, forward, later));
+    long connection = forward.request().connection();
+    if (connection == SegmentRequest.UNORDERED) {
+      // Its connection is not known here: if it waited, a later write could pass it.
+      loop.serveForwarded(from, forward, now);
+    } else if (isBehindOthers(from, connection) || !tryServe(from, forward, now)) {
+      delay(from, connection, later -> tryServe(from, forward, later));
     }
   }
 
-  private boolean isBehindOthers(@Nullable NodeId node, SegmentRequest request) {
-    return !delayed.isEmpty() && delayed.containsKey(new Source(node, request.connection()));
+  private boolean isBehindOthers(@Nullable NodeId node, long connection) {
+    return !delayed.isEmpty() && delayed.containsKey(new Source(node, connection));
   }
 
   private boolean tryServe(SegmentRequest request, ReplyReceiver receiver, Now now) {
@@ -173,9 +182,8 @@ final class AdmissionQueue {
     }
   }
 
-  private void delay(@Nullable NodeId node, SegmentRequest request, Delayed waiting) {
-    long connection =
-        request.connection() == SegmentRequest.UNORDERED ? --lastUnordered : request.connection();
+  private void delay(@Nullable NodeId node, long connection, Delayed waiting) {
+
     delayed
         .computeIfAbsent(new Source(node, connection), unused -> new ArrayDeque<>())
         .add(waiting);

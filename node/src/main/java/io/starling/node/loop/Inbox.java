@@ -33,6 +33,9 @@ final class Inbox {
    */
   static final int READS_IN_A_ROW_MAX = 4;
 
+  /** Keys of one replicated write that are prefetched. */
+  private static final int KEYS_PER_APPEND_MAX = 8;
+
   private static final int NO_SEGMENT = -1;
   private static final Key NO_KEY = Key.of("");
 
@@ -40,7 +43,7 @@ final class Inbox {
   private final Supplier<Now> clock;
   private final Copies copies;
   private final Consumer<RuntimeException> bugs;
-  private final Prefetch prefetch = new Prefetch(INPUTS_MAX);
+  private final Prefetch prefetch = new Prefetch(INPUTS_MAX * KEYS_PER_APPEND_MAX);
   private final Runnable takeAsScheduled = this::takeAsScheduled;
 
   private List<Input> waiting = new ArrayList<>();
@@ -58,7 +61,8 @@ final class Inbox {
   }
 
   /** A step, and the key that it is likely to look up. */
-  private record Input(int segment, Key key, boolean mayWrite, Consumer<Now> step) {}
+  private record Input(
+      int segment, Key key, boolean mayWrite, List<Write.KeyedEntry> entries, Consumer<Now> step) {}
 
   /**
    * @param loop runs a task when all that has arrived was read
@@ -81,7 +85,7 @@ final class Inbox {
     boolean mayWrite = request.mayWrite();
     readsInARow += mayWrite || (readsInARow > 0 && hasSmallReply(request)) ? 0 : 1;
     Key key = arguments.size() > 1 ? Key.of(arguments.get(1)) : NO_KEY;
-    add(new Input(request.segment(), key, mayWrite, step));
+    add(new Input(request.segment(), key, mayWrite, List.of(), step));
   }
 
   /** Of one key, whose value is small, and stays so until the read is taken. */
@@ -95,13 +99,15 @@ final class Inbox {
 
   /** A step that applies a write of a primary. */
   void add(Append append, Consumer<Now> step) {
-    Key key = append.write() instanceof Write.Put put ? put.entries().getFirst().key() : NO_KEY;
-    add(new Input(append.segment(), key, /* mayWrite= */ true, step));
+    List<Write.KeyedEntry> entries =
+        append.write() instanceof Write.Put put ? put.entries() : List.of();
+    Key key = entries.isEmpty() ? NO_KEY : entries.getFirst().key();
+    add(new Input(append.segment(), key, /* mayWrite= */ true, entries, step));
   }
 
   /** A short step that looks nothing up. */
   void add(Consumer<Now> step) {
-    add(new Input(NO_SEGMENT, NO_KEY, /* mayWrite= */ false, step));
+    add(new Input(NO_SEGMENT, NO_KEY, /* mayWrite= */ false, List.of(), step));
   }
 
   private void add(Input input) {
@@ -151,6 +157,9 @@ final class Inbox {
       SegmentCopy copy = copies.of(input.segment);
       if (copy != null) {
         copy.prefetch(input.key, input.mayWrite, prefetch);
+        for (int i = 1; i < Math.min(input.entries.size(), KEYS_PER_APPEND_MAX); i++) {
+          copy.prefetch(input.entries.get(i).key(), /* toWrite= */ true, prefetch);
+        }
       }
     }
     prefetch.run();

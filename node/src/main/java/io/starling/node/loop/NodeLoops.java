@@ -168,6 +168,11 @@ public final class NodeLoops {
     }
 
     @Override
+    public long connection() {
+      return receiver.connection();
+    }
+
+    @Override
     public boolean reserve(long replyBytes) {
       return receiver.reserve(replyBytes);
     }

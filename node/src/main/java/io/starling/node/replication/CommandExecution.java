@@ -22,7 +22,7 @@ final class CommandExecution {
   /** Each queued group delays the writes behind it by a round trip. */
   private static final int GROUPS_MAX = 16;
 
-  private static final int GROUPS_BEFORE_LARGE_MAX = 2;
+  private static final int OVERSIZED_GROUPS_MAX = 2;
 
   /** The answer to a command that could be carried out but for damage in the own copy. */
   static final Reply DAMAGED =
@@ -82,7 +82,8 @@ final class CommandExecution {
     boolean crowded =
         pending.size() >= settings.pendingWritesMax() * 3L / 4
             || pending.bytes() >= settings.pendingBytesMax() * (large ? 1 : 3) / 4
-            || pending.queue().groupCount() >= (large ? GROUPS_BEFORE_LARGE_MAX : GROUPS_MAX);
+            || pending.queue().groupCount() >= GROUPS_MAX
+            || (large && pending.queue().oversizedGroups() >= OVERSIZED_GROUPS_MAX);
     return (crowded && !stream.isBlocked())
         || (request.is(CommandFlag.DENYOOM) && context.eviction().mustWait(context.nanos()));
   }

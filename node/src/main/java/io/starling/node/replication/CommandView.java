@@ -130,8 +130,20 @@ final class CommandView implements SegmentView {
     sawWhole = true;
     KeyPage page =
         copy.scan(
-            cursor, count, (key, header) -> header.isVisibleAt(wallMillis) && wanted.test(key));
+            cursor,
+            count,
+            (key, header) ->
+                (header.isVisibleAt(wallMillis) || isKeptAlive(key)) && wanted.test(key));
     return new ScanStep(page.keys(), page.nextCursor());
+  }
+
+  /** Whether a queued command has extended a deadline that has passed in the copy. */
+  private boolean isKeptAlive(Key key) {
+    Change queued = queue == null ? null : queue.find(key);
+    if (queued != null) {
+      touched.add(key);
+    }
+    return queued != null && queued.preview().header().isVisibleAt(wallMillis);
   }
 
   private void change(Key key, Change change) {

@@ -29,10 +29,12 @@ import io.starling.node.replication.ReplicaMessage.VersionsTold;
 import io.starling.node.replication.ReplicaMessage.VersionsWanted;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.segment.EntrySize;
 import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;
 import java.util.ArrayList;
@@ -248,7 +250,24 @@ final class Follower implements Role {
     return replica.isMember()
         && write instanceof Write.Put put
         && put.setsValue()
-        && !context.eviction().admitsReplicatedWrite();
+        && !context.eviction().admitsReplicatedWrite()
+        && growth(put) > 0;
+  }
+
+  /** A write may combine deletes with other commands, and so free memory on the whole. */
+  private long growth(Write.Put put) {
+    SegmentCopy copy = replica.copy();
+    long bytes = 0;
+    for (Write.KeyedEntry each : put.entries()) {
+      bytes +=
+          memoryOf(each.key(), each.entry().header())
+              - memoryOf(each.key(), copy == null ? null : copy.header(each.key()));
+    }
+    return bytes;
+  }
+
+  private static long memoryOf(Key key, @Nullable EntryHeader header) {
+    return header == null || header.isTombstone() ? 0 : EntrySize.of(key, header);
   }
 
   /**

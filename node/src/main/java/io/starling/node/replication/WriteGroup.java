@@ -143,6 +143,11 @@ final class WriteGroup {
     return bytes;
   }
 
+  /** Whether one large command fills it, so that no other key can join. */
+  boolean isOversized() {
+    return bytes + replacedBytes > WORK_BYTES_MAX;
+  }
+
   long evictedBytes() {
     return evictedBytes;
   }

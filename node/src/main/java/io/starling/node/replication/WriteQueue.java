@@ -87,6 +87,10 @@ final class WriteQueue {
     writers.forEach(diskFull ? Waiter::committed : writer -> writer.abandon(reason));
   }
 
+  long oversizedGroups() {
+    return sum(group -> group.isOversized() ? 1 : 0);
+  }
+
   int groupCount() {
     return groups.size();
   }

@@ -32,7 +32,7 @@ import java.util.Optional;
  */
 final class WriteStream {
   /** Expiry and eviction pause while this many groups are queued. */
-  private static final int GROUPS_FOR_REMOVALS_MAX = 64;
+  private static final int GROUPS_FOR_REMOVALS_MAX = 8;
 
   private final Replica replica;
   private final ReplicaContext context;

@@ -17,6 +17,11 @@ public interface SegmentRouter {
   interface ReplyReceiver {
     void receive(Reply reply);
 
+    /** The client connection that waits for the reply, also if its request is unordered. */
+    default long connection() {
+      return SegmentRequest.UNORDERED;
+    }
+
     /**
      * Asks for room for a large reply before its request is evaluated. Any thread.
      *

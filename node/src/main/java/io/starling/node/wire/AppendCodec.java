@@ -20,22 +20,27 @@ import io.starling.storage.entry.Write.KeyedEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A short cut for the two messages that each write takes, twice: the append of one small entry, and
- * its acknowledgement. The bytes are those of a {@link ReplicaMessageProto}, but no builders and
- * messages are made on the way, which cost as much as to apply the write.
+ * A short cut for the two messages that each write takes, twice: the append of a few small entries,
+ * and its acknowledgement. The bytes are those of a {@link ReplicaMessageProto}, but no builders
+ * and messages are made on the way, which cost as much as to apply the write.
  *
  * <p>Every field is written, also one that has its default, in the order of the schema. Only that
  * form is read here; any other is left to {@link ReplicaCodec}.
  */
 public final class AppendCodec {
-  /** Of key and value together. */
+  /** Of all keys and values together. */
   private static final int ENTRY_BYTES_MAX = 4 << 10;
 
   private static final int MESSAGE_BYTES_MAX = ENTRY_BYTES_MAX + 128;
+
+  /** The encoding of each further entry takes no more. */
+  private static final int ENTRY_OVERHEAD_BYTES = 24;
+
   private static final int TYPE_BITS = 3;
 
   private static final int SEGMENT = ReplicaMessageProto.SEGMENT_FIELD_NUMBER;
@@ -63,17 +68,31 @@ public final class AppendCodec {
       }
       return message instanceof Append append
               && append.write() instanceof Write.Put(Version version, List<KeyedEntry> entries)
-              && entries.size() == 1
-              && isSmall(entries.getFirst())
-          ? encode(append, version, entries.getFirst())
+              && areSmall(entries)
+          ? encode(append, version, entries)
           : null;
     } catch (IOException impossible) {
       throw new UncheckedIOException("a message is longer than was reckoned", impossible);
     }
   }
 
-  private static boolean isSmall(KeyedEntry keyed) {
-    return keyed.key().length() + keyed.entry().value().length <= ENTRY_BYTES_MAX;
+  private static boolean areSmall(List<KeyedEntry> entries) {
+    int bytes = -ENTRY_OVERHEAD_BYTES;
+    for (int i = 0; i < entries.size() && bytes <= ENTRY_BYTES_MAX; i++) {
+      bytes +=
+          entries.get(i).key().length()
+              + entries.get(i).entry().value().length
+              + ENTRY_OVERHEAD_BYTES;
+    }
+    return bytes <= ENTRY_BYTES_MAX;
+  }
+
+  private static int entryBytes(KeyedEntry keyed) {
+    EntryHeader header = keyed.entry().header();
+    return computeByteArraySize(KEY, keyed.key().bytes())
+        + computeByteArraySize(VALUE, keyed.entry().value())
+        + computeSInt64Size(EXPIRY, header.expireAtMillis())
+        + computeUInt32Size(FLAGS, header.flags());
   }
 
   private static byte[] encode(Appended appended) throws IOException {
@@ -88,28 +107,28 @@ public final class AppendCodec {
     return bytes;
   }
 
-  private static byte[] encode(Append append, Version version, KeyedEntry only) throws IOException {
-    EntryHeader header = only.entry().header();
+  private static byte[] encode(Append append, Version version, List<KeyedEntry> entries)
+      throws IOException {
     int versionBytes =
         computeUInt64Size(VERSION_EPOCH, version.epoch())
             + computeUInt64Size(VERSION_SEQUENCE, version.sequence());
-    int entryBytes =
-        computeByteArraySize(KEY, only.key().bytes())
-            + computeByteArraySize(VALUE, only.entry().value())
-            + computeSInt64Size(EXPIRY, header.expireAtMillis())
-            + computeUInt32Size(FLAGS, header.flags());
-    int bodyBytes = nestedBytes(VERSION, versionBytes) + nestedBytes(ENTRY, entryBytes);
+    int bodyBytes = nestedBytes(VERSION, versionBytes);
+    for (KeyedEntry each : entries) {
+      bodyBytes += nestedBytes(ENTRY, entryBytes(each));
+    }
     byte[] bytes = new byte[messageBytes(append, APPEND, bodyBytes)];
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
     writeHead(out, append, APPEND, bodyBytes);
     beginNested(out, VERSION, versionBytes);
     out.writeUInt64(VERSION_EPOCH, version.epoch());
     out.writeUInt64(VERSION_SEQUENCE, version.sequence());
-    beginNested(out, ENTRY, entryBytes);
-    out.writeByteArray(KEY, only.key().bytes());
-    out.writeByteArray(VALUE, only.entry().value());
-    out.writeSInt64(EXPIRY, header.expireAtMillis());
-    out.writeUInt32(FLAGS, header.flags());
+    for (KeyedEntry each : entries) {
+      beginNested(out, ENTRY, entryBytes(each));
+      out.writeByteArray(KEY, each.key().bytes());
+      out.writeByteArray(VALUE, each.entry().value());
+      out.writeSInt64(EXPIRY, each.entry().header().expireAtMillis());
+      out.writeUInt32(FLAGS, each.entry().header().flags());
+    }
     return bytes;
   }
 
@@ -185,17 +204,27 @@ public final class AppendCodec {
       long versionEnd = takes(VERSION, WIRETYPE_LENGTH_DELIMITED) ? nestedEnd() : 0;
       long versionEpoch = number(VERSION_EPOCH);
       long sequence = number(VERSION_SEQUENCE);
-      expected = isAt(versionEnd) && takes(ENTRY, WIRETYPE_LENGTH_DELIMITED) && nestedEnd() == end;
-      byte[] key = bytes(KEY);
-      byte[] value = bytes(VALUE);
-      long expireAtMillis = CodedInputStream.decodeZigZag64(number(EXPIRY));
-      int flags = (int) number(FLAGS);
-      if (!isAt(end)) {
+      if (!isAt(versionEnd) || versionEpoch < 0 || sequence < 0) {
         return null;
       }
-      Version version = WriteCodec.version(versionEpoch, sequence);
-      KeyedEntry only = WriteCodec.entry(version, key, value, expireAtMillis, flags);
-      return new Append(WriteCodec.segment(segment), epoch, new Write.Put(version, List.of(only)));
+      Version version = new Version(versionEpoch, sequence);
+      List<KeyedEntry> entries = new ArrayList<>(2);
+      do {
+        long entryEnd = takes(ENTRY, WIRETYPE_LENGTH_DELIMITED) ? nestedEnd() : 0;
+        byte[] key = bytes(KEY);
+        byte[] value = bytes(VALUE);
+        long expireAtMillis = CodedInputStream.decodeZigZag64(number(EXPIRY));
+        int flags = (int) number(FLAGS);
+        if (!isAt(entryEnd)) {
+          return null;
+        }
+        try {
+          entries.add(WriteCodec.entry(version, key, value, expireAtMillis, flags));
+        } catch (IllegalArgumentException leftToTheFullParser) {
+          return null;
+        }
+      } while (!isAt(end));
+      return new Append(WriteCodec.segment(segment), epoch, new Write.Put(version, entries));
     }
 
     private long number(int field) throws IOException {

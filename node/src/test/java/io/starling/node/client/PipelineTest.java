@@ -1,6 +1,7 @@
 package io.starling.node.client;
 
 import static io.starling.node.client.RawClient.request;
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,13 @@ import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.command.Reply;
 import io.starling.node.settings.ClientLimits;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +75,27 @@ class PipelineTest {
         answered += held[0];
       }
       client.expect(":0\r\n".repeat(requestCount));
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void aClientWhoseWritesAreUnansweredIsHeldBackByItsSocket() throws IOException {
+    port.node.holdsBack = true;
+    ByteBuffer sets =
+        ByteBuffer.wrap(request("SET", "a", "v".repeat(100_000)).repeat(40).getBytes(US_ASCII));
+    try (SocketChannel client =
+            SocketChannel.open(
+                new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), port.bind(PortMode.PLAIN)));
+        Selector writable = Selector.open()) {
+      client.configureBlocking(false).register(writable, SelectionKey.OP_WRITE);
+      long sent = 0;
+      while (writable.select(key -> {}, 500) > 0) {
+        sent += client.write(sets.hasRemaining() ? sets : sets.rewind());
+        assertTrue(sent < 56 << 20, "more than the socket buffers hold was accepted");
+      }
+      port.inLoop(() -> assertTrue(port.node.heldBackCount() <= 11));
     }
   }
 

@@ -85,6 +85,11 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
           public void receive(Reply reply) {}
 
           @Override
+          public long connection() {
+            return 1;
+          }
+
+          @Override
           public boolean reserve(long replyBytes) {
             return clientReads;
           }
@@ -130,6 +135,15 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
     assertEquals(1, served.size());
     turns(1);
     assertEquals(9, served.size());
+  }
+
+  @Test
+  void aWriteDoesNotPassADelayedReadOfLevelOne() {
+    clientReads = false;
+    offer(request(SegmentRequest.UNORDERED, "GET large"));
+    offer(request(1, "DEL large"));
+    turns(3);
+    assertEquals(List.of(), served);
   }
 
   @Test

@@ -93,6 +93,16 @@ class WriteStreamTest {
   }
 
   @Test
+  void fullMembersTakeAGroupThatFreesMoreThanItAdds() {
+    List<Told> replies = submitAll("DEL k l", "SET m v");
+    ensemble.hold("c>a");
+    ensemble.release("a>c");
+    ensemble.actor('c').limitMemory(1);
+    ensemble.release("c>a");
+    assertEquals("[2, OK]", replies.toString());
+  }
+
+  @Test
   void evictionSparesAKeyThatAQueuedCommandRewrote() {
     submit("SET k fresh");
     assertTrue(

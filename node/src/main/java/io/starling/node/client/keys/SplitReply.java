@@ -141,6 +141,11 @@ final class SplitReply {
       router.submit(new SegmentRequest(segment, arguments, levels, connection), this);
     }
 
+    @Override
+    public long connection() {
+      return whole.connection();
+    }
+
     /** The first large part reserves for all, as if they were alike. */
     @Override
     public boolean reserve(long replyBytes) {

@@ -41,9 +41,9 @@ public final class RequestWindows {
     }
   }
 
-  /** Smoothed, so that one pause does not close the windows. */
+  /** Falls slowly, so that one pause does not close the windows. */
   private static long next(long limit, long answered, long elapsedNanos) {
-    return (limit + answered * TARGET_NANOS / elapsedNanos) / 2;
+    return Math.max(limit - limit / 8, answered * TARGET_NANOS / elapsedNanos);
   }
 
   /** The unanswered requests of one connection. */

@@ -19,6 +19,9 @@ public final class TransferQuota {
   /** While the cluster is the slow side, more transfers would only make it slower. */
   private static final int SERVER_TICKS = 20;
 
+  /** So many transfers fit whatever their size: one slow client does not hold up the others. */
+  private static final int TRANSFERS_MIN = 4;
+
   private final long bytesMax;
   private final BooleanSupplier hasMemory;
   private final LinkedHashSet<Permit> waiting = new LinkedHashSet<>();
@@ -26,7 +29,7 @@ public final class TransferQuota {
   private long activeBytes;
 
   /**
-   * @param bytesMax may be exceeded by one transfer
+   * @param bytesMax for all transfers, of which each counts as a quarter of it at most
    * @param hasMemory nothing is granted while this is false
    */
   TransferQuota(long bytesMax, BooleanSupplier hasMemory) {
@@ -42,7 +45,7 @@ public final class TransferQuota {
     private int ticksLeft = CLIENT_TICKS;
 
     private Permit(long bytes, Runnable onGranted) {
-      this.bytes = bytes;
+      this.bytes = Math.min(bytes, bytesMax / TRANSFERS_MIN);
       this.onGranted = onGranted;
     }
 

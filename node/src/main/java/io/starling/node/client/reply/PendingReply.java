@@ -49,6 +49,11 @@ public final class PendingReply implements ReplyReceiver {
   }
 
   @Override
+  public long connection() {
+    return stream.connection();
+  }
+
+  @Override
   public boolean reserve(long replyBytes) {
     return stream.reservations().reserve(sequence, replyBytes);
   }

@@ -61,6 +61,8 @@ public final class ReplyStream {
 
   /** The connection, told of what happens here. */
   public interface Listener {
+    long id();
+
     /** A reply was written into the buffer. */
     void onWritten(Reply reply);
 
@@ -87,6 +89,10 @@ public final class ReplyStream {
     this.context = context;
     this.listener = listener;
     this.bytesMax = bytesMax;
+  }
+
+  long connection() {
+    return listener.id();
   }
 
   long nextSequence() {

@@ -17,7 +17,7 @@ class RequestWindowsTest {
 
   private void answerPerInterval(int keys) {
     RequestWindows.Window window = windows.new Window();
-    for (int interval = 0; interval < 20; interval++) {
+    for (int interval = 0; interval < 40; interval++) {
       window.add(keys, 1000L * keys);
       window.remove(keys, 1000L * keys);
       nowNanos += RequestWindows.TARGET_NANOS;

@@ -21,8 +21,13 @@ class TransferQuotaTest {
     return quota.request(bytes, () -> granted.add(name));
   }
 
+  private void leaveRoomForOne() {
+    IntStream.range(0, 3).forEach(other -> quota.request(500, () -> {}).awaitServer());
+  }
+
   @Test
   void grantsInOrderAsRoomIsReleased() {
+    leaveRoomForOne();
     Permit first = request("first", 500);
     request("closed", 100).release();
     request("second", 100);
@@ -35,6 +40,7 @@ class TransferQuotaTest {
 
   @Test
   void aSlowClientBlocksOthersForThreeTicksAtMost() {
+    leaveRoomForOne();
     request("slow", 100);
     Permit next = request("next", 1);
     quota.tick();
@@ -56,13 +62,15 @@ class TransferQuotaTest {
 
   @Test
   void keepsHalfForThoseWhoWait() {
-    assertNotNull(quota.tryAcquire(50));
+    assertNotNull(quota.tryAcquire(25));
+    assertNotNull(quota.tryAcquire(25));
     assertNull(quota.tryAcquire(1));
     assertTrue(request("next", 1).isGranted());
   }
 
   @Test
   void aPermitOutlastsASlowCluster() {
+    leaveRoomForOne();
     request("sent", 100).awaitServer();
     Permit next = request("next", 1);
     IntStream.range(0, 10).forEach(second -> quota.tick());
