@@ -78,10 +78,13 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     this.errors = new DiskErrors(failure.isDiskError());
     Recovery recovery = new Recovery(directory, metadata, segments, settings, failure);
     recovery.markSuspects();
+    boolean pageCacheSurvived = directory.isSameBoot() && !failure.isDiskError();
     directory.beginUse();
     this.room = surroundings.room();
     this.space = DiskSpace.of(settings.directory(), settings.reserveBytes());
     this.journal = MappedJournal.open(directory.journal(), settings.journal(), space);
+    this.loads = new LoadRecords(metadata);
+    FileLosses losses = new FileLosses(recovery, journal, loads, pageCacheSurvived);
     AtomicBoolean failed = new AtomicBoolean();
     Consumer<RuntimeException> onFailure =
         cause -> {
@@ -101,14 +104,13 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
               // What a failed sync left counts as little as what a loss of power leaves.
               failure.isThere() ? PreviousStop.MACHINE_STOPPED : directory.previousStop(),
               bytes -> forStores.get().hasRoomFor(bytes),
-              new StoreCatalogue.Hooks(
-                  surroundings.damage(), recovery::markLost, this::inBackground));
+              new StoreCatalogue.Hooks(surroundings.damage(), losses, this::inBackground));
     } catch (RuntimeException e) {
       failure.leaveForFailedStart();
       throw e;
     }
     this.log = new FloorRecords(journal, metadata);
-    this.loads = new LoadRecords(metadata);
+
     recovery.replay(journal, stores, new Recovery.Notes(log, loads));
     directory.recovered();
     failure.remove();

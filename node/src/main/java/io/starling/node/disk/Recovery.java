@@ -224,12 +224,9 @@ final class Recovery {
         : record.marks().isStagedFor(known.epoch() + 1);
   }
 
-  /**
-   * Durably marks a copy as lost. Must precede the replacement of its files: after a crash in
-   * between, the empty store would look intact.
-   */
-  void markLost(int segment) {
-    mark(segment, marks -> CopyMarks.LOST);
+  /** Marks a copy and syncs the mark. */
+  void markDurably(int segment, UnaryOperator<CopyMarks> change) {
+    mark(segment, change);
     long unused = metadata.sync();
   }
 

@@ -64,6 +64,9 @@ final class AccessCheck {
     if (!mappings.isEmpty()) {
       requirePresent(root.resolve("identity"));
       requirePresent(root.resolve("metadata").resolve("metadata"));
+      if (Files.notExists(root.resolve(DataDirectory.CLEAN_STOP))) {
+        requirePresent(root.resolve("journal"));
+      }
     }
   }
 
@@ -121,7 +124,7 @@ final class AccessCheck {
     }
   }
 
-  /** Without it the node would start as a new one, on top of the old one's data. */
+  /** Without it the node would start as a new one on top of old data, or lack recent writes. */
   private static void requirePresent(Path path) throws IOException {
     if (Files.notExists(path)) {
       throw new IOException(

@@ -32,7 +32,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final String BOOT = "boot";
   private static final String SHM = "shm";
   private static final String RECOVERING = "recovering";
-  private static final String CLEAN_STOP = "clean-stop";
+  static final String CLEAN_STOP = "clean-stop";
 
   private final Path path;
   private final DirectoryLock lock;
@@ -182,6 +182,16 @@ public final class DataDirectory implements AutoCloseable {
     try {
       Path boot = path.resolve(BOOT);
       return Files.exists(boot) && Files.readString(boot).equals(RECOVERING);
+    } catch (IOException e) {
+      throw new UncheckedIOException("could not read " + path, e);
+    }
+  }
+
+  /** Whether the machine is known not to have rebooted; to be asked before {@link #beginUse}. */
+  public boolean isSameBoot() {
+    try {
+      Path boot = path.resolve(BOOT);
+      return Files.exists(boot) && host.bootId().equals(Optional.of(Files.readString(boot)));
     } catch (IOException e) {
       throw new UncheckedIOException("could not read " + path, e);
     }

@@ -24,7 +24,9 @@ import java.util.zip.CRC32C;
  * </pre>
  */
 public final class FileHead {
-  static final int LENGTH = 4096;
+  /** In bytes. */
+  public static final int LENGTH = 4096;
+
   private static final int FILE_LENGTH = LENGTH - 16;
   private static final int MAGIC = LENGTH - 8;
   private static final int CHECKSUM = LENGTH - 4;
@@ -61,11 +63,12 @@ public final class FileHead {
    * Makes sure of the head and of the length of a file before anyone else looks at it: a head that
    * is damaged is taken from its copy, a file that was cut gets zeros for what is missing.
    *
+   * @param beforePadding runs first if content was cut off, not just the copy of the head
    * @return whether head and length were as they were made
    * @throws DamagedFileException if head and copy are damaged, or the disk cannot read them
    * @throws IOException if the file cannot be opened or written
    */
-  public static boolean check(Path path) throws IOException {
+  public static boolean check(Path path, Runnable beforePadding) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       FileChannel channel = file.getChannel();
       long found = file.length();
@@ -79,6 +82,9 @@ public final class FileHead {
         write(head, channel, 0);
       }
       long length = head.getLong(FILE_LENGTH);
+      if (found < length) {
+        beforePadding.run();
+      }
       if (found < length + LENGTH) {
         Preallocation.extend(path, file, length + LENGTH);
       }

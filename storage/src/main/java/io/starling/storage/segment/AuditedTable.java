@@ -23,10 +23,11 @@ record AuditedTable(ChronicleTable table, Findings findings, boolean headRight) 
    * @throws DamagedFileException if it is beyond repair, or the disk does not read it
    * @throws IOException for any other cause, which says nothing about its content
    */
-  static AuditedTable open(TableFiles files, Path path, DiskSpace space, EntryJudge judge)
+  static AuditedTable open(
+      TableFiles files, Path path, DiskSpace space, EntryJudge judge, LossListener losses)
       throws IOException {
     try {
-      return audit(files, path, space, judge);
+      return audit(files, path, space, judge, losses);
     } catch (DamagedFileException damaged) {
       throw damaged;
     } catch (InternalError pageFault) {
@@ -39,9 +40,10 @@ record AuditedTable(ChronicleTable table, Findings findings, boolean headRight) 
     }
   }
 
-  private static AuditedTable audit(TableFiles files, Path path, DiskSpace space, EntryJudge judge)
+  private static AuditedTable audit(
+      TableFiles files, Path path, DiskSpace space, EntryJudge judge, LossListener losses)
       throws IOException {
-    boolean headRight = FileHead.check(path);
+    boolean headRight = FileHead.check(path, () -> losses.beforeLoss(files.segment()));
     VanillaChronicleMap<byte[], byte[], ?> map = MapFile.open(path);
     try {
       Findings findings = MapAudit.run(path, map, judge);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChronicleSegmentStore implements SegmentStore {
   /** Values above this lie in parts. */
-  static final int INLINE_LENGTH_MAX = 16 * 1024;
+  public static final int INLINE_LENGTH_MAX = 16 * 1024;
 
   private final int segment;
   private final TableFiles files;

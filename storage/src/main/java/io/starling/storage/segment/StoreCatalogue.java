@@ -17,7 +17,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -96,7 +95,7 @@ public final class StoreCatalogue implements AutoCloseable {
         new TableFiles(
             directory, segment, TableFiles.ENTRIES, generations, heads, hooks.background());
     return new StoreOpener(
-        files, space, key -> hooks.damage().damaged(segment, key), hooks.beforeLoss());
+        files, space, key -> hooks.damage().damaged(segment, key), hooks.losses());
   }
 
   /** How each store was found that was there when the directory was opened, by segment. */
@@ -220,11 +219,9 @@ public final class StoreCatalogue implements AutoCloseable {
   /**
    * What the stores need from their owner.
    *
-   * @param beforeLoss gets the segment before a damaged or missing file is written off, so that the
-   *     loss can be recorded durably first
    * @param background runs slow file operations in order, off the event loops
    */
-  public record Hooks(DamageListener damage, IntConsumer beforeLoss, Executor background) {}
+  public record Hooks(DamageListener damage, LossListener losses, Executor background) {}
 
   /** Hears of entries that a scan found damaged, in the thread of the scan. */
   @FunctionalInterface

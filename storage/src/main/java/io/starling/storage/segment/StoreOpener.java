@@ -12,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 
 /**
  * Opens the store of one segment in whatever state its files are.
@@ -33,14 +32,11 @@ final class StoreOpener {
   private final TableFiles partFiles;
   private final DiskSpace space;
   private final Consumer<Key> damageListener;
-  private final IntConsumer beforeLoss;
+  private final LossListener losses;
 
   StoreOpener(
-      TableFiles entryFiles,
-      DiskSpace space,
-      Consumer<Key> damageListener,
-      IntConsumer beforeLoss) {
-    this.beforeLoss = beforeLoss;
+      TableFiles entryFiles, DiskSpace space, Consumer<Key> damageListener, LossListener losses) {
+    this.losses = losses;
     this.entryFiles = entryFiles;
     this.partFiles = entryFiles.ofKind(TableFiles.PARTS);
     this.space = space;
@@ -81,11 +77,12 @@ final class StoreOpener {
             ? neverSynced(found)
             : quarantined(written, "the file of the entries is missing");
       }
+      boolean blankParts = written.parts().isEmpty() && anyHasRoomForHead(found.parts());
       deleteAllBut(written.entries(), found.entries());
       deleteAllBut(written.parts(), found.parts());
       SegmentFiles chosen = chosen(written, !powerLost);
       try {
-        return opened(chosen, stop);
+        return opened(chosen, stop, blankParts);
       } catch (DamagedFileException e) {
         return quarantined(chosen, "they could not be read: " + e.getMessage());
       }
@@ -123,43 +120,59 @@ final class StoreOpener {
    * there before the others go: of a segment without any file the journal counts for nothing.
    */
   private Opened neverSynced(SegmentFiles found) {
+    losses.beforeBlankFile(entryFiles.segment(), !anyHasRoomForHead(found.entries()));
     ChronicleSegmentStore store = create();
     deleteAllBut(List.of(), found.entries());
     deleteAllBut(List.of(), found.parts());
     return new Opened(store, new StoreOpening.Recovered(0, 0, 0));
   }
 
-  private Opened opened(SegmentFiles chosen, PreviousStop stop) throws IOException {
+  private Opened opened(SegmentFiles chosen, PreviousStop stop, boolean blankParts)
+      throws IOException {
     EntryRecords records = new EntryRecords();
     PartRecords partRecords = new PartRecords();
     Path entriesPath = chosen.entries().getFirst();
-    AuditedTable entries = AuditedTable.open(entryFiles, entriesPath, space, records);
+    AuditedTable entries = AuditedTable.open(entryFiles, entriesPath, space, records, losses);
     List<AuditedTable> tables = new ArrayList<>(List.of(entries));
     ValueParts parts = null;
     for (Path path : chosen.parts()) {
       PartRecords found = new PartRecords();
       try {
-        AuditedTable partsTable = AuditedTable.open(partFiles, path, space, found);
+        AuditedTable partsTable = AuditedTable.open(partFiles, path, space, found, losses);
         tables.add(partsTable);
         parts = new ValueParts(partsTable.table());
         partRecords = found;
       } catch (DamagedFileException e) {
-        beforeLoss.accept(entryFiles.segment());
+        losses.beforeLoss(entryFiles.segment());
         putAside(List.of(path), TableFiles.PARTS);
       }
     }
     if (parts != null) {
       parts.sweep(records.largeValues().keySet());
-    } else if (chosen.parts().isEmpty()
-        && !records.largeValues().isEmpty()
-        && stop != PreviousStop.MACHINE_STOPPED) {
-      beforeLoss.accept(entryFiles.segment());
+    } else if (chosen.parts().isEmpty() && !records.largeValues().isEmpty()) {
+      reportMissingParts(records, stop, blankParts);
     }
     ChronicleSegmentStore store =
         new ChronicleSegmentStore(
             entryFiles, space, damageListener, entries.table(), parts, records.usedBytes());
     long incomplete = removeIncomplete(store, records, partRecords);
     return new Opened(store, AuditedTable.opening(stop == PreviousStop.CLEAN, tables, incomplete));
+  }
+
+  private static boolean anyHasRoomForHead(List<Path> paths) {
+    return paths.stream().anyMatch(path -> path.toFile().length() >= FileHead.LENGTH);
+  }
+
+  private void reportMissingParts(EntryRecords records, PreviousStop stop, boolean blank) {
+    int segment = entryFiles.segment();
+    if (stop != PreviousStop.MACHINE_STOPPED) {
+      losses.beforeLoss(segment);
+    } else if (blank) {
+      losses.beforeBlankFile(segment, /* truncated= */ false);
+    } else {
+      losses.beforeMissingValues(
+          segment, records.largeValues().values().stream().map(large -> large.key()).toList());
+    }
   }
 
   /** Forgets the large values of which parts are missing, and counts them. */
@@ -196,7 +209,7 @@ final class StoreOpener {
   }
 
   private Opened quarantined(SegmentFiles found, String reason) throws IOException {
-    beforeLoss.accept(entryFiles.segment());
+    losses.beforeLoss(entryFiles.segment());
     ChronicleSegmentStore store = create();
     putAside(found.entries(), TableFiles.ENTRIES);
     putAside(found.parts(), TableFiles.PARTS);

@@ -67,6 +67,16 @@ final class EnvironmentTest {
   }
 
   @Test
+  void aMissingJournalRefusesTheStartUnlessTheStopWasClean() throws IOException {
+    assertRefused("journal", path -> {});
+    try (DataDirectory directory = open(sharedMemory)) {
+      directory.markCleanStop();
+    }
+    Files.move(data.resolve("journal"), elsewhere.resolve("journal"));
+    assertEquals(PreviousStop.CLEAN, previousStop(sharedMemory));
+  }
+
+  @Test
   void foreignFilesAreIgnored() throws IOException {
     Files.createDirectory(data.resolve("segments/lost+found"));
     Files.createSymbolicLink(data.resolve("secret"), elsewhere.resolve("missing"));
