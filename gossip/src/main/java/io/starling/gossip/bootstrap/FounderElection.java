@@ -122,7 +122,7 @@ public final class FounderElection {
     if (obstacle.isPresent()) {
       return new RoundResult.Wait(obstacle.get());
     }
-    wonAmong = idsOf(seeds.stream().map(seed -> Objects.requireNonNull(replies.get(seed))));
+    wonAmong = idsOf(seedReplies(replies));
     if (!wonAmong.equals(previous)) {
       return new RoundResult.Wait("confirming this node as the founder");
     }
@@ -161,9 +161,14 @@ public final class FounderElection {
       return Optional.of("no reply from seeds " + silent + ", which may hold a cluster");
     }
     for (Candidate claimant : claimants.values()) {
-      // Another node at its address means that it was wiped, if the poll was sent after the claim.
+      // A seed at its address means that it was wiped, if the poll was sent after the claim. Any
+      // other node may merely have been given the address of a founder that has moved.
+      PollReply occupant = replies.get(claimant.address());
       boolean replaced =
-          polledClaimants.contains(claimant) && replies.containsKey(claimant.address());
+          polledClaimants.contains(claimant)
+              && occupant != null
+              && seedReplies(replies)
+                  .anyMatch(seed -> seed.from().id().equals(occupant.from().id()));
       if (!nodes.contains(claimant.id()) && !replaced) {
         return Optional.of(
             "no reply from " + claimant.address() + ", which may have founded a cluster");
@@ -175,6 +180,10 @@ public final class FounderElection {
     return nodes.first().equals(self.id())
         ? Optional.empty()
         : Optional.of("node " + nodes.first() + " is to found the cluster");
+  }
+
+  private Stream<PollReply> seedReplies(Map<PeerAddress, PollReply> replies) {
+    return seeds.stream().map(seed -> Objects.requireNonNull(replies.get(seed)));
   }
 
   private SortedSet<NodeId> idsOf(Stream<PollReply> replies) {

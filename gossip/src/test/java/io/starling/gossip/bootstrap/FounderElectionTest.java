@@ -58,6 +58,23 @@ class FounderElectionTest {
   }
 
   @Test
+  void onlyASeedReplacesAClaimantWhoseAddressItHas() {
+    FounderElection election = new FounderElection(A, 2, List.of(C));
+    Candidate occupant = candidate(9, "c");
+    assertTrue(election.begin(List.of(B.address())).targets().contains(C.address()));
+    assertEquals(
+        new RoundResult.Wait("no reply from c:1, which may have founded a cluster"),
+        election.finish(
+            Map.of(
+                B.address(),
+                new PollReply(B, 2, List.of(), List.of()),
+                C.address(),
+                new PollReply(occupant, 2, List.of(), List.of()))));
+    assertInstanceOf(RoundResult.Wait.class, round(election, 2, B, occupant));
+    assertEquals(new RoundResult.Found(), round(election, 2, B, occupant));
+  }
+
+  @Test
   void namesANodeThatExpectsAnotherNumber() {
     assertEquals(
         new RoundResult.Wait("b:1 has bootstrap-expect 5, this node has 2"),
