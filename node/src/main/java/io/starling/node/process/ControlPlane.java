@@ -129,8 +129,7 @@ final class ControlPlane {
             this::move);
     this.orders = new StandingOrders(disk.metadata(), disk.thread(), parts.eventLoops().next());
     steering.leave(orders.leave());
-    this.events =
-        new OwnEvents(disk.nodeId(), parts.facts().layout(), disk.metadata(), transport, control);
+    this.events = new OwnEvents(disk.nodeId(), parts.facts().layout(), disk, transport, control);
     this.load = new OwnLoad(metrics, room, loops, transport.counters(), settings, events);
     this.vitals = new Vitals(metrics, loops, disk);
     this.history = new OwnHistory(load.history(), disk, control, transport, configurations);

@@ -2,6 +2,7 @@ package io.starling.node.process;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.gossip.transport.MessageKind;
@@ -12,12 +13,14 @@ import io.starling.node.admin.AdminAction.Outcome.Done;
 import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.admin.EventsReport;
 import io.starling.node.admin.EventsReport.EventReport;
+import io.starling.node.disk.DataDisk;
 import io.starling.node.events.EventBook;
 import io.starling.node.events.EventExchange;
 import io.starling.node.events.EventMessage.EventsTold;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
 import io.starling.node.foresight.Announcements;
+import io.starling.node.loop.DiskThread;
 import io.starling.node.wire.EventCodec;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
@@ -28,7 +31,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,24 +48,30 @@ final class OwnEvents implements Announcements {
   private static final int KIND = MessageKind.FIRST_FREE + 6;
   private static final String RECORD = "events";
   private static final int RUNS_TO_COMPARE = 5;
+  private static final long SYNC_SECONDS_MAX = 3;
 
   private final NodeId self;
   private final SegmentLayout layout;
   private final MetadataStore metadata;
+  private final DiskThread diskThread;
   private final EventBook book = new EventBook();
   private final EventExchange exchange;
   private final ExecutorService control;
   private int runs;
 
+  /** Opens when the latest change is on disk. Read by the admin thread. */
+  private volatile CountDownLatch synced = new CountDownLatch(0);
+
   OwnEvents(
       NodeId self,
       SegmentLayout layout,
-      MetadataStore metadata,
+      DataDisk disk,
       PeerTransport transport,
       ExecutorService control) {
     this.self = self;
     this.layout = layout;
-    this.metadata = metadata;
+    this.metadata = disk.metadata();
+    this.diskThread = disk.thread();
     this.control = control;
     this.exchange =
         new EventExchange(
@@ -109,9 +120,26 @@ final class OwnEvents implements Announcements {
     }
   }
 
-  /** Written with the next sync of the metadata. */
   private void keep() {
     long unused = metadata.put(RECORD, EventCodec.encode(new EventsTold(book.all())));
+    CountDownLatch latch = new CountDownLatch(1);
+    synced = latch;
+    diskThread.whenMetadataSynced(ImmediateEventExecutor.INSTANCE, () -> {}, latch::countDown);
+  }
+
+  /** Reports success only once the change is on disk. Waits in the admin thread. */
+  private AdminAction durably(AdminAction change) {
+    return parameters -> {
+      Outcome outcome = change.perform(parameters);
+      try {
+        return outcome instanceof Done && !synced.await(SYNC_SECONDS_MAX, TimeUnit.SECONDS)
+            ? new Refused("the change is in effect but not on disk yet; a crash may undo it")
+            : outcome;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new Refused("the node is stopping; the change may not be on disk");
+      }
+    };
   }
 
   /** Compares with another node now and then; once a second. */
@@ -126,8 +154,8 @@ final class OwnEvents implements Announcements {
     ControlTurn turn = new ControlTurn(control);
     TreeMap<String, AdminAction> actions = new TreeMap<>();
     actions.put("events", turn.of(parameters -> new Done(report().toJson())));
-    actions.put("event-add", turn.of(this::add));
-    actions.put("event-remove", turn.of(this::remove));
+    actions.put("event-add", durably(turn.of(this::add)));
+    actions.put("event-remove", durably(turn.of(this::remove)));
     return actions;
   }
 

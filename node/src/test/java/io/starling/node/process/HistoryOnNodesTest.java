@@ -8,6 +8,8 @@ import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.HistoryReport;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.history.LoggedLoad;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -94,6 +96,21 @@ class HistoryOnNodesTest {
           null);
       HistoryReport told = HistoryReport.read(client.act("history", HOURS, null));
       assertEquals(List.of(sale), told.events().stream().map(HistoryReport.Event::known).toList());
+    }
+  }
+
+  @Test
+  void anEventIsInTheMetadataFileWhenItIsAcknowledged() throws Exception {
+    try (RealNode node = RealNode.found(data, Map.of())) {
+      node.await(StatusReport::ready);
+      new AdminClient(node.admin())
+          .act(
+              "event-add",
+              Map.of("name", "winter-sale", "from", "4102444800000", "to", "4102448400000"),
+              null);
+      String stored =
+          Files.readString(data.resolve("metadata/metadata"), StandardCharsets.ISO_8859_1);
+      assertTrue(stored.contains("winter-sale"));
     }
   }
 }
