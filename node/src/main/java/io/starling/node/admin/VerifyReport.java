@@ -35,7 +35,11 @@ public record VerifyReport(
 
   /** The entry in {@code pending} for a segment that has no copy left to compare. */
   public static String lost(int segment) {
-    return "segment " + segment + " lost all copies: closed until `starling accept-loss --yes`";
+    return "segment "
+        + segment
+        + " lost all copies: closed until `starling accept-loss --yes --segment "
+        + segment
+        + "`";
   }
 
   /** As JSON. */

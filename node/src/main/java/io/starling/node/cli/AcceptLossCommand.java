@@ -25,8 +25,8 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nWithout NODE: opens the segments that have lost all their copies, with whatever",
-      "their members still hold, usually nothing. It does not cover a later loss.",
+      "%nWith --segment or --all, and no NODE: opens segments that have lost all their",
+      "copies, with whatever their members still hold. It does not cover a later loss.",
       "%nWith NODE: after many nodes lost power at once, a segment waits for all its",
       "members, since any may hold the last copy of a write. This stops waiting for",
       "NODE; what only NODE held is lost. A node that restarts before its segments are",
@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "%nExamples:",
       "    starling accept-loss --yes --segment 17",
+      "    starling accept-loss --yes --all",
       "    starling accept-loss --yes 3f2a9c01",
       "    starling accept-loss --admin 10.0.0.2:9379 --segment 17 --yes 3f2a9c01",
       "%nExit codes: 0 every node was told, 1 one was not, 2 wrong command line."
@@ -46,6 +47,9 @@ final class AcceptLossCommand implements Callable<Integer> {
 
   @Option(names = "--segment", paramLabel = "NUMBER", description = "Only for this segment.")
   private @Nullable Integer segment;
+
+  @Option(names = "--all", description = "Every segment that has lost all its copies.")
+  private boolean all;
 
   @Mixin private SecretOption secret = new SecretOption();
 
@@ -60,10 +64,15 @@ final class AcceptLossCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException {
-    if (!yes && node == null) {
+    if (all == (node != null || segment != null)) {
       throw new ParameterException(
           spec.commandLine(),
-          "Name a NODE, or add --yes to give up the segments that lost all their copies.");
+          all
+              ? "--all cannot be combined with NODE or --segment."
+              : "Give a NODE, --segment NUMBER or --all.");
+    }
+    if (!yes && node == null) {
+      throw new ParameterException(spec.commandLine(), "Add --yes to confirm the loss of data.");
     }
     if (!yes) {
       throw new CommandFailedException(
@@ -93,7 +102,11 @@ final class AcceptLossCommand implements Callable<Integer> {
     if (node != null) {
       parameters.put("node", node);
     }
-    parameters.put("segment", segment == null ? "all" : segment.toString());
+    if (all) {
+      parameters.put("all", "true");
+    } else {
+      parameters.put("segment", segment == null ? "all" : segment.toString());
+    }
     HostAndPort address = new HostAndPort(told.host(), told.adminPort());
     try {
       String text = new AdminClient(address).act("accept-loss", parameters, secret.text());

@@ -107,7 +107,7 @@ final class RecoverCommand implements Callable<Integer> {
     }
     if (!plan.withoutMembers().isEmpty()) {
       print(
-          "No surviving member, closed until `starling accept-loss`: "
+          "No surviving member, closed until `starling accept-loss --yes --all`: "
               + SegmentList.of(plan.withoutMembers()));
     }
   }

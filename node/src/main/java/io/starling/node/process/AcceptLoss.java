@@ -44,9 +44,12 @@ final class AcceptLoss implements AdminAction {
   public Outcome perform(Map<String, String> parameters) {
     String named = parameters.getOrDefault("node", "");
     String segment = parameters.getOrDefault("segment", "all");
-    boolean totalLoss = !parameters.containsKey("node") && parameters.containsKey("segment");
+    boolean all = "true".equals(parameters.get("all"));
+    boolean totalLoss = !parameters.containsKey("node") && all == segment.equals("all");
     if ((!totalLoss && named.length() < PREFIX_LENGTH_MIN) || !segment.matches("all|\\d{1,5}")) {
-      return new Refused("say which: {\"node\": ID, \"segment\": NUMBER or \"all\"}");
+      return new Refused(
+          "say which: {\"node\": ID, \"segment\": NUMBER or \"all\"};"
+              + " for lost segments {\"segment\": NUMBER} or {\"all\": \"true\"}");
     }
     if (!segment.equals("all") && Integer.parseInt(segment) >= configurations.segmentCount()) {
       return new Refused(
@@ -72,7 +75,7 @@ final class AcceptLoss implements AdminAction {
           "node "
               + named
               + " is here: stop it first, or let it serve. For segments that lost all their copies,"
-              + " name no node");
+              + " give --segment or --all instead");
     }
     return accept(found.get(0), segment, only);
   }

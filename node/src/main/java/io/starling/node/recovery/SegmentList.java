@@ -25,6 +25,6 @@ public final class SegmentList {
 
   /** Says that these segments have no copy left, and what to do. */
   public static String lost(Collection<Integer> segments) {
-    return of(segments) + " lost all copies: closed until `starling accept-loss --yes`";
+    return of(segments) + " lost all copies: closed until `starling accept-loss --yes --all`";
   }
 }

@@ -52,13 +52,15 @@ final class RecoveryOnNodesTest {
         Jedis client = node.client()) {
       node.awaitPage("/readyz", page -> page.contains("2 segments (0, 1) lost all copies"));
       assertRuns(1, "segment 1 lost all copies", node, "verify");
-      assertRuns(2, "--yes", node, "accept-loss");
+      assertRuns(2, "Add --yes", node, "accept-loss", "--all");
+      assertRuns(2, "Give a NODE", node, "accept-loss", "--yes");
+      assertRuns(2, "combined", node, "accept-loss", "--yes", "--all", "--segment", "0");
       assertThrows(
           IOException.class,
-          () -> new AdminClient(node.admin()).act("accept-loss", Map.of(), null));
+          () -> new AdminClient(node.admin()).act("accept-loss", Map.of("segment", "all"), null));
       assertRuns(0, "1 segment (0)", node, "accept-loss", "--yes", "--segment", "0");
       node.awaitPage("/readyz", page -> page.contains("1 segment (1) lost all copies"));
-      assertRuns(0, "1 segment (1)", node, "accept-loss", "--yes");
+      assertRuns(0, "1 segment (1)", node, "accept-loss", "--yes", "--all");
       node.await(StatusReport::ready);
       SegmentLayout layout = new SegmentLayout(4);
       for (int i = 0; i < KEYS; i++) {
@@ -110,7 +112,7 @@ final class RecoveryOnNodesTest {
   private static void recoversWithoutAnyMember(RealNode node) throws Exception {
     String holder = node.await(report -> report.away().size() == 1).away().getFirst().id();
     assertRuns(1, "4 segments (0, 1, 2, 3) lost all copies", node, "recover", "--yes", holder);
-    assertRuns(0, "accepted the loss of 4 segments", node, "accept-loss", "--yes");
+    assertRuns(0, "accepted the loss of 4 segments", node, "accept-loss", "--yes", "--all");
     node.await(StatusReport::ready);
   }
 
