@@ -83,6 +83,12 @@ final class OverloadCommand implements Callable<Integer> {
       description = "Passed to the JVM of each node; may be repeated.")
   private List<String> jvmOptions = new ArrayList<>();
 
+  @Option(
+      names = "--node-option",
+      paramLabel = "OPTION",
+      description = "Passed to each node, such as --node-option=--io-uring=never; may be repeated.")
+  private List<String> nodeOptions = new ArrayList<>();
+
   @Mixin private ReportOption report = new ReportOption();
 
   @Override
@@ -91,12 +97,16 @@ final class OverloadCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--duration must be at least 1");
     }
     String secret = withSecret ? UUID.randomUUID().toString() : null;
+    List<String> entry = jar == null ? OwnProgram.entry() : OwnProgram.entry(jar);
     StarlingNode.Program program =
         new StarlingNode.Program(
             OwnProgram.java(),
-            jar == null ? OwnProgram.entry() : OwnProgram.entry(jar),
+            entry,
             Stream.concat(OwnProgram.jvmOptions().stream(), jvmOptions.stream()).toList(),
-            secret);
+            secret,
+            nodeOptions,
+            entry,
+            /* ownSessions= */ true);
     TemporaryDirectory directory = TemporaryDirectory.create("starling-overload");
     List<String> hosts = Collections.nCopies(resize ? NODES + 1 : NODES, "127.0.0.1");
     OverloadReport result;

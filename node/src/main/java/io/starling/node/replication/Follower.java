@@ -59,7 +59,7 @@ final class Follower implements Role {
   private final FollowerSync sync;
   private final LearnerCopy learner;
   private final long takeOverDelayNanos;
-  private final long newPrimaryUntilNanos;
+  private long newPrimaryUntilNanos;
 
   /**
    * A primary that has kept its leases writes at once in a new epoch. If no member took that, its
@@ -302,6 +302,10 @@ final class Follower implements Role {
 
   @Override
   public void refusedToLend() {
+    if (!replica.isEpochDurable()) {
+      // The primary is alive; it is this node's disk that is late.
+      newPrimaryUntilNanos = context.nanos() + context.settings().lease().grantedNanos();
+    }
     summarise();
   }
 

@@ -1,6 +1,5 @@
 package io.starling.node.replication;
 
-import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.Reply;
@@ -269,14 +268,6 @@ final class Leader implements Role {
   /** The stream of this primary's writes. */
   WriteStream stream() {
     return stream;
-  }
-
-  SegmentCopy copy() {
-    return replica.ownCopy();
-  }
-
-  CopyRepair repair() {
-    return replica.repair();
   }
 
   /** Whether it may make writes that no client asked for, and that can as well wait. */

@@ -203,6 +203,18 @@ class FollowerTest {
   }
 
   @Test
+  void doesNotTakeOverFromALivePrimaryBecauseItsOwnDiskIsSlow() {
+    ensemble.pass(3_000);
+    ensemble.actor('b').holdDisk();
+    long before = epoch();
+    ensemble.replica('a').leader().orElseThrow().contested();
+    ensemble.pass(3_000);
+    assertEquals(before + 1, epoch());
+    assertTrue(
+        ensemble.actor('b').events().stream().noneMatch(ReplicaEvent.TakingOver.class::isInstance));
+  }
+
+  @Test
   void reachesABarrierWhenItsDiskDoes() {
     ensemble.hold("b>a");
     ensemble.actor('b').holdDisk();
