@@ -61,7 +61,6 @@ import io.starling.node.replication.Shortage;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
-import io.starling.node.wire.AppendCodec;
 import io.starling.node.wire.EventCodec;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.HistoryMessageCodec;
@@ -154,6 +153,9 @@ public final class PeerMessageSeeds {
     KeyedEntry removal = entry("gone", Entry.tombstone(VERSION, EntryHeader.BATCH));
     List.of(
             new ReplicaMessage.Append(5, 3, new Write.Put(VERSION, List.of(value, removal))),
+            // No field has its default, so this is also the form that AppendCodec reads.
+            new ReplicaMessage.Append(
+                5, 3, new Write.Put(VERSION, List.of(value, entry("other", value.entry())))),
             new ReplicaMessage.Append(5, 3, new Write.Floor(VERSION)),
             new ReplicaMessage.Append(5, 3, new Write.Purge(VERSION, new Version(3, 9))),
             new ReplicaMessage.Appended(5, 3, 17, true),
@@ -185,10 +187,6 @@ public final class PeerMessageSeeds {
 
   private void replicaMessage(ReplicaMessage message) {
     add(PeerDecoder.REPLICA, ReplicaCodec.toProto(message).toByteArray());
-    byte[] shortCut = AppendCodec.encode(message);
-    if (shortCut != null) {
-      add(PeerDecoder.REPLICA, shortCut);
-    }
   }
 
   private void lease() {

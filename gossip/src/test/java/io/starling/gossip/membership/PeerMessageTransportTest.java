@@ -49,10 +49,12 @@ class PeerMessageTransportTest {
     }
     try (NettyPeerTransport peers = transport(1)) {
       Message message = Message.withData(new byte[] {1}).qualifier("q").build();
-      new PeerMessageTransport(peers, new LostMembers(), table -> {})
-          .send(nobody.toString(), message)
-          .subscribe()
-          .dispose();
+      PeerMessageTransport messages =
+          new PeerMessageTransport(peers, new LostMembers(), table -> {});
+      // On the only event loop, so that the connection cannot fail before the cancellation.
+      loops
+          .submit(() -> messages.send(nobody.toString(), message).subscribe().dispose())
+          .get(20, TimeUnit.SECONDS);
       for (int i = 0; i < 2; i++) {
         assertThrows(
             ExecutionException.class,

@@ -12,7 +12,7 @@ class PlanCommandTest {
   void aPlanFileThatIsNotThereIsNamedBeforeAnyNodeIsAsked() {
     assertEquals(1, screen.run(new PlanCommand(), "--validate", "no-such-plan.json"));
     assertTrue(
-        screen.err.toString().startsWith("could not read no-such-plan.json (NoSuchFile"),
+        screen.err.toString().startsWith("could not read no-such-plan.json: no such file"),
         screen::toString);
   }
 

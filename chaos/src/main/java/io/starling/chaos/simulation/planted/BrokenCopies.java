@@ -13,9 +13,7 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
 
 /** What can be wrong with what copies hold, and with what is said of it. */
 final class BrokenCopies {
@@ -85,35 +83,22 @@ final class BrokenCopies {
     }
   }
 
-  /** What has replaced other writes of its key is sent with what the key had when last sent. */
-  static final class SendsWhatWasReplaced extends ForwardingOutput {
-    private final TreeMap<Integer, Version> lastVersions = new TreeMap<>();
-    private final LinkedHashMap<Key, KeyedEntry> lastSent = new LinkedHashMap<>();
-
-    SendsWhatWasReplaced(ShardOutput real) {
+  /** A write of several keys is sent without its first one. */
+  static final class SendsPartOfAGroup extends ForwardingOutput {
+    SendsPartOfAGroup(ShardOutput real) {
       super(real);
     }
 
     @Override
     public void send(NodeId to, ReplicaMessage message) {
-      super.send(to, message instanceof Append append ? changed(append) : message);
-    }
-
-    private Append changed(Append append) {
-      if (!(append.write() instanceof Write.Put put) || put.entries().size() > 1) {
-        return append;
+      if (message instanceof Append append
+          && append.write() instanceof Write.Put put
+          && put.entries().size() > 1) {
+        Write rest = new Write.Put(put.version(), put.entries().subList(1, put.entries().size()));
+        super.send(to, new Append(append.segment(), append.epoch(), rest));
+      } else {
+        super.send(to, message);
       }
-      Version version = put.version();
-      Version last = lastVersions.getOrDefault(append.segment(), Version.ZERO);
-      KeyedEntry written = put.entries().getFirst();
-      KeyedEntry before = lastSent.get(written.key());
-      boolean replacedOthers =
-          last.epoch() == version.epoch() && version.sequence() > last.sequence() + 1;
-      if (version.isAfter(last)) {
-        lastVersions.put(append.segment(), version);
-        lastSent.put(written.key(), written);
-      }
-      return replacedOthers && before != null ? under(version, before, append) : append;
     }
   }
 

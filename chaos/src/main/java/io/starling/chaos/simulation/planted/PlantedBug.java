@@ -93,9 +93,9 @@ public enum PlantedBug {
       BrokenMoves.TakesOutBeforeItPutsIn::new),
   SHARED_VERSION("I10", "two writes are sent under one version", BrokenCopies.NumbersInPairs::new),
   REPLACED_VALUE(
-      "I10",
-      "of the writes of a key in one turn an earlier one is sent as the last",
-      BrokenCopies.SendsWhatWasReplaced::new),
+      "I3",
+      "a group of writes is sent without one of its keys, so backups keep the replaced value",
+      BrokenCopies.SendsPartOfAGroup::new),
   MERGE_BELIEVES_ALL(
       "I11", "every copy claims to be up to date", BrokenCopies.ClaimsToBeUpToDate::new),
   UNFINISHED_AGREEMENT(

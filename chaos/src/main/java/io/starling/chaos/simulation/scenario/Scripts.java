@@ -4,6 +4,7 @@ import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.node.replication.ReplicaEvent;
+import io.starling.node.replication.ReplicaSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -202,7 +203,14 @@ final class Scripts {
     long before = stage.decisions();
     stage.pass(MINUTE);
     long decisions = stage.decisions() - before;
-    if (decisions > (long) DECISIONS_MAX * stage.cluster().character().layout().segmentCount()) {
+    // With a tiny tombstone limit the primary also renews its epoch to purge without that member.
+    ReplicaSettings settings = stage.cluster().character().replica();
+    long renewals =
+        settings.tombstonesMax() < ReplicaSettings.DEFAULT.tombstonesMax()
+            ? MINUTE.dividedBy(settings.barrierInterval())
+            : 0;
+    if (decisions
+        > (DECISIONS_MAX + renewals) * stage.cluster().character().layout().segmentCount()) {
       throw new InvariantViolatedException(
           Invariant.I12, SEGMENT, decisions + " decisions in a minute because one member is deaf");
     }
