@@ -43,15 +43,15 @@ class MerkleTreeTest {
     Random random = new Random(seed);
     Map<Key, EntryHeader> content = content(random, 100);
     MerkleTree direct = tree(content);
-    MerkleTree detoured = new MerkleTree();
+    MerkleTree sentToFollower = new MerkleTree();
     Map<Key, EntryHeader> passed = content(random, 100);
-    passed.forEach((key, header) -> detoured.replace(key, null, header));
+    passed.forEach((key, header) -> sentToFollower.replace(key, null, header));
     List<Key> keys = new ArrayList<>(content.keySet());
     Collections.shuffle(keys, random);
-    keys.forEach(key -> detoured.replace(key, passed.remove(key), content.get(key)));
-    passed.forEach((key, header) -> detoured.replace(key, header, null));
-    assertArrayEquals(direct.leaves(), detoured.leaves());
-    assertEquals(direct.root(Version.ZERO), detoured.root(Version.ZERO));
+    keys.forEach(key -> sentToFollower.replace(key, passed.remove(key), content.get(key)));
+    passed.forEach((key, header) -> sentToFollower.replace(key, header, null));
+    assertArrayEquals(direct.leaves(), sentToFollower.leaves());
+    assertEquals(direct.root(Version.ZERO), sentToFollower.root(Version.ZERO));
   }
 
   @Test

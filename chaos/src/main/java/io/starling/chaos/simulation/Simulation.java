@@ -1,9 +1,9 @@
 package io.starling.chaos.simulation;
 
-import io.starling.chaos.history.LinearizabilityChecker;
-import io.starling.chaos.history.Operation;
-import io.starling.chaos.history.SeenValueCheck;
-import io.starling.chaos.history.Verdict;
+import io.starling.chaos.checker.LinearizabilityChecker;
+import io.starling.chaos.checker.Operation;
+import io.starling.chaos.checker.SeenValueCheck;
+import io.starling.chaos.checker.Verdict;
 import io.starling.chaos.simulation.RunReport.Failure;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;

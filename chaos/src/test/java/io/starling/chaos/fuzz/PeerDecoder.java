@@ -10,7 +10,7 @@ import io.starling.gossip.assignment.AssignmentCodec;
 import io.starling.gossip.membership.EnvelopeMessageCodec;
 import io.starling.gossip.membership.RecodedMember;
 import io.starling.gossip.status.StatusCodec;
-import io.starling.node.cluster.ClusterFacts;
+import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.wire.EventCodec;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.HistoryMessageCodec;
@@ -72,7 +72,7 @@ enum PeerDecoder {
       case EVENT -> EventCodec.encode(EventCodec.decode(bytes));
       case HISTORY -> HistoryMessageCodec.encode(HistoryMessageCodec.decode(bytes));
       case MEMBER -> RecodedMember.of(bytes);
-      case FACTS -> ClusterFacts.decode(buffer).encode();
+      case FACTS -> ClusterMetadata.decode(buffer).encode();
     };
   }
 

@@ -22,13 +22,13 @@ import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.HeavySegment;
 import io.starling.gossip.status.Holdings;
-import io.starling.gossip.status.Leave;
 import io.starling.gossip.status.LoadAhead;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.MoveCause;
 import io.starling.gossip.status.MovePhase;
 import io.starling.gossip.status.MoveStatus;
 import io.starling.gossip.status.MovesReport;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.Reserve;
@@ -38,9 +38,12 @@ import io.starling.gossip.status.StatusCodec;
 import io.starling.gossip.status.StatusMessage;
 import io.starling.gossip.status.Utilisation;
 import io.starling.gossip.transport.PeerAddress;
-import io.starling.node.cluster.ClusterFacts;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.control.migration.DeclineReason;
+import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MoveKind;
 import io.starling.node.events.EventMessage;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.history.HistoryMessage;
@@ -49,15 +52,12 @@ import io.starling.node.lease.LeaseMessage.LeaseRenewal;
 import io.starling.node.lease.LeaseMessage.LeaseRequest;
 import io.starling.node.lease.LeaseMessage.ListUnknown;
 import io.starling.node.lease.LeaseMessage.SegmentEpoch;
-import io.starling.node.migration.DeclineReason;
-import io.starling.node.migration.MigrationMessage;
-import io.starling.node.migration.MoveKind;
-import io.starling.node.replication.CopyMarks;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.ReplicaMessage.VersionsTold.Word;
-import io.starling.node.replication.ReplicaMessage.VersionsWanted.Question;
-import io.starling.node.replication.SegmentRecord;
-import io.starling.node.replication.Shortage;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.replication.protocol.Shortage;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
@@ -215,7 +215,7 @@ public final class PeerMessageSeeds {
             new ForwardMessage.Forward(9, request),
             new ForwardMessage.Answer(9, nested),
             new ForwardMessage.NotServedHere(9),
-            new ForwardMessage.Forward(9, request.with(Levels.Detour.TAKEN)),
+            new ForwardMessage.Forward(9, request.with(Levels.FollowerRead.TAKEN)),
             new ForwardMessage.ReadElsewhere(9, B))
         .forEach(message -> add(PeerDecoder.FORWARD, ForwardCodec.toProto(message).toByteArray()));
   }
@@ -273,7 +273,7 @@ public final class PeerMessageSeeds {
             new Utilisation(0.5f, 0.25f, 0, 1),
             123.5f,
             new Holdings(1, 2, 3, 4, 5, 6),
-            Leave.DRAINS,
+            NodeLifecycle.DRAINS,
             new LoadReport(
                 new Resources(2, 1e9, 1e11, 1e8),
                 new Resources(1, 2, 3, 4),
@@ -306,8 +306,8 @@ public final class PeerMessageSeeds {
             new AssignmentMessage.Epochs(List.of(1L, 0L, 3L), true),
             new AssignmentMessage.Newer(List.of(CONFIGURATION)))
         .forEach(message -> add(PeerDecoder.ASSIGNMENT, AssignmentCodec.encode(message)));
-    ClusterFacts facts =
-        new ClusterFacts(
+    ClusterMetadata facts =
+        new ClusterMetadata(
             new ClusterId(1, 2), new SegmentLayout(256), Duration.ofMillis(600), 3, Levels.DEFAULT);
     add(PeerDecoder.FACTS, facts.encode());
   }

@@ -1,6 +1,6 @@
 package io.starling.forecast.blend;
 
-import io.starling.forecast.blend.Rehearsal.Player;
+import io.starling.forecast.blend.RollingBacktest.Player;
 import io.starling.forecast.model.Model;
 import io.starling.forecast.model.Model.Fitted;
 import java.util.Arrays;
@@ -34,13 +34,13 @@ public final class Blend {
    */
   public static Blend of(List<List<Model>> families, double[] values, int[] seasons, int steps) {
     int day = seasons.length == 0 ? 0 : seasons[0];
-    Rehearsal rehearsal = new Rehearsal(families, values, seasons, steps);
+    RollingBacktest rehearsal = new RollingBacktest(families, values, seasons, steps);
     double[][] weights = Weights.of(rehearsal, steps, day);
     double[][] errors = errors(rehearsal, weights);
     return new Blend(rehearsal.players(), weights, Misses.of(rehearsal, errors, steps, day));
   }
 
-  private static double[][] errors(Rehearsal rehearsal, double[][] weights) {
+  private static double[][] errors(RollingBacktest rehearsal, double[][] weights) {
     List<Player> players = rehearsal.players();
     double[] said = new double[players.size()];
     double[] weighed = new double[players.size()];

@@ -30,7 +30,7 @@ final class Misses {
    * @param errors for each moment of the rehearsal, the absolute error of each step that has come
    * @param day the length of the shortest season, or 0
    */
-  static Misses of(Rehearsal rehearsal, double[][] errors, int steps, int day) {
+  static Misses of(RollingBacktest rehearsal, double[][] errors, int steps, int day) {
     double[] byStep = byStep(errors, steps);
     double[] byHour = new double[Math.max(1, day)];
     double[] counts = new double[byHour.length];

@@ -1,6 +1,6 @@
 package io.starling.forecast.blend;
 
-import io.starling.forecast.blend.Rehearsal.Player;
+import io.starling.forecast.blend.RollingBacktest.Player;
 import java.util.List;
 
 /**
@@ -17,7 +17,7 @@ final class Weights {
    * @param day the length of the shortest season, or 0
    * @return for each step, from 0, a weight for each player
    */
-  static double[][] of(Rehearsal rehearsal, int steps, int day) {
+  static double[][] of(RollingBacktest rehearsal, int steps, int day) {
     List<Player> players = rehearsal.players();
     double[][] weights = new double[steps][players.size()];
     double[] errors = new double[steps + 1];
@@ -47,7 +47,7 @@ final class Weights {
   }
 
   /** Sums up to each step. */
-  private static void sumErrors(Rehearsal rehearsal, Player player, double[] sums) {
+  private static void sumErrors(RollingBacktest rehearsal, Player player, double[] sums) {
     for (int i = 0; i + 1 < sums.length; i++) {
       double sum = 0;
       for (int k = 0; k < rehearsal.moments() && i < rehearsal.due(k); k++) {
@@ -57,7 +57,7 @@ final class Weights {
     }
   }
 
-  private static double[] counts(Rehearsal rehearsal, int steps) {
+  private static double[] counts(RollingBacktest rehearsal, int steps) {
     double[] counts = new double[steps + 1];
     for (int i = 0; i < steps; i++) {
       int due = 0;

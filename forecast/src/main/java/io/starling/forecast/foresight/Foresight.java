@@ -18,9 +18,9 @@ import java.util.function.Function;
  * node tells of its load. Nothing else distinguishes a node that looks ahead from one that does
  * not: the rule is the same.
  *
- * <p>Belief has to be earned, see {@code Credit}. Where it is not, that all stays as it is stands
- * in for the forecast. So where there is nothing to foresee, decisions are those of a node that
- * only measures.
+ * <p>Belief has to be earned, see {@code ForecastSkill}. Where it is not, that all stays as it is
+ * stands in for the forecast. So where there is nothing to foresee, decisions are those of a node
+ * that only measures.
  *
  * <p>Credit is earned from the past as well: a node that learns of a segment by its history calls
  * {@link #update} for the last days of that, as if it had been there.
@@ -37,8 +37,8 @@ public final class Foresight {
   private static final int HOURS_A_DAY = 24;
 
   private final List<Duration> distances;
-  private final List<Claims> claims;
-  private final List<Credit> credits;
+  private final List<PendingForecasts> claims;
+  private final List<ForecastSkill> credits;
   private final Miss[] misses;
   private final double[] expected;
   private final Level level;
@@ -77,8 +77,9 @@ public final class Foresight {
   public Foresight(List<Duration> distances, Duration day) {
     this.level = new Level(day.toMillis());
     this.distances = List.copyOf(distances);
-    this.claims = distances.stream().map(distance -> new Claims(distance.toMillis())).toList();
-    this.credits = distances.stream().map(distance -> new Credit(day.toMillis())).toList();
+    this.claims =
+        distances.stream().map(distance -> new PendingForecasts(distance.toMillis())).toList();
+    this.credits = distances.stream().map(distance -> new ForecastSkill(day.toMillis())).toList();
     this.misses = new Miss[distances.size()];
     this.expected = new double[distances.size()];
     Arrays.fill(misses, Miss.NONE);

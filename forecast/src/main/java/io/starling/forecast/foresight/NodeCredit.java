@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class NodeCredit {
   private final long dayMillis;
-  private final List<Credit> credits = new ArrayList<>();
+  private final List<ForecastSkill> credits = new ArrayList<>();
 
   /**
    * @param day as for {@link Foresight}
@@ -30,14 +30,14 @@ public final class NodeCredit {
   public void update(long nowMillis, Collection<Foresight> led) {
     int moments = led.stream().mapToInt(Foresight::moments).max().orElse(0);
     while (credits.size() < moments) {
-      credits.add(new Credit(dayMillis));
+      credits.add(new ForecastSkill(dayMillis));
     }
     for (int moment = 0; moment < moments; moment++) {
       Miss sum = Miss.NONE;
       for (Foresight foresight : led) {
         sum = sum.plus(foresight.miss(moment));
       }
-      Credit credit = credits.get(moment);
+      ForecastSkill credit = credits.get(moment);
       if (!sum.equals(Miss.NONE)) {
         credit.take(nowMillis, sum);
       }

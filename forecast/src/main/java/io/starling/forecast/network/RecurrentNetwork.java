@@ -22,16 +22,16 @@ public final class RecurrentNetwork implements Model {
 
   @Override
   public @Nullable Learner learner(Past past) {
-    Lesson lesson = Lesson.of(past);
+    TrainingSeries lesson = TrainingSeries.of(past);
     return lesson == null ? null : new Training(lesson)::learn;
   }
 
   private static final class Training {
-    private final Lesson lesson;
-    private final Adam parameters = new Adam(Lesson.untaught(SEED));
+    private final TrainingSeries lesson;
+    private final Adam parameters = new Adam(TrainingSeries.untaught(SEED));
     private int learned;
 
-    Training(Lesson lesson) {
+    Training(TrainingSeries lesson) {
       this.lesson = lesson;
       this.learned = lesson.first();
     }
@@ -39,11 +39,11 @@ public final class RecurrentNetwork implements Model {
     Fitted learn(int end) {
       int first = lesson.first();
       int passes = learned == first ? PASSES : 1;
-      int from = learned == first ? first : Math.max(first, learned - Lesson.STRETCH);
+      int from = learned == first ? first : Math.max(first, learned - TrainingSeries.STRETCH);
       for (int pass = 0; pass < passes; pass++) {
-        double[] state = new double[Lesson.UNITS];
-        for (int at = from; at < end; at += Lesson.STRETCH) {
-          int to = Math.min(end, at + Lesson.STRETCH);
+        double[] state = new double[TrainingSeries.UNITS];
+        for (int at = from; at < end; at += TrainingSeries.STRETCH) {
+          int to = Math.min(end, at + TrainingSeries.STRETCH);
           parameters.step(lesson.gradient(parameters.current(), state, at, to));
         }
       }

@@ -35,19 +35,19 @@ public final class SharedNetwork implements Model {
 
   private static final long SEED = 1;
 
-  private final Adam parameters = new Adam(Lesson.untaught(SEED));
-  private final double[] mean = Lesson.untaught(SEED);
+  private final Adam parameters = new Adam(TrainingSeries.untaught(SEED));
+  private final double[] mean = TrainingSeries.untaught(SEED);
   private final ArrayDeque<Course> courses = new ArrayDeque<>();
   private long steps;
 
   /** What is left to do with a series. */
   private static final class Course {
-    private final Lesson lesson;
-    private final double[] state = new double[Lesson.UNITS];
+    private final TrainingSeries lesson;
+    private final double[] state = new double[TrainingSeries.UNITS];
     private int next;
     private int passes;
 
-    Course(Lesson lesson) {
+    Course(TrainingSeries lesson) {
       this.lesson = lesson;
       this.next = lesson.first();
     }
@@ -60,7 +60,7 @@ public final class SharedNetwork implements Model {
 
   @Override
   public @Nullable Learner learner(Past past) {
-    Lesson lesson = Lesson.of(past);
+    TrainingSeries lesson = TrainingSeries.of(past);
     if (lesson == null || lesson.day() != DAY_HOURS) {
       return null;
     }
@@ -86,8 +86,8 @@ public final class SharedNetwork implements Model {
     if (course == null) {
       return false;
     }
-    Lesson lesson = course.lesson;
-    int to = Math.min(lesson.known(), course.next + Lesson.STRETCH);
+    TrainingSeries lesson = course.lesson;
+    int to = Math.min(lesson.known(), course.next + TrainingSeries.STRETCH);
     parameters.step(lesson.gradient(parameters.current(), course.state, course.next, to));
     steps++;
     double part = 1 / Math.min((double) steps, STEPS_AVERAGED);

@@ -15,13 +15,13 @@ final class Guards<N extends Comparable<N>> {
 
   private final Policy policy;
   private final View<N> view;
-  private final Standing<N> standing;
+  private final ClusterUtilisation<N> standing;
   private final TreeSet<String> zones = new TreeSet<>();
   private final boolean saturated;
   private final double tooBusy;
   private final boolean[] taken;
 
-  Guards(Policy policy, View<N> view, Standing<N> standing) {
+  Guards(Policy policy, View<N> view, ClusterUtilisation<N> standing) {
     this.policy = policy;
     this.view = view;
     this.standing = standing;

@@ -22,10 +22,10 @@ final class Pressure<N extends Comparable<N>> {
   private final Policy policy;
   private final Past past;
   private final long nowMillis;
-  private final Standing<N> standing;
+  private final ClusterUtilisation<N> standing;
   private final Guards<N> guards;
 
-  Pressure(Policy policy, View<N> view, Standing<N> standing, Guards<N> guards) {
+  Pressure(Policy policy, View<N> view, ClusterUtilisation<N> standing, Guards<N> guards) {
     this.policy = policy;
     this.past = view.past();
     this.nowMillis = view.nowMillis();

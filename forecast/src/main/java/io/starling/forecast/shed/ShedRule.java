@@ -52,12 +52,12 @@ public final class ShedRule<N extends Comparable<N>> {
 
   private Judgement<N> judge(View<N> view) {
     View<N> present = view.ofThePresent();
-    Deliberation<N> now = new Deliberation<>(policy, hash, present);
+    MoveSearch<N> now = new MoveSearch<>(policy, hash, present);
     if (!view.looksAhead() || (now.isBeyondThreshold() && now.isCrowded())) {
       return new Judgement<>(present, now.decide());
     }
     View<N> whole = now.isOver() ? view : view.withoutWaiting(policy);
-    Deliberation<N> all = new Deliberation<>(policy, hash, whole);
+    MoveSearch<N> all = new MoveSearch<>(policy, hash, whole);
     if (now.isOver() || all.isBeyondThreshold()) {
       boolean early = all.isBeyondThreshold() && !now.isBeyondThreshold();
       Decision<N> decision = all.decide().because(now.isOver(), early);
@@ -74,7 +74,6 @@ public final class ShedRule<N extends Comparable<N>> {
    */
   public List<Explanation<N>> explain(View<N> view, int segment) {
     Judgement<N> judgement = judge(view);
-    return new Deliberation<>(policy, hash, judgement.view())
-        .explain(segment, judgement.decision());
+    return new MoveSearch<>(policy, hash, judgement.view()).explain(segment, judgement.decision());
   }
 }

@@ -12,7 +12,10 @@ final class Shift<N extends Comparable<N>> {
   private final int[] members;
 
   private Shift(
-      SegmentView<N> segment, boolean roleOnly, ResourceVector load, Standing<N> standing) {
+      SegmentView<N> segment,
+      boolean roleOnly,
+      ResourceVector load,
+      ClusterUtilisation<N> standing) {
     this.segment = segment;
     this.roleOnly = roleOnly;
     this.movesRole = segment.primary().equals(standing.node(standing.self()).id());
@@ -23,11 +26,13 @@ final class Shift<N extends Comparable<N>> {
   }
 
   /** Of a segment that this node is the primary of. */
-  static <N extends Comparable<N>> Shift<N> ofRole(SegmentView<N> segment, Standing<N> standing) {
+  static <N extends Comparable<N>> Shift<N> ofRole(
+      SegmentView<N> segment, ClusterUtilisation<N> standing) {
     return new Shift<>(segment, true, segment.asPrimary().minus(segment.asBackup()), standing);
   }
 
-  static <N extends Comparable<N>> Shift<N> ofCopy(SegmentView<N> segment, Standing<N> standing) {
+  static <N extends Comparable<N>> Shift<N> ofCopy(
+      SegmentView<N> segment, ClusterUtilisation<N> standing) {
     N self = standing.node(standing.self()).id();
     return new Shift<>(segment, false, segment.demandOn(self), standing);
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * accept or propose.
  */
 public final class ConfigurationChain {
-  private static final int PATIENCE_MAX = 3;
+  private static final int TIMEOUT_MAX = 3;
   private static final int DUELS_MAX = 4;
 
   private final NodeId self;
@@ -42,7 +42,7 @@ public final class ConfigurationChain {
   private int attempts;
 
   /** How often this node has given up in this instance: it tries for longer each time. */
-  private int patience;
+  private int timeout;
 
   /** How often another member has overtaken it: they wait at more and more different times. */
   private int duels;
@@ -129,7 +129,7 @@ public final class ConfigurationChain {
    * Whether this node has accepted that the primary hands over to another node, and has promised
    * nothing since.
    */
-  public boolean isHeir(NodeId node) {
+  public boolean isSuccessor(NodeId node) {
     Accepted accepted = state.accepted();
     return accepted != null
         && accepted.ballot().round() == 0
@@ -167,7 +167,7 @@ public final class ConfigurationChain {
     proposal = null;
     deadlineSet = false;
     highestRoundSeen = 0;
-    patience = 0;
+    timeout = 0;
     duels = 0;
     output.persist(state, () -> {});
     output.adopted(previous, decided);
@@ -204,8 +204,8 @@ public final class ConfigurationChain {
   /** Nobody has overtaken it: it is late, as disks may be, and what it has come to stays. */
   private void retry(Proposal stalled, long nowNanos) {
     boolean inForce = highestRoundSeen < Math.max(1, stalled.ballot().round());
-    if (attempts >= settings.attemptsMax() << patience) {
-      patience = Math.min(patience + 1, PATIENCE_MAX);
+    if (attempts >= settings.attemptsMax() << timeout) {
+      timeout = Math.min(timeout + 1, TIMEOUT_MAX);
       proposal = null;
       awaitFinish(nowNanos);
     } else if (inForce) {

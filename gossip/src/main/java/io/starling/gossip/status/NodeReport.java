@@ -16,7 +16,7 @@ public record NodeReport(
     Utilisation utilisation,
     float operationsPerSecond,
     Holdings holdings,
-    Leave leave,
+    NodeLifecycle leave,
     LoadReport load,
     Reserve reserve,
     MovesReport moves,

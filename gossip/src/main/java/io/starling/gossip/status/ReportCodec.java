@@ -100,7 +100,7 @@ final class ReportCodec {
         wire.getMovesPaused());
   }
 
-  private static LeaveWire encode(Leave leave) {
+  private static LeaveWire encode(NodeLifecycle leave) {
     return switch (leave) {
       case STAYS -> LeaveWire.LEAVE_WIRE_STAYS;
       case STOPS -> LeaveWire.LEAVE_WIRE_STOPS;
@@ -110,13 +110,13 @@ final class ReportCodec {
     };
   }
 
-  private static Leave decode(LeaveWire leave) {
+  private static NodeLifecycle decode(LeaveWire leave) {
     return switch (leave) {
-      case LEAVE_WIRE_STAYS -> Leave.STAYS;
-      case LEAVE_WIRE_STOPS -> Leave.STOPS;
-      case LEAVE_WIRE_DRAINS -> Leave.DRAINS;
-      case LEAVE_WIRE_AILS -> Leave.AILS;
-      case LEAVE_WIRE_EVACUATES -> Leave.EVACUATES;
+      case LEAVE_WIRE_STAYS -> NodeLifecycle.STAYS;
+      case LEAVE_WIRE_STOPS -> NodeLifecycle.STOPS;
+      case LEAVE_WIRE_DRAINS -> NodeLifecycle.DRAINS;
+      case LEAVE_WIRE_AILS -> NodeLifecycle.AILS;
+      case LEAVE_WIRE_EVACUATES -> NodeLifecycle.EVACUATES;
       case UNRECOGNIZED -> throw new IllegalArgumentException("it leaves in no known way");
     };
   }

@@ -16,7 +16,8 @@ final class AcceptorHandshake extends HandshakeHandler {
   /** What happens with the outcome. */
   interface Outcome {
     /** The dialer proved itself. Throws to refuse it all the same; else frames come next. */
-    void proved(ChannelHandlerContext ctx, Greeting dialer, FrameSeal seal) throws JoinRefused;
+    void proved(ChannelHandlerContext ctx, Greeting dialer, FrameAuthenticator seal)
+        throws JoinRefused;
 
     /** It did not. */
     void refused(ChannelHandlerContext ctx, IOException cause);

@@ -85,7 +85,7 @@ final class Batch {
       }
     }
     next.flags = messageBytes == 0 ? PART | LAST_PART : PART;
-    next.tail = allocator.ioBuffer(FrameSeal.MAC_BYTES);
+    next.tail = allocator.ioBuffer(FrameAuthenticator.MAC_BYTES);
     next.parts.add(next.tail);
     return next;
   }
@@ -139,7 +139,7 @@ final class Batch {
   }
 
   /** Seals the frame and writes it to a channel, which takes over the buffers. No flush. */
-  void writeTo(Channel channel, FrameSeal seal, ChannelPromise whenWritten) {
+  void writeTo(Channel channel, FrameAuthenticator seal, ChannelPromise whenWritten) {
     int header = seal.header(messageBytes | flags);
     parts.getFirst().setInt(0, header);
     seal.seal(header, parts, FRAME_HEADER_BYTES, tail);

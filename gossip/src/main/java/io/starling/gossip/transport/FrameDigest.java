@@ -12,7 +12,7 @@ sealed interface FrameDigest {
   /** Takes what remains of a buffer. */
   void update(ByteBuffer bytes);
 
-  /** Writes the sum, {@link FrameSeal#MAC_BYTES} long, and begins anew. */
+  /** Writes the sum, {@link FrameAuthenticator#MAC_BYTES} long, and begins anew. */
   void finish(byte[] sum);
 
   /** What only those can make who hold a key. */
@@ -42,7 +42,7 @@ sealed interface FrameDigest {
       } catch (ShortBufferException e) {
         throw new IllegalStateException("the buffer has the length the MAC asked for", e);
       }
-      System.arraycopy(whole, 0, sum, 0, FrameSeal.MAC_BYTES);
+      System.arraycopy(whole, 0, sum, 0, FrameAuthenticator.MAC_BYTES);
     }
   }
 

@@ -25,7 +25,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
   private static final int PARTS_MAX = MESSAGES_BYTES_MAX / Batch.FULL_BYTES + 1;
 
   private final Inbound inbound;
-  private final FrameSeal seal;
+  private final FrameAuthenticator seal;
   private final MessageHandlers handlers;
   private final TransportCounters counters;
 
@@ -46,7 +46,10 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
   private @Nullable CompositeByteBuf joined;
 
   FrameReader(
-      Inbound inbound, FrameSeal seal, MessageHandlers handlers, TransportCounters counters) {
+      Inbound inbound,
+      FrameAuthenticator seal,
+      MessageHandlers handlers,
+      TransportCounters counters) {
     this.inbound = inbound;
     this.seal = seal;
     this.handlers = handlers;
@@ -94,7 +97,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
           Integer.toUnsignedString(header));
       return false;
     }
-    missing = length + FrameSeal.MAC_BYTES;
+    missing = length + FrameAuthenticator.MAC_BYTES;
     if (in.readableBytes() < missing) {
       gathered = in.alloc().ioBuffer(missing);
       return true;
@@ -126,10 +129,11 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
       return false;
     }
     counters.framesReceived.increment();
-    counters.bytesReceived.add((long) Batch.FRAME_HEADER_BYTES + length + FrameSeal.MAC_BYTES);
+    counters.bytesReceived.add(
+        (long) Batch.FRAME_HEADER_BYTES + length + FrameAuthenticator.MAC_BYTES);
     int end = frame.readerIndex() + length;
     boolean wellFormed = flags == 0 ? dispatch(frame, end) : join(frame);
-    frame.readerIndex(end + FrameSeal.MAC_BYTES);
+    frame.readerIndex(end + FrameAuthenticator.MAC_BYTES);
     return wellFormed;
   }
 

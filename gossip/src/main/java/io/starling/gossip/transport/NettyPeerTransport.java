@@ -40,7 +40,7 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   private final ConcurrentHashMap<PeerAddress, NodeId> otherSpellings = new ConcurrentHashMap<>();
 
   private final PeerDialer dialer;
-  private final LinkSurroundings surroundings;
+  private final LinkContext context;
   private final PeerAcceptor acceptor;
   private final Channel server;
   private volatile boolean closed;
@@ -60,8 +60,8 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
             settings.handshakeTimeout(),
             tls == null ? null : tls.dialerContext(),
             refusals);
-    this.surroundings =
-        new LinkSurroundings(
+    this.context =
+        new LinkContext(
             dialer,
             addresses,
             seeds::containsKey,
@@ -310,7 +310,7 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   }
 
   private PeerLink openLink(NodeId to) {
-    PeerLink link = new PeerLink(to, loops.next(), surroundings);
+    PeerLink link = new PeerLink(to, loops.next(), context);
     link.loop().execute(link::dial);
     return link;
   }
@@ -377,7 +377,7 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
       // A second connection would end the first one, and what is under way on it.
       otherSpellings.put(dialed, node);
     }
-    PeerLink link = links.computeIfAbsent(node, id -> new PeerLink(id, loop, surroundings));
+    PeerLink link = links.computeIfAbsent(node, id -> new PeerLink(id, loop, context));
     if (link.loop().inEventLoop()) {
       link.connected(session);
     } else {

@@ -138,7 +138,7 @@ final class PeerAcceptor {
     }
 
     @Override
-    public void proved(ChannelHandlerContext ctx, Greeting dialer, FrameSeal seal)
+    public void proved(ChannelHandlerContext ctx, Greeting dialer, FrameAuthenticator seal)
         throws JoinRefused {
       long now = ctx.executor().ticker().nanoTime();
       Inbound inbound = new Inbound(ctx.channel(), dialer, now);

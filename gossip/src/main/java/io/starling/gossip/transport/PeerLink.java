@@ -47,7 +47,7 @@ final class PeerLink {
 
   private final NodeId peer;
   private final EventLoop loop;
-  private final LinkSurroundings around;
+  private final LinkContext around;
   private final Outbox outbox;
   private final Backoff backoff;
   private final Runnable flush = this::flush;
@@ -60,7 +60,7 @@ final class PeerLink {
   private long framesLeft;
   private boolean goesOn;
 
-  PeerLink(NodeId peer, EventLoop loop, LinkSurroundings around) {
+  PeerLink(NodeId peer, EventLoop loop, LinkContext around) {
     this.peer = peer;
     this.loop = loop;
     this.around = around;
@@ -272,7 +272,7 @@ final class PeerLink {
     around
         .counters()
         .bytesSent
-        .add((long) Batch.FRAME_HEADER_BYTES + messageBytes + FrameSeal.MAC_BYTES);
+        .add((long) Batch.FRAME_HEADER_BYTES + messageBytes + FrameAuthenticator.MAC_BYTES);
   }
 
   private void left(int messageBytes) {

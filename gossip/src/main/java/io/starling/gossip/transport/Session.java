@@ -8,4 +8,4 @@ import io.netty.channel.Channel;
  * @param peer the node that answered
  * @param seal seals the frames that are sent; for the channel's event loop only
  */
-record Session(Channel channel, Greeting peer, FrameSeal seal) {}
+record Session(Channel channel, Greeting peer, FrameAuthenticator seal) {}

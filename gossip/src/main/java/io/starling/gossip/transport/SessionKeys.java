@@ -96,10 +96,10 @@ final class SessionKeys {
   }
 
   /** The seal of the frames, at sequence 0. Each end makes its own. */
-  FrameSeal frameSeal() {
+  FrameAuthenticator frameSeal() {
     FrameDigest digest =
         keyed ? new FrameDigest.Keyed(hmac(key("frames"))) : new FrameDigest.Checksum();
-    return new FrameSeal(digest, checksLengths);
+    return new FrameAuthenticator(digest, checksLengths);
   }
 
   private byte[] key(String use) {

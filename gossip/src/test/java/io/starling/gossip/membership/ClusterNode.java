@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A transport with a membership on a loopback port, and what they heard. */
 final class ClusterNode implements AutoCloseable {
   private static final ClusterId CLUSTER = new ClusterId(7, 7);
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   final NodeId id;
   final NettyPeerTransport transport;
@@ -53,7 +53,7 @@ final class ClusterNode implements AutoCloseable {
           }
         });
     transport.start();
-    membership.start().toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    membership.start().toCompletableFuture().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   static ClusterNode open(IoEventLoopGroup loops, long id, ClusterNode... seeds) throws Exception {
@@ -74,11 +74,11 @@ final class ClusterNode implements AutoCloseable {
   }
 
   MembershipEvent nextEvent() throws InterruptedException {
-    return require(events.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    return require(events.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   byte[] nextNews() throws InterruptedException {
-    return require(news.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    return require(news.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   /** Goes away without a word. */
@@ -92,7 +92,7 @@ final class ClusterNode implements AutoCloseable {
 
   private static <T> T require(@Nullable T event) {
     if (event == null) {
-      throw new AssertionError("nothing happened for " + PATIENCE);
+      throw new AssertionError("nothing happened for " + TIMEOUT);
     }
     return event;
   }

@@ -83,7 +83,7 @@ class StatusCodecTest {
         Combinators.combine(
                 Combinators.combine(endpoints, utilisation, holdings).as(Base::new),
                 fraction,
-                Arbitraries.of(Leave.values()),
+                Arbitraries.of(NodeLifecycle.values()),
                 load,
                 reserve,
                 moves,
@@ -170,7 +170,7 @@ class StatusCodecTest {
             new Utilisation(0.5f, 0.25f, 0.125f, 1),
             12345,
             new Holdings(1L << 40, 1L << 32, 85, 256, 1, 2),
-            Leave.STAYS,
+            NodeLifecycle.STAYS,
             new LoadReport(
                 resources, resources, resources, 12, 3, 0.5f, List.of(ahead, ahead, ahead)),
             new Reserve(1L << 28, 1L << 27),

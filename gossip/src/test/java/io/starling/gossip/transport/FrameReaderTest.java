@@ -115,7 +115,7 @@ class FrameReaderTest {
     byte[] large = payloads(List.of(size), seed).getFirst();
     Outbox outbox = new Outbox(ByteBufAllocator.DEFAULT, PeerTransport.MESSAGE_BYTES_MAX);
     EmbeddedChannel sender = new EmbeddedChannel();
-    FrameSeal seal = SessionKeys.derive(SECRET, DIALER, ACCEPTOR).frameSeal();
+    FrameAuthenticator seal = SessionKeys.derive(SECRET, DIALER, ACCEPTOR).frameSeal();
     outbox.offer(PeerNode.KIND, (ByteBuf out) -> out.writeBytes(large));
     outbox.offer(PeerNode.KIND, Unpooled.wrappedBuffer(new byte[] {1}));
     for (Batch next = outbox.takeNext(true); next != null; next = outbox.takeNext(true)) {
@@ -134,7 +134,7 @@ class FrameReaderTest {
   void closesOnALargeMessageThatDoesNotEnd() {
     Outbox outbox = new Outbox(ByteBufAllocator.DEFAULT, 2 * FrameReader.MESSAGES_BYTES_MAX);
     EmbeddedChannel sender = new EmbeddedChannel();
-    FrameSeal seal = SessionKeys.derive(SECRET, DIALER, ACCEPTOR).frameSeal();
+    FrameAuthenticator seal = SessionKeys.derive(SECRET, DIALER, ACCEPTOR).frameSeal();
     outbox.offer(
         PeerNode.KIND, Unpooled.wrappedBuffer(new byte[FrameReader.MESSAGES_BYTES_MAX + 1]));
     for (Batch next = outbox.takeNext(true); next != null; next = outbox.takeNext(true)) {
@@ -160,7 +160,7 @@ class FrameReaderTest {
   /** Every other message goes through a writer. */
   private static byte[] wire(List<byte[]> payloads, int messagesPerFrame) {
     EmbeddedChannel sender = new EmbeddedChannel();
-    FrameSeal seal = SessionKeys.derive(SECRET, DIALER, ACCEPTOR).frameSeal();
+    FrameAuthenticator seal = SessionKeys.derive(SECRET, DIALER, ACCEPTOR).frameSeal();
     for (int from = 0; from < payloads.size(); from += messagesPerFrame) {
       Batch batch = new Batch(ByteBufAllocator.DEFAULT);
       for (int i = from; i < Math.min(from + messagesPerFrame, payloads.size()); i++) {

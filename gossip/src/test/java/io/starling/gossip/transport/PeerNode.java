@@ -21,7 +21,7 @@ final class PeerNode implements AutoCloseable {
   static final ClusterId CLUSTER = new ClusterId(7, 7);
   static final SharedSecret SECRET = SharedSecret.of("correct horse battery staple");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   /** Something that happened. */
   sealed interface Event {
@@ -85,7 +85,7 @@ final class PeerNode implements AutoCloseable {
 
   /** With time enough for a handshake, however busy the machine is. */
   static PeerSettings settings(PeerAddress bind, SharedSecret secret) {
-    return PeerSettings.of(bind, bind.host(), secret).withStrangers(PATIENCE, 64);
+    return PeerSettings.of(bind, bind.host(), secret).withStrangers(TIMEOUT, 64);
   }
 
   /** Waits for a connection to another node. */
@@ -94,12 +94,12 @@ final class PeerNode implements AutoCloseable {
     return transport
         .connect(address)
         .toCompletableFuture()
-        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** The same of a node that has just started: an attempt under way may have begun too early. */
   NodeId connectAtLast(PeerAddress address) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (true) {
       try {
         return connect(address);
@@ -116,11 +116,11 @@ final class PeerNode implements AutoCloseable {
   }
 
   Event.Message nextMessage() throws InterruptedException {
-    return require(messages.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    return require(messages.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   Event nextConnection() throws InterruptedException {
-    return require(connections.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    return require(connections.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   int messagesWaiting() {
@@ -133,7 +133,7 @@ final class PeerNode implements AutoCloseable {
 
   private static <T> T require(@Nullable T event) {
     if (event == null) {
-      throw new AssertionError("nothing happened for " + PATIENCE);
+      throw new AssertionError("nothing happened for " + TIMEOUT);
     }
     return event;
   }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code --admin}, the same in every command that talks to a cluster. */
-final class AdminOption {
+public final class AdminOption {
   private static final String DEFAULT = "127.0.0.1:9379";
 
   @Option(
@@ -18,12 +18,12 @@ final class AdminOption {
       description = "Admin port of any node of the cluster. Default: ${DEFAULT-VALUE}.")
   private HostAndPort address = HostAndPort.parse(DEFAULT, Address.DEFAULT_PORT);
 
-  HostAndPort address() {
+  public HostAndPort address() {
     return address;
   }
 
   /** Reads an address whose port may be left out. */
-  static final class Address implements ITypeConverter<HostAndPort> {
+  public static final class Address implements ITypeConverter<HostAndPort> {
     private static final int DEFAULT_PORT = Integer.parseInt(Setting.ADMIN_PORT.defaultText());
 
     @Override

@@ -1,6 +1,7 @@
 package io.starling.node.cli;
 
 import io.starling.node.input.InputException;
+import io.starling.node.server.StartRefusedException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine;

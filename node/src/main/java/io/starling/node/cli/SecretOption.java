@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** {@code --secret-file}: what lets an operator change something on another machine. */
-final class SecretOption {
+public final class SecretOption {
   @Option(
       names = "--secret-file",
       paramLabel = "FILE",
@@ -18,7 +18,7 @@ final class SecretOption {
   private @Nullable Secret secret;
 
   /** The secret; null if none was given. */
-  @Nullable String text() throws CommandFailedException {
+  public @Nullable String text() throws CommandFailedException {
     if (secret == null && file != null) {
       try {
         secret = Secret.read(file);

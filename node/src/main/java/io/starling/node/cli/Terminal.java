@@ -1,7 +1,7 @@
 package io.starling.node.cli;
 
 /** What is known of the terminal that a command writes to. */
-final class Terminal {
+public final class Terminal {
   private static final int COLUMNS_DEFAULT = 80;
   private static final int COLUMNS_MIN = 40;
 
@@ -11,7 +11,7 @@ final class Terminal {
   private Terminal() {}
 
   /** Its width, as far as the shell tells. */
-  static int columns() {
+  public static int columns() {
     String told = System.getenv("COLUMNS");
     return told != null && told.matches("\\d{2,4}")
         ? Math.max(COLUMNS_MIN, Integer.parseInt(told))
@@ -20,7 +20,7 @@ final class Terminal {
 
   /** What to print before a screen is printed anew; an empty line where there is no screen. */
   @SuppressWarnings("SystemConsoleNull") // Of the console that is asked for here it is true.
-  static String clear() {
+  public static String clear() {
     // From JDK 22 to 24 the default console is there without a terminal, too.
     System.setProperty("jdk.console", "java.base");
     return System.console() == null ? "\n" : CLEAR;

@@ -8,7 +8,7 @@ import static io.starling.node.client.Arguments.word;
 import static io.starling.node.client.ConnectionCommand.answering;
 
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;

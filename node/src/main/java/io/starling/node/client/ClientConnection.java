@@ -11,9 +11,9 @@ import io.starling.node.client.reply.PendingReply;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
 import io.starling.node.command.argument.Limits;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LoopMetrics;
 import io.starling.node.resp.ProtocolException;
 import io.starling.node.resp.RequestDecoder;
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * it is a packet or two.
  *
  * <p>Once it is ending (QUIT, broken protocol) no more requests are taken; when the last reply was
- * given, it takes its {@link Farewell}.
+ * given, it takes its {@link LingeringClose}.
  */
 final class ClientConnection implements ReplyStream.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
@@ -50,9 +50,9 @@ final class ClientConnection implements ReplyStream.Listener {
   private final Session session;
   private final ErrorThrottle throttle;
   private final ConnectionClock clock;
-  private final Parting parting = new Parting();
+  private final ConnectionDrain draining = new ConnectionDrain();
   private final LoopMetrics metrics;
-  private final Farewell farewell;
+  private final LingeringClose lingeringClose;
   private final MemoryBudget.Share memory;
   private final TurnBudget turns;
   private final Runnable sendAsScheduled = this::sendAsScheduled;
@@ -92,7 +92,7 @@ final class ClientConnection implements ReplyStream.Listener {
     this.metrics = port.metrics().of(context.channel().eventLoop());
     this.session =
         new Session(id, settings.levels(), !settings.credentials().required(), metrics.coAccess());
-    this.farewell = new Farewell(context);
+    this.lingeringClose = new LingeringClose(context);
     this.input =
         new ClientInput(
             context.alloc(),
@@ -122,7 +122,7 @@ final class ClientConnection implements ReplyStream.Listener {
   /** The client will send no more; what it has asked for is still answered. */
   void endOfInput() {
     inputEnded = true;
-    if (farewell.isSent()) {
+    if (lingeringClose.isSent()) {
       context.close();
     } else {
       decode();
@@ -225,7 +225,7 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   private void answer(List<byte[]> request) {
-    parting.onRequest();
+    draining.onRequest();
     metrics.commands().increment();
     clock.requestCompleted();
     PendingReply reply =
@@ -347,9 +347,9 @@ final class ClientConnection implements ReplyStream.Listener {
     if (answeredAll
         && (ending
             || nothingToDecode
-            || (nothingBegun && parting.isGoodAfter(session.lastCommand())))) {
+            || (nothingBegun && draining.isGoodAfter(session.lastCommand())))) {
       end();
-      farewell.begin(inputEnded);
+      lingeringClose.begin(inputEnded);
     }
   }
 
@@ -358,7 +358,7 @@ final class ClientConnection implements ReplyStream.Listener {
       // Nothing more comes, and Netty has let go of the socket: it would fail to wait for it.
       return;
     }
-    boolean wanted = farewell.begun() || mayTakeRequest() || mayKeepForLater();
+    boolean wanted = lingeringClose.begun() || mayTakeRequest() || mayKeepForLater();
     if (context.channel().config().isAutoRead() != wanted) {
       context.channel().config().setAutoRead(wanted);
     }
@@ -452,14 +452,14 @@ final class ClientConnection implements ReplyStream.Listener {
     context.executor().execute(() -> abort(reason));
   }
 
-  /** Closes the connection at a good moment; see {@link Parting}. */
+  /** Closes the connection at a good moment; see {@link ConnectionDrain}. */
   void drain() {
-    context.executor().execute(this::beginParting);
-    schedule(this::part, Parting.PATIENCE);
+    context.executor().execute(this::beginDrain);
+    schedule(this::part, ConnectionDrain.TIMEOUT);
   }
 
-  private void beginParting() {
-    parting.begin(!replies.isIdle());
+  private void beginDrain() {
+    draining.begin(!replies.isIdle());
     send();
   }
 

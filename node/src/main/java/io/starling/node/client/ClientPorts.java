@@ -25,7 +25,7 @@ import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.InfoReport;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientPorts implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPorts.class);
-  private static final Duration PARTING_MAX = Duration.ofSeconds(5);
+  private static final Duration DRAIN_MAX = Duration.ofSeconds(5);
   private static final int BACKLOG = 511;
   private static final Reply NO_CLUSTER = error("This instance has cluster support disabled");
   private static final WriteBufferWaterMark UNSENT_BYTES =
@@ -202,8 +202,8 @@ public final class ClientPorts implements AutoCloseable {
    */
   public void drainWithin(Duration limit) {
     try {
-      Duration patience = limit.compareTo(PARTING_MAX) < 0 ? limit : PARTING_MAX;
-      drain().get(Math.max(1, patience.toNanos()), TimeUnit.NANOSECONDS);
+      Duration timeout = limit.compareTo(DRAIN_MAX) < 0 ? limit : DRAIN_MAX;
+      drain().get(Math.max(1, timeout.toNanos()), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException late) {
       LOG.debug("clients are still connected", late);
     } catch (InterruptedException e) {

@@ -8,7 +8,7 @@ import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.cluster.ClusterTopology;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.keys.WholeKeyspace;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.settings.ClusterPortSettings;
 import io.starling.storage.id.HashSlot;

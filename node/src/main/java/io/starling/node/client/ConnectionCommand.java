@@ -1,6 +1,6 @@
 package io.starling.node.client;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
 

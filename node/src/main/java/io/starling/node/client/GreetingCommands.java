@@ -6,8 +6,8 @@ import static io.starling.node.client.Arguments.text;
 import static io.starling.node.client.ConnectionCommand.answering;
 
 import io.starling.node.client.server.InfoReport;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static io.starling.node.client.Arguments.error;
 import static io.starling.node.client.Arguments.text;
 
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.RespVersion;
 import java.util.List;
 import java.util.Optional;

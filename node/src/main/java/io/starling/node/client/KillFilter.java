@@ -6,7 +6,7 @@ import static io.starling.node.client.Arguments.integer;
 import static io.starling.node.client.Arguments.text;
 import static io.starling.node.client.Arguments.word;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;

@@ -9,7 +9,7 @@ import io.starling.node.client.server.CommandCatalogue;
 import io.starling.node.client.server.ConfigCommand;
 import io.starling.node.client.server.InfoReport;
 import io.starling.node.client.server.InfoReport.AtPort;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.net.InetSocketAddress;

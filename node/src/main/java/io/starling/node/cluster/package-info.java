@@ -1,9 +1,5 @@
 /**
- * The cluster as one node knows it: what was fixed when it was founded, which configurations are
- * known, who is there, and where segments should be.
- *
- * <p>Thread rule: {@link io.starling.node.cluster.Steering} runs in one thread of its own; what
- * others read are immutable snapshots.
+ * Cluster-wide state: the metadata fixed at bootstrap, and the segments that have lost all copies.
  */
 @NullMarked
 package io.starling.node.cluster;

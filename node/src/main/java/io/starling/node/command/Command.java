@@ -3,6 +3,8 @@ package io.starling.node.command;
 import io.starling.node.command.Evaluation.BySegment;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

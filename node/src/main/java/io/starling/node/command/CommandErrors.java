@@ -1,5 +1,7 @@
 package io.starling.node.command;
 
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;

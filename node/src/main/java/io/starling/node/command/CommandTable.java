@@ -14,6 +14,7 @@ import io.starling.node.command.Evaluation.ByConnection;
 import io.starling.node.command.Evaluation.ByEverySegment;
 import io.starling.node.command.Evaluation.BySegment;
 import io.starling.node.command.Evaluation.Split;
+import io.starling.node.command.reply.Reply;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

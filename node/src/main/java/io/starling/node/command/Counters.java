@@ -5,6 +5,7 @@ import io.starling.node.command.argument.FloatText;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;

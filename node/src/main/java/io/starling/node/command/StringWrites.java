@@ -4,6 +4,7 @@ import io.starling.node.command.argument.Deadlines;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.ValueOptions;
 import io.starling.node.command.argument.ValueOptions.Option;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;

@@ -4,9 +4,13 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.loop.DiskThread;
 import io.starling.node.loop.NodeDisk;
 import io.starling.node.loop.StoreThread;
-import io.starling.node.replication.PreparedLoad;
-import io.starling.node.replication.SegmentRecord;
-import io.starling.node.room.NodeRoom;
+import io.starling.node.quota.NodeQuota;
+import io.starling.node.replication.protocol.PreparedLoad;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.storage.chronicle.DiskSpace;
+import io.starling.storage.chronicle.PreparedStore;
+import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.chronicle.StoreMaintenance;
 import io.starling.storage.directory.BootId;
 import io.starling.storage.directory.DataDirectory;
 import io.starling.storage.directory.PreviousStop;
@@ -16,13 +20,9 @@ import io.starling.storage.journal.Checkpoint;
 import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.metadata.FileMetadataStore;
 import io.starling.storage.metadata.MetadataStore;
-import io.starling.storage.segment.DiskSpace;
-import io.starling.storage.segment.PreparedStore;
 import io.starling.storage.segment.SegmentStore;
-import io.starling.storage.segment.StoreCatalogue;
 import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFullException;
-import io.starling.storage.segment.StoreMaintenance;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -49,7 +49,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   private final DiskSettings settings;
   private final DataDirectory directory;
   private final DiskSpace space;
-  private final NodeRoom room;
+  private final NodeQuota room;
   private final FileMetadataStore metadata;
   private final MappedJournal journal;
   private final StoreCatalogue stores;
@@ -69,7 +69,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
       DiskSettings settings,
       DataDirectory directory,
       FileMetadataStore metadata,
-      DiskSurroundings surroundings) {
+      DiskContext context) {
     this.settings = settings;
     this.directory = directory;
     this.metadata = metadata;
@@ -80,7 +80,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     recovery.markSuspects();
     boolean pageCacheSurvived = directory.isSameBoot() && !failure.isDiskError();
     directory.beginUse();
-    this.room = surroundings.room();
+    this.room = context.room();
     this.space = DiskSpace.of(settings.directory(), settings.reserveBytes());
     this.journal = MappedJournal.open(directory.journal(), settings.journal(), space);
     this.loads = new LoadRecords(metadata);
@@ -90,7 +90,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
         cause -> {
           if (!failed.getAndSet(true)) {
             distrust();
-            surroundings.diskFailed().accept(cause);
+            context.diskFailed().accept(cause);
           }
         };
     this.fileThread = new StoreThread("starling-files", onFailure);
@@ -104,7 +104,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
               // What a failed sync left counts as little as what a loss of power leaves.
               failure.isThere() ? PreviousStop.MACHINE_STOPPED : directory.previousStop(),
               bytes -> forStores.get().hasRoomFor(bytes),
-              new StoreCatalogue.Hooks(surroundings.damage(), losses, this::inBackground));
+              new StoreCatalogue.Hooks(context.damage(), losses, this::inBackground));
     } catch (RuntimeException e) {
       failure.leaveForFailedStart();
       throw e;
@@ -123,7 +123,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     this.checkpoints =
         new Checkpoints(
             journal,
-            new Checkpoint(journal, stores, surroundings.loops()),
+            new Checkpoint(journal, stores, context.loops()),
             storeThread,
             new SplittableRandom(directory.nodeId().low()),
             () -> settings.checkpointBytesFor(room.usedBytes()));
@@ -146,11 +146,11 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
    * @param diskFailed told once if a sync fails: what is durable is then unknown
    * @param room told whether the disk is short of space
    */
-  public record DiskSurroundings(
+  public record DiskContext(
       StoreCatalogue.DamageListener damage,
       Checkpoint.TurnBarrier loops,
       Consumer<RuntimeException> diskFailed,
-      NodeRoom room) {}
+      NodeQuota room) {}
 
   /**
    * Opens the data directory and brings back what an unclean stop left in the journal.
@@ -159,13 +159,12 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
    * @throws io.starling.storage.directory.DirectoryInUseException if another process has it
    * @throws StoreFullException if not even the reserve has room for what is to be brought back
    */
-  public static DataDisk open(
-      DiskSettings settings, NodeId idIfNew, DiskSurroundings surroundings) {
+  public static DataDisk open(DiskSettings settings, NodeId idIfNew, DiskContext context) {
     DataDirectory directory =
         DataDirectory.open(settings.directory(), idIfNew, BootId.ofThisMachine());
     try {
       return new DataDisk(
-          settings, directory, FileMetadataStore.open(directory.metadata()), surroundings);
+          settings, directory, FileMetadataStore.open(directory.metadata()), context);
     } catch (RuntimeException e) {
       directory.close();
       throw e;

@@ -1,12 +1,12 @@
 package io.starling.node.disk;
 
-import io.starling.node.replication.CopyMarks;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.storage.chronicle.ChronicleSegmentStore;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.journal.ReplaySummary;
-import io.starling.storage.segment.ChronicleSegmentStore;
 import io.starling.storage.segment.LossListener;
 import java.util.HashSet;
 import java.util.List;

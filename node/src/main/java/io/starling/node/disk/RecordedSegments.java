@@ -1,6 +1,6 @@
 package io.starling.node.disk;
 
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.storage.metadata.MetadataStore;
 import java.util.Collections;

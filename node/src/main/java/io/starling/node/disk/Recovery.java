@@ -1,8 +1,13 @@
 package io.starling.node.disk;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.CopyMarks;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.chronicle.StoreOpening;
+import io.starling.storage.chronicle.StoreOpening.Intact;
+import io.starling.storage.chronicle.StoreOpening.Quarantined;
+import io.starling.storage.chronicle.StoreOpening.Recovered;
 import io.starling.storage.directory.DataDirectory;
 import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Version;
@@ -14,11 +19,6 @@ import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.metadata.MetadataStore;
-import io.starling.storage.segment.StoreCatalogue;
-import io.starling.storage.segment.StoreOpening;
-import io.starling.storage.segment.StoreOpening.Intact;
-import io.starling.storage.segment.StoreOpening.Quarantined;
-import io.starling.storage.segment.StoreOpening.Recovered;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.SortedMap;

@@ -1,8 +1,8 @@
 package io.starling.node.disk;
 
 import io.starling.node.loop.StoreThread;
-import io.starling.storage.segment.ChronicleSegmentStore;
-import io.starling.storage.segment.StoreCatalogue;
+import io.starling.storage.chronicle.ChronicleSegmentStore;
+import io.starling.storage.chronicle.StoreCatalogue;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
 

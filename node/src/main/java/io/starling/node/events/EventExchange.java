@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Has all nodes know the same events: each compares its book with another's, in turn. */
 public final class EventExchange {
-  private final EventBook book;
+  private final EventRegistry book;
   private final Output output;
   private int turn;
 
@@ -17,7 +17,7 @@ public final class EventExchange {
     void send(NodeId to, EventMessage message);
   }
 
-  public EventExchange(EventBook book, Output output) {
+  public EventExchange(EventRegistry book, Output output) {
     this.book = book;
     this.output = output;
   }

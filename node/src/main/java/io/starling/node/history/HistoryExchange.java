@@ -39,7 +39,7 @@ public final class HistoryExchange {
   private static final long OVERLAP_MILLIS = 300_000;
 
   private final NodeId self;
-  private final HistoryBook book;
+  private final LoadHistoryStore book;
   private final Output output;
   private final TreeMap<Integer, Part> parts = new TreeMap<>();
 
@@ -89,7 +89,7 @@ public final class HistoryExchange {
     }
   }
 
-  public HistoryExchange(NodeId self, HistoryBook book, Output output) {
+  public HistoryExchange(NodeId self, LoadHistoryStore book, Output output) {
     this.self = self;
     this.book = book;
     this.output = output;

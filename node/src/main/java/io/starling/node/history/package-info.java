@@ -5,8 +5,8 @@
  *
  * <p>Nothing depends on it being complete: what is lost is missing in forecasts, and no error.
  *
- * <p>Thread rule: the {@link io.starling.node.history.HistoryBook} belongs to the control thread; a
- * {@link io.starling.node.history.HistoryFile} to one that may wait for the disk.
+ * <p>Thread rule: the {@link io.starling.node.history.LoadHistoryStore} belongs to the control
+ * thread; a {@link io.starling.node.controlloop.HistoryFile} to one that may wait for the disk.
  */
 @NullMarked
 package io.starling.node.history;

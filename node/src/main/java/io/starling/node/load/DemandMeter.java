@@ -1,6 +1,6 @@
 package io.starling.node.load;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.starling.node.load;
 
 import java.util.List;
 
-/** Says what is to be expected of segments; in the thread of the {@link LoadBook}. */
+/** Says what is to be expected of segments; in the thread of the {@link LoadTracker}. */
 public interface Expectations {
   /** Expects nothing of the future. */
   Expectations NONE =

@@ -4,7 +4,7 @@
  *
  * <p>Words. <i>Demand</i> is what was asked for, whether it was served or turned away; it is
  * counted where it comes in ({@link io.starling.node.load.DemandMeter}). A <i>measure</i> is what a
- * loop counted since it began, taken once a second. The {@link io.starling.node.load.LoadBook}
+ * loop counted since it began, taken once a second. The {@link io.starling.node.load.LoadTracker}
  * makes rates of measures, smoothed over seconds and over a minute, and learns what an operation
  * costs.
  *

@@ -1,8 +1,8 @@
 package io.starling.node.loop;
 
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.node.replication.Now;
-import io.starling.node.replication.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;

@@ -1,9 +1,12 @@
 package io.starling.node.loop;
 
 import io.netty.channel.EventLoop;
-import io.starling.node.replication.Now;
+import io.starling.node.forwarding.AdmissionQueue;
+import io.starling.node.forwarding.RequestCost;
+import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaLoad;
+import io.starling.node.replication.protocol.Now;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -12,7 +15,8 @@ import io.starling.storage.id.NodeId;
 import java.util.concurrent.TimeUnit;
 
 /** Connects the {@link AdmissionQueue} of an event loop to its shard and its request desk. */
-record LoopAdmission(Shard shard, RequestDesk desk, EventLoop eventLoop, Runnable nextTurn)
+record LoopAdmission(
+    Shard shard, RequestDispatcher dispatcher, EventLoop eventLoop, Runnable nextTurn)
     implements AdmissionQueue.Loop {
   @Override
   public RequestCost costOf(SegmentRequest request) {
@@ -30,22 +34,22 @@ record LoopAdmission(Shard shard, RequestDesk desk, EventLoop eventLoop, Runnabl
 
   @Override
   public void largeRequestAnswered() {
-    desk.timeouts().noteBulkTraffic();
+    dispatcher.timeouts().noteBulkTraffic();
   }
 
   @Override
   public boolean isCrowded() {
-    return desk.isCrowded();
+    return dispatcher.isCrowded();
   }
 
   @Override
   public void serve(SegmentRequest request, ReplyReceiver receiver, Now now) {
-    desk.serve(request, receiver, now);
+    dispatcher.serve(request, receiver, now);
   }
 
   @Override
   public void serveForwarded(NodeId from, Forward forward, Now now) {
-    desk.serveForwarded(from, forward, now);
+    dispatcher.serveForwarded(from, forward, now);
   }
 
   @Override

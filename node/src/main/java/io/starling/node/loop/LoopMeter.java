@@ -1,10 +1,11 @@
 package io.starling.node.loop;
 
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.SegmentMeasure;
-import io.starling.node.replication.Now;
 import io.starling.node.replication.Replica;
+import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.Shard;
 import io.starling.node.sketch.CoAccess;
 import java.lang.management.ManagementFactory;
@@ -58,10 +59,10 @@ final class LoopMeter {
   }
 
   /** Takes a measure. */
-  void take(Shard shard, RequestDesk desk, Now now) {
+  void take(Shard shard, RequestDispatcher dispatcher, Now now) {
     shard.hotKeys().letSecondPass();
     int last = shard.replicas().stream().mapToInt(Replica::segment).max().orElse(-1);
-    int[] waiting = desk.outstandingBySegment(last + 1);
+    int[] waiting = dispatcher.outstandingBySegment(last + 1);
     List<SegmentMeasure> segments = new ArrayList<>();
     for (Replica replica : shard.replicas()) {
       SegmentCopy copy = replica.copy();
@@ -84,7 +85,7 @@ final class LoopMeter {
             now.wallMillis(),
             processorNanos(),
             lateNanos,
-            desk.outstanding(),
+            dispatcher.outstanding(),
             segments,
             shard.hotKeys().hottest(),
             coAccess.letSecondPass(),

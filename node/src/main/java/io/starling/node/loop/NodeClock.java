@@ -1,6 +1,6 @@
 package io.starling.node.loop;
 
-import io.starling.node.replication.Now;
+import io.starling.node.replication.protocol.Now;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import jnr.ffi.LibraryLoader;

@@ -1,8 +1,8 @@
 package io.starling.node.loop;
 
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.node.replication.PreparedLoad;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.PreparedLoad;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.entry.Version;
 import io.starling.storage.segment.StoreExtent;
 

@@ -4,27 +4,31 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.forwarding.AdmissionQueue;
+import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.lease.LeaseMessage;
 import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.LoopMeasure;
-import io.starling.node.replication.Aim;
 import io.starling.node.replication.CopyComparison;
-import io.starling.node.replication.Evaluation;
-import io.starling.node.replication.Now;
-import io.starling.node.replication.ReadReceiver;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.ReplicaEvent;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.ReadShares;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.shard.SegmentSnapshot;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.shard.ShardOutput;
 import io.starling.node.wire.ForwardCodec;
+import io.starling.node.wire.PeerKind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import java.util.List;
@@ -53,11 +57,11 @@ public final class NodeLoop {
   private static final int MEASURE_TICKS = 100;
 
   private final EventLoop eventLoop;
-  private final LoopSurroundings surroundings;
+  private final LoopContext context;
   private final LoopPlace place;
   private final PeerSender peers;
   private final Shard shard;
-  private final RequestDesk desk;
+  private final RequestDispatcher dispatcher;
   private final BugGuard bugs;
   private final Inbox inbox;
   private final AdmissionQueue admission;
@@ -76,38 +80,37 @@ public final class NodeLoop {
    * @param place which of the node's loops this is
    */
   public NodeLoop(
-      EventLoop eventLoop, LoopSurroundings surroundings, LoopPlace place, RandomGenerator random) {
+      EventLoop eventLoop, LoopContext context, LoopPlace place, RandomGenerator random) {
     this.eventLoop = eventLoop;
-    this.surroundings = surroundings;
+    this.context = context;
     this.place = place;
-    this.peers = new PeerSender(surroundings.transport());
-    this.output =
-        new LoopOutput(eventLoop, peers, surroundings.disk(), this::endTurn, this::happened);
+    this.peers = new PeerSender(context.transport());
+    this.output = new LoopOutput(eventLoop, peers, context.disk(), this::endTurn, this::happened);
     this.shard =
         new Shard(
             place,
-            surroundings.replicas(),
+            context.replicas(),
             output,
             random,
-            surroundings.room().ofLoop(place.loop()),
-            surroundings.clock().now());
-    this.desk =
-        new RequestDesk(
-            new DeskSurroundings(),
-            surroundings.desk(),
+            context.room().ofLoop(place.loop()),
+            context.clock().now());
+    this.dispatcher =
+        new RequestDispatcher(
+            new DispatcherContext(),
+            context.dispatcher(),
             // An answer to the process before this one must not pass for one to a request of this.
             place.loop() + place.loopCount() * (random.nextLong() >>> FIRST_ID_SHIFT),
             place.loopCount(),
-            surroundings.metrics().of(eventLoop).forwards());
+            context.metrics().of(eventLoop).forwards());
     this.bugs = new BugGuard(place.loop());
     this.admission =
-        new AdmissionQueue(new LoopAdmission(shard, desk, eventLoop, this::admitDelayed));
-    this.inbox = new Inbox(eventLoop, surroundings.clock()::now, shard::copy, bugs::met);
-    this.seals = new SealMeter(surroundings.metrics().of(eventLoop).seals());
+        new AdmissionQueue(new LoopAdmission(shard, dispatcher, eventLoop, this::admitDelayed));
+    this.inbox = new Inbox(eventLoop, context.clock()::now, shard::copy, bugs::met);
+    this.seals = new SealMeter(context.metrics().of(eventLoop).seals());
     this.meter =
         new LoopMeter(
             place.loop(),
-            surroundings.metrics().of(eventLoop).coAccess(),
+            context.metrics().of(eventLoop).coAccess(),
             TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS),
             now().monotonicNanos());
   }
@@ -169,7 +172,7 @@ public final class NodeLoop {
     } else {
       Now now = nextInTurn();
       shard.receive(from, message, now);
-      desk.goOn(now);
+      dispatcher.goOn(now);
     }
   }
 
@@ -181,19 +184,19 @@ public final class NodeLoop {
     if (message instanceof ForwardMessage.Forward forward) {
       inbox.add(forward.request(), now -> admission.offer(from, forward, now));
     } else {
-      inbox.add(now -> desk.answered(message, now));
+      inbox.add(now -> dispatcher.answered(message, now));
     }
   }
 
   /** A large message of a peer has arrived; for any thread. */
   void noteBulkTraffic() {
-    desk.timeouts().noteBulkTraffic();
+    dispatcher.timeouts().noteBulkTraffic();
   }
 
   void disconnected(NodeId peer) {
     Now now = nextInTurn();
     shard.disconnected(peer, now);
-    desk.disconnected(peer, now);
+    dispatcher.disconnected(peer, now);
   }
 
   /** The time of a step that waits for no others, and overtakes none. */
@@ -238,7 +241,7 @@ public final class NodeLoop {
   }
 
   /** Where segments should be. */
-  public void aimAt(SortedMap<Integer, Aim> aims) {
+  public void aimAt(SortedMap<Integer, TargetConfiguration> aims) {
     shard.aimAt(aims, now());
   }
 
@@ -249,7 +252,7 @@ public final class NodeLoop {
     try {
       letTimePass();
     } catch (RuntimeException | Error failure) {
-      surroundings.listener().failed(failure);
+      context.listener().failed(failure);
       throw failure;
     }
   }
@@ -257,23 +260,20 @@ public final class NodeLoop {
   private void letTimePass() {
     Now now = now();
     meter.ticked(now.monotonicNanos());
-    if (desk.timeouts().hadBulkTrafficSinceTick()) {
+    if (dispatcher.timeouts().hadBulkTrafficSinceTick()) {
       shard.noteBulkTraffic();
     }
     if (ticks % SHARD_TICKS == 0) {
       bugs.run(() -> shard.tick(now));
     }
-    bugs.run(() -> desk.tick(now));
+    bugs.run(() -> dispatcher.tick(now));
     bugs.run(
-        () ->
-            surroundings
-                .disk()
-                .maintainStores(place.loop(), place.loopCount(), now.monotonicNanos()));
+        () -> context.disk().maintainStores(place.loop(), place.loopCount(), now.monotonicNanos()));
     if (ticks % SNAPSHOT_TICKS == 0) {
       bugs.run(this::tell);
     }
     if (ticks % MEASURE_TICKS == 0) {
-      bugs.run(() -> meter.take(shard, desk, now));
+      bugs.run(() -> meter.take(shard, dispatcher, now));
     }
     ticks++;
   }
@@ -324,7 +324,7 @@ public final class NodeLoop {
       eventLoop.execute(
           () -> {
             triesAgain = false;
-            bugs.run(() -> desk.tryAgain(now()));
+            bugs.run(() -> dispatcher.tryAgain(now()));
           });
     }
   }
@@ -346,21 +346,21 @@ public final class NodeLoop {
       tryAgainSoon();
     } else if (event instanceof ReplicaEvent.TakingOver taking
         && !taking.silentPrimary().equals(place.self())) {
-      surroundings.metrics().of(eventLoop).failovers().increment();
+      context.metrics().of(eventLoop).failovers().increment();
     } else if (event instanceof ReplicaEvent.ReadsShared shared) {
       readShares.set(shared.segment(), shared.with(), shared.percent());
     } else if (event instanceof ReplicaEvent.Adopted(Configuration decided)) {
-      desk.adopted(decided.segment(), decided.primary(), now());
+      dispatcher.adopted(decided.segment(), decided.primary(), now());
     }
-    surroundings.listener().happened(event);
+    context.listener().happened(event);
   }
 
   private Now now() {
-    return surroundings.clock().now();
+    return context.clock().now();
   }
 
   /** What the desk asks of its loop. */
-  private final class DeskSurroundings implements RequestDesk.Surroundings {
+  private final class DispatcherContext implements RequestDispatcher.Context {
     @Override
     public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
       return shard.submit(request, reply, now);
@@ -369,7 +369,7 @@ public final class NodeLoop {
     @Override
     public boolean send(NodeId to, ForwardMessage message) {
       boolean mayGetLost =
-          message instanceof ForwardMessage.Forward && !surroundings.transport().isConnected(to);
+          message instanceof ForwardMessage.Forward && !context.transport().isConnected(to);
       return !mayGetLost && peers.send(to, PeerKind.FORWARD, ForwardCodec.toProto(message));
     }
 

@@ -1,11 +1,11 @@
 package io.starling.node.loop;
 
 import io.starling.node.metrics.LatencyBuckets;
-import io.starling.node.replication.ReplicaEvent;
-import io.starling.node.replication.ReplicaEvent.Opened;
-import io.starling.node.replication.ReplicaEvent.Sealed;
-import io.starling.node.replication.ReplicaEvent.SuccessorOpened;
-import io.starling.node.replication.ReplicaEvent.Unsealed;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaEvent.Opened;
+import io.starling.node.replication.protocol.ReplicaEvent.Sealed;
+import io.starling.node.replication.protocol.ReplicaEvent.SuccessorOpened;
+import io.starling.node.replication.protocol.ReplicaEvent.Unsealed;
 import java.time.Duration;
 import java.util.TreeMap;
 

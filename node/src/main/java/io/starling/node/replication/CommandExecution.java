@@ -1,8 +1,10 @@
 package io.starling.node.replication;
 
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.node.replication.protocol.Shortage;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -39,14 +41,14 @@ final class CommandExecution {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private final WriteStream stream;
 
   CommandExecution(
       Replica replica,
       ReplicaContext context,
-      Recipients recipients,
+      ProgressTracker recipients,
       PendingWrites pending,
       WriteStream stream) {
     this.replica = replica;

@@ -2,8 +2,10 @@ package io.starling.node.replication;
 
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
-import io.starling.node.replication.MoveProgress.Newcomer;
-import io.starling.node.replication.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.MoveProgress.Newcomer;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.DamagedEntryException;
@@ -21,7 +23,7 @@ import java.util.function.Supplier;
  *
  * <pre>
  * sound   -> damaged: a read, a scan or a scrub found something that is not as it was written
- * damaged -> sound:   of an open primary: others gave the entries back ({@link EntryRecall})
+ * damaged -> sound:   of an open primary: others gave the entries back ({@link EntryRepair})
  * damaged -> suspect: not the primary, or no longer; the mark is on disk
  * suspect -> sound:   what is damaged was forgotten, or everything if the store failed; the copy is
  *                     to be made equal to the primary's
@@ -36,7 +38,7 @@ final class CopyRepair {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final EntryRecall recall;
+  private final EntryRepair recall;
   private final TreeSet<Key> damagedKeys = new TreeSet<>();
 
   /** What shows up again under a key that was just forgotten cannot be reached by that key. */
@@ -56,7 +58,7 @@ final class CopyRepair {
   CopyRepair(Replica replica, ReplicaContext context) {
     this.replica = replica;
     this.context = context;
-    this.recall = new EntryRecall(replica, context);
+    this.recall = new EntryRepair(replica, context);
   }
 
   /** Takes a step that reads or changes the copy; damage that it meets is noted and ends it. */

@@ -1,7 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.ReplicaMessage.Departing;
+import io.starling.node.replication.protocol.ReplicaMessage.Departing;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.Set;

@@ -1,9 +1,10 @@
 package io.starling.node.replication;
 
 import io.starling.antientropy.copy.ScanCost;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
-import io.starling.node.room.LoopRoom;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.quota.LoopQuota;
+import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.eviction.EvictionPolicy;
 import io.starling.storage.id.NodeId;
 import java.util.Collection;
@@ -61,7 +62,7 @@ final class Eviction {
     }
   }
 
-  private final LoopRoom room;
+  private final LoopQuota room;
   private final RandomGenerator random;
   private final KeyUse use;
   private final EvictionRequests requests;
@@ -82,7 +83,7 @@ final class Eviction {
   private boolean stalled;
   private boolean backupIsFarOver;
 
-  Eviction(NodeId self, LoopRoom room, ReplicaOutput output, RandomGenerator random) {
+  Eviction(NodeId self, LoopQuota room, ReplicaOutput output, RandomGenerator random) {
     this.room = room;
     this.random = random;
     this.use = new KeyUse(random);
@@ -143,7 +144,7 @@ final class Eviction {
   }
 
   /** A backup wants bytes evicted. One that is behind may hold what was evicted long ago. */
-  void requested(Recipient backup, long bytes, long nowNanos) {
+  void requested(FollowerProgress backup, long bytes, long nowNanos) {
     if (evicts() && backup.isInSync() && !backup.isLearner()) {
       Demand demand = requested.computeIfAbsent(backup.node(), Demand::new);
       // The latest evictions may have crossed the request.

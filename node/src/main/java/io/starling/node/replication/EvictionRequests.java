@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
-import io.starling.node.replication.ReplicaMessage.EvictionWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
+import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.eviction.EvictionPolicy;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;

@@ -6,27 +6,32 @@ import io.starling.forecast.shed.Rendezvous;
 import io.starling.gossip.agreement.AgreementMessage.Propose;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.lease.HeldLease;
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.AppendRefused;
-import io.starling.node.replication.ReplicaMessage.Appended;
-import io.starling.node.replication.ReplicaMessage.Barrier;
-import io.starling.node.replication.ReplicaMessage.BarrierReached;
-import io.starling.node.replication.ReplicaMessage.CopySummary;
-import io.starling.node.replication.ReplicaMessage.Departing;
-import io.starling.node.replication.ReplicaMessage.DepartureNoted;
-import io.starling.node.replication.ReplicaMessage.EntryTold;
-import io.starling.node.replication.ReplicaMessage.EntryWanted;
-import io.starling.node.replication.ReplicaMessage.EvictionWanted;
-import io.starling.node.replication.ReplicaMessage.Gather;
-import io.starling.node.replication.ReplicaMessage.LearnerReport;
-import io.starling.node.replication.ReplicaMessage.NowOpen;
-import io.starling.node.replication.ReplicaMessage.PresenceTold;
-import io.starling.node.replication.ReplicaMessage.PresenceWanted;
-import io.starling.node.replication.ReplicaMessage.Release;
-import io.starling.node.replication.ReplicaMessage.Stage;
-import io.starling.node.replication.ReplicaMessage.Sync;
-import io.starling.node.replication.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.ReplicaMessage.VersionsWanted;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
+import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
+import io.starling.node.replication.protocol.ReplicaMessage.BarrierReached;
+import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
+import io.starling.node.replication.protocol.ReplicaMessage.Departing;
+import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
+import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Release;
+import io.starling.node.replication.protocol.ReplicaMessage.Stage;
+import io.starling.node.replication.protocol.ReplicaMessage.Sync;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
+import io.starling.node.replication.protocol.Shortage;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
@@ -72,7 +77,7 @@ final class Follower implements Role {
   private long tellAtNanos;
   private boolean owesSummary;
   private @Nullable ConfirmedReads reads;
-  private @Nullable Inheritance inheritance;
+  private @Nullable SuccessorLeases successorLeases;
   private final @Nullable Departure departure;
 
   /**
@@ -127,7 +132,7 @@ final class Follower implements Role {
       case VersionsTold strayed -> {}
       case EntryWanted wanted -> tellEntry(from, wanted.key());
       case EntryTold strayed -> {}
-      case VersionsWanted wanted -> Confirmations.refuseAll(replica, context, from, wanted);
+      case VersionsWanted wanted -> FollowerReadValidator.refuseAll(replica, context, from, wanted);
       case Append strayed -> {}
       case Gather strayed -> {}
       case Barrier strayed -> {}
@@ -311,9 +316,9 @@ final class Follower implements Role {
 
   @Override
   public void proposed(NodeId from, Propose propose) {
-    if (inheritance == null && from.equals(configuration.primary())) {
-      inheritance = Inheritance.of(propose, configuration, context);
-      if (inheritance != null) {
+    if (successorLeases == null && from.equals(configuration.primary())) {
+      successorLeases = SuccessorLeases.of(propose, configuration, context);
+      if (successorLeases != null) {
         context.wantLeases(replica);
       }
     }
@@ -321,19 +326,19 @@ final class Follower implements Role {
 
   @Override
   public List<NodeId> lendersToAsk() {
-    return inheritance == null ? List.of() : inheritance.lendersToAsk(context.nanos());
+    return successorLeases == null ? List.of() : successorLeases.lendersToAsk(context.nanos());
   }
 
   @Override
   public void lentBy(NodeId member, long trustedUntilNanos) {
-    if (inheritance != null) {
-      inheritance.lentBy(member, trustedUntilNanos);
+    if (successorLeases != null) {
+      successorLeases.lentBy(member, trustedUntilNanos);
     }
   }
 
   @Override
   public @Nullable HeldLease leaseFor(Configuration next) {
-    return inheritance == null ? null : inheritance.leaseFor(next);
+    return successorLeases == null ? null : successorLeases.leaseFor(next);
   }
 
   /** What was held back until then can be said, and taken. */
@@ -402,7 +407,7 @@ final class Follower implements Role {
       return false;
     }
     if (configuration.primary().equals(context.self())) {
-      return isFit() || now - context.startedAtNanos() > patienceNanos();
+      return isFit() || now - context.startedAtNanos() > timeoutNanos();
     }
     if (!isFit() && context.peers().isReachable(configuration.primary(), now)) {
       // It makes this copy equal, however long that takes, or takes over anew by itself.
@@ -413,8 +418,8 @@ final class Follower implements Role {
             now - context.granted().lentUntilNanos(configuration.segment()),
             now - newPrimaryUntilNanos);
     // To a node that has just started, those who serve have yet to find the way.
-    silentFor = Math.min(silentFor, now - context.startedAtNanos() - patienceNanos());
-    long delay = takeOverDelayNanos + (isFit() ? 0 : patienceNanos());
+    silentFor = Math.min(silentFor, now - context.startedAtNanos() - timeoutNanos());
+    long delay = takeOverDelayNanos + (isFit() ? 0 : timeoutNanos());
     return silentFor > delay
         && silentFor > delay + context.stalls().graceNanos(configuration.primary(), now);
   }
@@ -427,13 +432,13 @@ final class Follower implements Role {
    * A suspect copy leaves the role to others, but not for ever: if all are suspect somebody must
    * gather them.
    */
-  private long patienceNanos() {
+  private long timeoutNanos() {
     return 4 * context.settings().lease().grantedNanos();
   }
 
   private void takeOver() {
     long now = context.nanos();
-    if (takingOver && now - tookOverAtNanos < patienceNanos()) {
+    if (takingOver && now - tookOverAtNanos < timeoutNanos()) {
       return;
     }
     takingOver = true;

@@ -15,6 +15,7 @@ import io.starling.antientropy.sync.SyncMessage.SyncOffer;
 import io.starling.antientropy.sync.SyncOutcome;
 import io.starling.antientropy.sync.SyncOutput;
 import io.starling.antientropy.sync.TargetSession;
+import io.starling.node.replication.protocol.PreparedLoad;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.StoreFullException;

@@ -2,11 +2,14 @@ package io.starling.node.replication;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.ReplicaMessage.Gather;
-import io.starling.node.replication.ReplicaMessage.LearnerReport;
-import io.starling.node.replication.ReplicaMessage.PresenceTold;
-import io.starling.node.replication.ReplicaMessage.Release;
-import io.starling.node.replication.ReplicaMessage.Stage;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.Release;
+import io.starling.node.replication.protocol.ReplicaMessage.Stage;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +27,11 @@ import org.jspecify.annotations.Nullable;
  *                   another placement is wanted
  * IDLE, FILLING, RAMPING -> SEALED: all concerned are in sync, the ramp is over, those who are new
  *                   have noted on disk that they may be members, few other segments of this loop
- *                   are on their way, nobody's loop is late ({@link Rehearsal}), and what is under
+ *                   are on their way, nobody's loop is late ({@link HandoverLatencyProbe}), and what is under
  *                   way can drain in time; no new command is evaluated
  * SEALED  -> IDLE:    the writes under way did not drain in time
  * SEALED  -> proposed: everything is committed and held by all concerned, who have just said so if
- *                     the members change ({@link RollCall}), and those who are new are still staged
+ *                     the members change ({@link ReplicaReadinessCheck}), and those who are new are still staged
  * </pre>
  *
  * Once proposed, this primary never serves in its epoch again.
@@ -36,13 +39,13 @@ import org.jspecify.annotations.Nullable;
 final class Handover {
   private final Replica replica;
   private final ReplicaContext context;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private final LeaderSync sync;
-  private final Confirmations confirmations;
+  private final FollowerReadValidator confirmations;
   private final Configuration configuration;
-  private final RollCall rollCall;
-  private final Rehearsal rehearsal;
+  private final ReplicaReadinessCheck readinessCheck;
+  private final HandoverLatencyProbe rehearsal;
   private @Nullable Placement<NodeId> target;
   private long readsBefore;
   private @Nullable Ramp ramp;
@@ -61,10 +64,10 @@ final class Handover {
   Handover(
       Replica replica,
       ReplicaContext context,
-      Recipients recipients,
+      ProgressTracker recipients,
       PendingWrites pending,
       LeaderSync sync,
-      Confirmations confirmations) {
+      FollowerReadValidator confirmations) {
     this.replica = replica;
     this.context = context;
     this.recipients = recipients;
@@ -72,8 +75,8 @@ final class Handover {
     this.sync = sync;
     this.confirmations = confirmations;
     this.configuration = replica.configuration();
-    this.rollCall = new RollCall(context, configuration);
-    this.rehearsal = new Rehearsal(context, configuration);
+    this.readinessCheck = new ReplicaReadinessCheck(context, configuration);
+    this.rehearsal = new HandoverLatencyProbe(context, configuration);
     this.notBeforeNanos = context.nanos();
     this.stageAtNanos = context.nanos();
     this.signAtNanos = context.nanos();
@@ -116,7 +119,7 @@ final class Handover {
   }
 
   /** Sets where the segment should be; nothing happens if it is there. */
-  void aimAt(Aim aim) {
+  void aimAt(TargetConfiguration aim) {
     if (sealed || renewing) {
       return;
     }
@@ -143,7 +146,7 @@ final class Handover {
     }
   }
 
-  private void letGo(Recipient learner) {
+  private void letGo(FollowerProgress learner) {
     sync.letGo(learner);
     release(learner.node(), learner.slot());
   }
@@ -157,7 +160,7 @@ final class Handover {
    * primary has proposed, or ever will in this term, and is let go.
    */
   void reported(NodeId from, LearnerReport report) {
-    Recipient recipient = recipients.find(from);
+    FollowerProgress recipient = recipients.find(from);
     if (recipient == null) {
       release(from, report.term());
     } else if (recipient.isLearner()) {
@@ -168,7 +171,7 @@ final class Handover {
     }
   }
 
-  private void want(Recipient learner, boolean durably) {
+  private void want(FollowerProgress learner, boolean durably) {
     context
         .output()
         .send(
@@ -196,7 +199,7 @@ final class Handover {
     sealed = true;
     rehearsal.forget();
     sealedAtNanos = context.nanos();
-    rollCall.begin();
+    readinessCheck.begin();
     context
         .output()
         .happened(new ReplicaEvent.Sealed(configuration.segment(), configuration.epoch()));
@@ -281,7 +284,7 @@ final class Handover {
 
   /** A node says that it holds its copy. */
   void present(NodeId node, PresenceTold told) {
-    rollCall.answered(node, told);
+    readinessCheck.answered(node, told);
     rehearsal.answered(node, told);
     if (!sealed && rehearsal.isUnderWay() && !replica.isWedged()) {
       tick();
@@ -397,14 +400,14 @@ final class Handover {
     if (node.equals(context.self())) {
       return renewing || !replica.repair().isNeeded() || allStay();
     }
-    Recipient recipient = recipients.find(node);
+    FollowerProgress recipient = recipients.find(node);
     return recipient != null
         && recipient.isInSync()
         && context.peers().isReachable(node, context.nanos());
   }
 
   private void proposeOrUndo(Placement<NodeId> wanted) {
-    boolean present = keepsMembers(wanted) || rollCall.isComplete(concerned(wanted));
+    boolean present = keepsMembers(wanted) || readinessCheck.isComplete(concerned(wanted));
     if (present && holdEverything(wanted)) {
       propose(wanted);
     } else if (context.nanos() - sealedAtNanos > context.settings().sealMax().toNanos()) {
@@ -439,7 +442,7 @@ final class Handover {
     boolean due = context.nanos() - stageAtNanos >= 0;
     boolean all = true;
     for (NodeId node : wanted.members()) {
-      Recipient recipient = recipients.find(node);
+      FollowerProgress recipient = recipients.find(node);
       if (recipient != null && recipient.isLearner() && !recipient.isStaged()) {
         all = false;
         if (due) {
@@ -457,7 +460,7 @@ final class Handover {
       return false;
     }
     for (NodeId node : renewing ? List.<NodeId>of() : nodes) {
-      Recipient recipient = recipients.find(node);
+      FollowerProgress recipient = recipients.find(node);
       if (recipient != null
           && recipient.isInSync()
           && pending.isOwed(recipient.slot(), recipient.followsSinceNanos(), context.nanos())) {

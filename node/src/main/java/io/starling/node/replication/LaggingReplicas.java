@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.replication.protocol.ReplicaEvent;
 
 /** Stops keeping writes for replicas that lag or lost data; they are synchronised later. */
 final class LaggingReplicas {
@@ -9,14 +10,14 @@ final class LaggingReplicas {
 
   private final Configuration configuration;
   private final ReplicaContext context;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private final LeaderSync sync;
 
   LaggingReplicas(
       Configuration configuration,
       ReplicaContext context,
-      Recipients recipients,
+      ProgressTracker recipients,
       PendingWrites pending,
       LeaderSync sync) {
     this.configuration = configuration;
@@ -30,7 +31,7 @@ final class LaggingReplicas {
    * A replica that lost power may have lost what it acknowledged. It is synchronised before it
    * counts again, and no tombstone is dropped until then.
    */
-  void distrustIf(boolean suspect, Recipient recipient) {
+  void distrustIf(boolean suspect, FollowerProgress recipient) {
     if (suspect && recipient.isInSync()) {
       fallBehind(recipient, "a member may have lost what it held");
     }
@@ -38,7 +39,7 @@ final class LaggingReplicas {
 
   /** Gives up on replicas that have not acknowledged a write that committed long ago. */
   void giveUpOnSilent(WriteDelivery delivery) {
-    for (Recipient recipient : recipients.all()) {
+    for (FollowerProgress recipient : recipients.all()) {
       if (recipient.isTracked() && delivery.isOwedTooLong(recipient)) {
         fallBehind(recipient, "a member does not answer");
       }
@@ -46,7 +47,7 @@ final class LaggingReplicas {
     pending.release(recipients.trackedSlots());
   }
 
-  private void fallBehind(Recipient recipient, String reason) {
+  private void fallBehind(FollowerProgress recipient, String reason) {
     sync.fallBehind(recipient);
     if (!recipient.isLearner()) {
       pending.abandonWaitersForAll(reason);

@@ -2,34 +2,39 @@ package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.lease.HeldLease;
-import io.starling.node.replication.Evaluation.NotServed;
-import io.starling.node.replication.Evaluation.Reason;
-import io.starling.node.replication.Evaluation.Taken;
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.AppendRefused;
-import io.starling.node.replication.ReplicaMessage.Appended;
-import io.starling.node.replication.ReplicaMessage.Barrier;
-import io.starling.node.replication.ReplicaMessage.BarrierReached;
-import io.starling.node.replication.ReplicaMessage.ConfigurationWanted;
-import io.starling.node.replication.ReplicaMessage.CopySummary;
-import io.starling.node.replication.ReplicaMessage.Departing;
-import io.starling.node.replication.ReplicaMessage.DepartureNoted;
-import io.starling.node.replication.ReplicaMessage.EntryTold;
-import io.starling.node.replication.ReplicaMessage.EntryWanted;
-import io.starling.node.replication.ReplicaMessage.EvictionWanted;
-import io.starling.node.replication.ReplicaMessage.Gather;
-import io.starling.node.replication.ReplicaMessage.LearnerReport;
-import io.starling.node.replication.ReplicaMessage.LearnerReport.State;
-import io.starling.node.replication.ReplicaMessage.NowOpen;
-import io.starling.node.replication.ReplicaMessage.PresenceTold;
-import io.starling.node.replication.ReplicaMessage.PresenceWanted;
-import io.starling.node.replication.ReplicaMessage.Release;
-import io.starling.node.replication.ReplicaMessage.Stage;
-import io.starling.node.replication.ReplicaMessage.Sync;
-import io.starling.node.replication.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.ReplicaMessage.VersionsWanted;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Evaluation.NotServed;
+import io.starling.node.replication.protocol.Evaluation.Reason;
+import io.starling.node.replication.protocol.Evaluation.Taken;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
+import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
+import io.starling.node.replication.protocol.ReplicaMessage.BarrierReached;
+import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
+import io.starling.node.replication.protocol.ReplicaMessage.Departing;
+import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
+import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Release;
+import io.starling.node.replication.protocol.ReplicaMessage.Stage;
+import io.starling.node.replication.protocol.ReplicaMessage.Sync;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -60,15 +65,15 @@ final class Leader implements Role {
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private final WriteStream stream;
   private final LeaderSync sync;
   private final LaggingReplicas lagging;
   private final Handover handover;
-  private final Upkeep upkeep;
+  private final ExpiryAndTombstoneGc upkeep;
   private final CommandExecution execution;
-  private final Confirmations confirmations;
+  private final FollowerReadValidator confirmations;
   private final HeldLease lease;
   private final boolean succeeds;
   private final long closedSinceNanos;
@@ -82,16 +87,16 @@ final class Leader implements Role {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();
-    this.recipients = new Recipients(configuration, context.self());
+    this.recipients = new ProgressTracker(configuration, context.self());
     this.pending =
         new PendingWrites(configuration.majority(), recipients.memberSlots(), context.backlog());
     this.stream = new WriteStream(replica, context, recipients, pending);
     this.sync = new LeaderSync(replica, context, recipients, pending, stream::marker);
     this.lagging = new LaggingReplicas(configuration, context, recipients, pending, sync);
     this.confirmations =
-        new Confirmations(replica, context, pending, () -> refusalToServe() == null);
+        new FollowerReadValidator(replica, context, pending, () -> refusalToServe() == null);
     this.handover = new Handover(replica, context, recipients, pending, sync, confirmations);
-    this.upkeep = new Upkeep(replica, context, recipients, pending, stream, handover);
+    this.upkeep = new ExpiryAndTombstoneGc(replica, context, recipients, pending, stream, handover);
     this.execution = new CommandExecution(replica, context, recipients, pending, stream);
     this.lease = lease;
     this.succeeds = succeeds;
@@ -172,7 +177,7 @@ final class Leader implements Role {
   private boolean isWritePendingTooLong() {
     PendingWrite oldest = pending.oldestUncommitted();
     return oldest != null
-        && context.nanos() - oldest.createdAtNanos() > stream.delivery().patienceNanos();
+        && context.nanos() - oldest.createdAtNanos() > stream.delivery().timeoutNanos();
   }
 
   boolean holdsLease() {
@@ -284,7 +289,7 @@ final class Leader implements Role {
 
   @Override
   public void receive(NodeId from, ReplicaMessage message) {
-    Recipient recipient = recipients.find(from);
+    FollowerProgress recipient = recipients.find(from);
     if (message instanceof LearnerReport report) {
       handover.reported(from, report);
     } else if (message instanceof VersionsWanted wanted) {
@@ -319,7 +324,7 @@ final class Leader implements Role {
         lagging.distrustIf(recipient.isLearner() && lacks, recipient);
       }
       case PresenceTold told -> {
-        recipient.echo().answered(told, context.nanos());
+        recipient.lossProbe().answered(told, context.nanos());
         handover.present(from, told);
         handover.goOn();
       }
@@ -351,7 +356,7 @@ final class Leader implements Role {
     }
   }
 
-  private void appended(Recipient recipient, Appended appended) {
+  private void appended(FollowerProgress recipient, Appended appended) {
     PendingWrite taken = pending.find(appended.sequence());
     recipient.took(taken != null && taken.write() instanceof Write.Put put && put.setsValue());
     recipient.acknowledged(appended.sequence(), context.nanos());
@@ -394,7 +399,7 @@ final class Leader implements Role {
   }
 
   @Override
-  public void aimAt(Aim aim) {
+  public void aimAt(TargetConfiguration aim) {
     if (open && !replica.isWedged()) {
       handover.aimAt(aim);
     }

@@ -15,8 +15,10 @@ import io.starling.antientropy.sync.SyncSettings;
 import io.starling.node.replication.CopyComparison.Finding.Different;
 import io.starling.node.replication.CopyComparison.Finding.Equal;
 import io.starling.node.replication.CopyComparison.Finding.NotCompared;
-import io.starling.node.replication.Recipient.State;
-import io.starling.node.replication.ReplicaMessage.Gather;
+import io.starling.node.replication.FollowerProgress.State;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -39,7 +41,7 @@ final class LeaderSync {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private final Supplier<Version> marker;
   private final TreeMap<NodeId, SourceSession> sessions = new TreeMap<>();
@@ -58,7 +60,7 @@ final class LeaderSync {
   LeaderSync(
       Replica replica,
       ReplicaContext context,
-      Recipients recipients,
+      ProgressTracker recipients,
       PendingWrites pending,
       Supplier<Version> marker) {
     this.replica = replica;
@@ -83,7 +85,7 @@ final class LeaderSync {
     if (!sessions.isEmpty()) {
       sessions.values().stream().toList().forEach(session -> session.tick(context.nanos()));
     }
-    for (Recipient recipient : recipients.all()) {
+    for (FollowerProgress recipient : recipients.all()) {
       if (recipient.isExcluded()
           && context.peers().isReachable(recipient.node(), context.nanos())) {
         recipient.include();
@@ -105,7 +107,7 @@ final class LeaderSync {
       return;
     }
     compareAtNanos = context.nanos() + compareInterval();
-    for (Recipient recipient : recipients.all()) {
+    for (FollowerProgress recipient : recipients.all()) {
       if (mayCompare(recipient)) {
         offer(recipient);
       }
@@ -113,14 +115,14 @@ final class LeaderSync {
   }
 
   /** Takes a permit if so. */
-  private boolean mayCompare(Recipient recipient) {
+  private boolean mayCompare(FollowerProgress recipient) {
     boolean idle = recipient.isInSync() && !sessions.containsKey(recipient.node());
     return idle && context.permits().tryAcquire(recipient.node());
   }
 
   /** Compares with every recipient now, and tells what came of it; how many there are. */
   int compare(CopyComparison.Listener listener) {
-    for (Recipient recipient : recipients.all()) {
+    for (FollowerProgress recipient : recipients.all()) {
       if (mayCompare(recipient)) {
         listeners.put(recipient.node(), listener);
         offer(recipient);
@@ -141,7 +143,7 @@ final class LeaderSync {
    * that is in sync: without writes nothing else makes it speak, and who is silent takes over
    * nothing.
    */
-  private void approach(Recipient recipient) {
+  private void approach(FollowerProgress recipient) {
     if (!recipient.knowsEpoch()
         || !context.peers().isReachable(recipient.node(), context.nanos())) {
       context.output().send(recipient.node(), new Gather(replica.configuration()));
@@ -155,19 +157,19 @@ final class LeaderSync {
   }
 
   /** A sign of life has come: no need to wait any longer. */
-  void answered(Recipient recipient) {
+  void answered(FollowerProgress recipient) {
     tryAgainNanos.remove(recipient.node());
   }
 
-  private void pause(Recipient recipient) {
+  private void pause(FollowerProgress recipient) {
     pause(recipient, context.settings().resendAfter());
   }
 
-  private void pause(Recipient recipient, Duration time) {
+  private void pause(FollowerProgress recipient, Duration time) {
     tryAgainNanos.put(recipient.node(), context.nanos() + time.toNanos());
   }
 
-  private void start(Recipient recipient) {
+  private void start(FollowerProgress recipient) {
     if (recipient.isLearner()) {
       boolean small = isSmall();
       if (small || shipping.add(recipient.node())) {
@@ -183,7 +185,7 @@ final class LeaderSync {
     return context.loadTurns().isSmall(replica.ownCopy().usedBytes());
   }
 
-  private void offer(Recipient recipient) {
+  private void offer(FollowerProgress recipient) {
     SyncSettings settings = context.settings().sync();
     if (recipient.isLearner()) {
       settings = settings.withFramesUpTo(context.moveBudget().frameBytesMax());
@@ -201,7 +203,7 @@ final class LeaderSync {
     session.start(context.nanos());
   }
 
-  void receive(Recipient recipient, SyncMessage message) {
+  void receive(FollowerProgress recipient, SyncMessage message) {
     SourceSession session = sessions.get(recipient.node());
     if (session == null || !(message instanceof SyncMessage.ToSource toSource)) {
       return;
@@ -220,7 +222,8 @@ final class LeaderSync {
   }
 
   /** What was held back comes to nothing if another session has begun meanwhile. */
-  private void goOn(Recipient recipient, SourceSession session, SyncMessage.ToSource message) {
+  private void goOn(
+      FollowerProgress recipient, SourceSession session, SyncMessage.ToSource message) {
     if (sessions.get(recipient.node()) == session) {
       replica.repair().watch(() -> session.received(message, context.nanos()));
       if (session.hasShipped()) {
@@ -230,7 +233,7 @@ final class LeaderSync {
   }
 
   /** A recipient has missed something: it must be made equal again. */
-  void fallBehind(Recipient recipient) {
+  void fallBehind(FollowerProgress recipient) {
     boolean full = recipient.shortage() != null;
     recipient.become(State.BEHIND);
     cancel(recipient.node(), "it did not take what was written meanwhile");
@@ -243,7 +246,7 @@ final class LeaderSync {
    * A learner is one no more. If it is wanted again it begins anew, and nobody would end the old
    * session and give its permit back.
    */
-  void letGo(Recipient learner) {
+  void letGo(FollowerProgress learner) {
     cancel(learner.node(), "it is wanted no more");
     shipments.remove(learner.node());
   }
@@ -266,7 +269,7 @@ final class LeaderSync {
   }
 
   /** How far a learner has come. */
-  MoveProgress.Newcomer progress(Recipient learner) {
+  MoveProgress.Newcomer progress(FollowerProgress learner) {
     SourceSession session = sessions.get(learner.node());
     SyncProgress now = session == null ? SyncProgress.NONE : session.progress();
     Shipment shipment = shipment(learner.node());
@@ -286,7 +289,7 @@ final class LeaderSync {
     FollowerSync.finishPurge(replica);
   }
 
-  private void finished(Recipient recipient, SyncOutcome outcome) {
+  private void finished(FollowerProgress recipient, SyncOutcome outcome) {
     SourceSession session = sessions.remove(recipient.node());
     if (session != null) {
       shipment(recipient.node()).received(session.progress().bytesReceived());
@@ -338,7 +341,7 @@ final class LeaderSync {
   }
 
   /** All that is part of the marker is held by the recipient, durably: as good as acknowledged. */
-  private void inSync(Recipient recipient, Version through) {
+  private void inSync(FollowerProgress recipient, Version through) {
     boolean caughtUp = !recipient.isInSync();
     recipient.become(State.IN_SYNC);
     if (through.epoch() == replica.configuration().epoch()) {
@@ -358,9 +361,9 @@ final class LeaderSync {
   }
 
   private final class Output implements SyncOutput {
-    private final Recipient recipient;
+    private final FollowerProgress recipient;
 
-    Output(Recipient recipient) {
+    Output(FollowerProgress recipient) {
       this.recipient = recipient;
     }
 

@@ -1,10 +1,10 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.ReplicaMessage.LearnerReport;
-import io.starling.node.replication.ReplicaMessage.LearnerReport.State;
-import io.starling.node.replication.ReplicaMessage.Release;
-import io.starling.node.replication.ReplicaMessage.Stage;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
+import io.starling.node.replication.protocol.ReplicaMessage.Release;
+import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.storage.id.NodeId;
 
 /**
@@ -85,7 +85,7 @@ final class LearnerCopy {
       long epoch = configuration.epoch();
       LearnerReport report = new LearnerReport(replica.segment(), epoch, term, state());
       context.output().send(primary, report);
-      if (silentNanos() > patienceNanos() / 2) {
+      if (silentNanos() > timeoutNanos() / 2) {
         // Of a primary that is gone the other members know more.
         configuration.othersThan(primary).forEach(member -> context.output().send(member, report));
       }
@@ -114,17 +114,17 @@ final class LearnerCopy {
     if (context.nanos() - reportAtNanos >= 0) {
       report();
     }
-    if (!isStaged() && silentNanos() > patienceNanos()) {
+    if (!isStaged() && silentNanos() > timeoutNanos()) {
       replica.dropLearnerCopy();
     }
   }
 
   private long reportInterval() {
-    return patienceNanos() / 8;
+    return timeoutNanos() / 8;
   }
 
-  private long patienceNanos() {
-    return context.settings().learnerPatience().toNanos();
+  private long timeoutNanos() {
+    return context.settings().learnerTimeout().toNanos();
   }
 
   private long silentNanos() {

@@ -1,7 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.node.command.Command;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
@@ -41,7 +41,7 @@ final class Ramp {
     FAILED
   }
 
-  private final Confirmations confirmations;
+  private final FollowerReadValidator confirmations;
   private final long stepNanos;
   private ReadShare share;
   private int step;
@@ -58,7 +58,7 @@ final class Ramp {
    * @param confirmations what this primary is asked about reads
    * @param lengthNanos of all steps
    */
-  Ramp(NodeId newcomer, Confirmations confirmations, long lengthNanos, long nowNanos) {
+  Ramp(NodeId newcomer, FollowerReadValidator confirmations, long lengthNanos, long nowNanos) {
     this.confirmations = confirmations;
     this.stepNanos = lengthNanos / PERCENTS.size();
     this.share = new ReadShare(newcomer, PERCENTS.get(0));
@@ -85,7 +85,7 @@ final class Ramp {
 
   /** Whether the newcomer is to answer this request; counts it. */
   boolean sendsOn(SegmentRequest request) {
-    if (request.levels().detour() == Detour.OVER) {
+    if (request.levels().followerRead() == FollowerRead.OVER) {
       returned++;
       return false;
     }

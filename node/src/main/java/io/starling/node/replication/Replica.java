@@ -5,16 +5,26 @@ import io.starling.antientropy.sync.SyncMessage;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.agreement.ConfigurationChain;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.lease.HeldLease;
 import io.starling.node.load.DemandMeter;
-import io.starling.node.replication.Evaluation.NotServed;
-import io.starling.node.replication.Evaluation.Reason;
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.ConfigurationWanted;
-import io.starling.node.replication.ReplicaMessage.Departing;
-import io.starling.node.replication.ReplicaMessage.DepartureNoted;
-import io.starling.node.replication.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Evaluation.NotServed;
+import io.starling.node.replication.protocol.Evaluation.Reason;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.PreparedLoad;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Departing;
+import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
+import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.throttle.Heat;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -145,9 +155,12 @@ public final class Replica {
     chain.learn(decided);
   }
 
-  /** Lends the segment to a node that asks for it in an epoch, if it may: see {@link Lending}. */
+  /**
+   * Lends the segment to a node that asks for it in an epoch, if it may: see {@link
+   * LeaseGrantPolicy}.
+   */
   public boolean lend(NodeId asker, long epoch) {
-    return Lending.lend(this, context, asker, epoch);
+    return LeaseGrantPolicy.lend(this, context, asker, epoch);
   }
 
   /** A member has lent this node the segment; its answer may come after a hand-over. */
@@ -180,7 +193,7 @@ public final class Replica {
     if (role instanceof Leader leader) {
       return leader.submit(request, reply);
     }
-    boolean opening = role instanceof Opening;
+    boolean opening = role instanceof EpochRecovery;
     return new NotServed(
         opening ? Reason.OPENING : Reason.NOT_PRIMARY, opening ? null : configuration().primary());
   }
@@ -205,7 +218,7 @@ public final class Replica {
    * Where this segment should be; a primary that serves in the epoch for which it was said works
    * towards it, others do nothing.
    */
-  public void aimAt(Aim aim) {
+  public void aimAt(TargetConfiguration aim) {
     if (aim.epoch() == configuration().epoch()) {
       role.aimAt(aim);
     }

@@ -3,7 +3,14 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.lease.GrantedLeases;
 import io.starling.node.load.HotKeys;
-import io.starling.node.room.LoopRoom;
+import io.starling.node.quota.LoopQuota;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReplicaOutput;
+import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.node.replication.throttle.HandoverTurns;
+import io.starling.node.replication.throttle.LoadTurns;
+import io.starling.node.replication.throttle.MoveBudget;
+import io.starling.node.replication.throttle.SyncPermits;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +43,7 @@ public final class ReplicaContext {
   private final GrantedLeases granted;
   private final PeerLiveness peers;
   private final PeerStalls stalls;
-  private final LoopRoom room;
+  private final LoopQuota room;
   private final AcceptedLosses losses = new AcceptedLosses();
   private final HotKeys hotKeys = new HotKeys();
   private final ReplicationBacklog backlog = new ReplicationBacklog();
@@ -60,7 +67,7 @@ public final class ReplicaContext {
       ReplicaSettings settings,
       ReplicaOutput output,
       RandomGenerator random,
-      LoopRoom room,
+      LoopQuota room,
       GrantedLeases granted,
       Now start) {
     this.self = self;
@@ -167,7 +174,7 @@ public final class ReplicaContext {
     return admitted.contains(segment);
   }
 
-  LoopRoom room() {
+  LoopQuota room() {
     return room;
   }
 

@@ -3,6 +3,9 @@ package io.starling.node.replication;
 import io.starling.gossip.agreement.AgreementMessage.Propose;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.lease.HeldLease;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a replica is during one epoch. A role is made when the epoch is adopted and ends with it.
  */
-sealed interface Role permits Follower, Opening, Leader {
+sealed interface Role permits Follower, EpochRecovery, Leader {
   /** Takes a message of this epoch. */
   void receive(NodeId from, ReplicaMessage message);
 
@@ -43,7 +46,7 @@ sealed interface Role permits Follower, Opening, Leader {
   default void disconnected(NodeId peer) {}
 
   /** Where this segment should be; only a serving primary works towards it. */
-  default void aimAt(Aim aim) {}
+  default void aimAt(TargetConfiguration aim) {}
 
   /** How far the segment has come on its way elsewhere, as its primary; null if it stays. */
   default @Nullable MoveProgress progress() {

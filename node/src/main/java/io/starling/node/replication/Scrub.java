@@ -5,6 +5,7 @@ import io.starling.antientropy.scrub.ScrubFinding;
 import io.starling.antientropy.scrub.ScrubFinding.DamagedLeaf;
 import io.starling.antientropy.scrub.ScrubFinding.DamagedValue;
 import io.starling.antientropy.scrub.Scrubber;
+import io.starling.node.replication.protocol.AuditSettings;
 import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

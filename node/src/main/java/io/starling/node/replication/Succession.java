@@ -4,7 +4,8 @@ import io.starling.gossip.agreement.Accepted;
 import io.starling.gossip.agreement.AgreementMessage.Decided;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.lease.HeldLease;
-import io.starling.node.replication.ReplicaMessage.NowOpen;
+import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.TreeSet;
@@ -85,7 +86,7 @@ final class Succession {
             && !replica.ownCopy().needsStoring();
     return replica.chain().isHandedOver() && isWhole
         ? succeed(known)
-        : new Opening(replica, context);
+        : new EpochRecovery(replica, context);
   }
 
   /** The members hear of the epoch before they are asked for leases in it, or sent its writes. */
@@ -101,7 +102,7 @@ final class Succession {
   /** The role after something went wrong with the copy. */
   Role beginAgain() {
     UndoneFlush.rollBack(replica);
-    return leads() ? new Opening(replica, context) : new Follower(replica, context, false);
+    return leads() ? new EpochRecovery(replica, context) : new Follower(replica, context, false);
   }
 
   /** Tells those where requests wait for the segment: the members, and the primary before. */

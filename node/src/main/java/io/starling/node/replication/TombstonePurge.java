@@ -1,7 +1,8 @@
 package io.starling.node.replication;
 
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.node.replication.ReplicaMessage.Barrier;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
 import io.starling.storage.entry.Version;
 
 /**
@@ -30,7 +31,7 @@ final class TombstonePurge {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private final WriteStream stream;
   private final Handover handover;
@@ -43,7 +44,7 @@ final class TombstonePurge {
   TombstonePurge(
       Replica replica,
       ReplicaContext context,
-      Recipients recipients,
+      ProgressTracker recipients,
       PendingWrites pending,
       WriteStream stream,
       Handover handover) {
@@ -62,7 +63,7 @@ final class TombstonePurge {
     mayPurgeOlderEpochs = true;
     var absent = recipients.all().stream().filter(each -> !isReachable(each)).toList();
     if (absent.size() <= recipients.spareMembers()) {
-      absent.forEach(Recipient::exclude);
+      absent.forEach(FollowerProgress::exclude);
     }
   }
 
@@ -103,7 +104,7 @@ final class TombstonePurge {
 
   /** Whether a copy that must answer the barrier is not in sync. */
   private boolean isBlocked(boolean maySkipMembers) {
-    for (Recipient each : recipients.all()) {
+    for (FollowerProgress each : recipients.all()) {
       boolean skipped = each.isLearner() ? !each.isTracked() : maySkipMembers && each.isExcluded();
       if (!skipped && !each.isInSync()) {
         return true;
@@ -115,8 +116,8 @@ final class TombstonePurge {
   /** A new epoch would abort a synchronisation, and discard the copy of a newcomer. */
   private boolean isTimeToRenew() {
     boolean someAbsent = false;
-    for (Recipient each : recipients.all()) {
-      if (each.state() == Recipient.State.SYNCING) {
+    for (FollowerProgress each : recipients.all()) {
+      if (each.state() == FollowerProgress.State.SYNCING) {
         return false;
       }
       someAbsent |= !each.isLearner() && !each.isExcluded() && !isReachable(each);
@@ -148,7 +149,7 @@ final class TombstonePurge {
     }
     Barrier barrier =
         new Barrier(replica.segment(), replica.configuration().epoch(), barrierSequence);
-    for (Recipient each : recipients.all()) {
+    for (FollowerProgress each : recipients.all()) {
       if (each.isInSync()) {
         context.output().send(each.node(), barrier);
       }
@@ -156,7 +157,7 @@ final class TombstonePurge {
   }
 
   private boolean allReachedBarrier() {
-    for (Recipient each : recipients.all()) {
+    for (FollowerProgress each : recipients.all()) {
       if (each.isInSync() && each.barrierReached() < barrierSequence) {
         return false;
       }
@@ -177,7 +178,7 @@ final class TombstonePurge {
     return context.settings().barrierInterval().toNanos() / (urgent ? CROWDED_SPEEDUP : 1);
   }
 
-  private boolean isReachable(Recipient recipient) {
+  private boolean isReachable(FollowerProgress recipient) {
     return context.peers().isReachable(recipient.node(), context.nanos());
   }
 }

@@ -6,7 +6,7 @@ public final class TotalLoss {
 
   /** Whether this replica is the primary and keeps the segment closed because no copy is left. */
   public static boolean isPending(Replica replica) {
-    return replica.role() instanceof Opening opening && opening.awaitsAcceptance();
+    return replica.role() instanceof EpochRecovery opening && opening.awaitsAcceptance();
   }
 
   /**
@@ -16,6 +16,6 @@ public final class TotalLoss {
    * @return false if no loss is pending
    */
   public static boolean accept(Replica replica) {
-    return replica.role() instanceof Opening opening && opening.acceptTotalLoss();
+    return replica.role() instanceof EpochRecovery opening && opening.acceptTotalLoss();
   }
 }

@@ -1,8 +1,8 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.PresenceWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -22,12 +22,12 @@ final class WriteDelivery {
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private boolean throttling;
 
   WriteDelivery(
-      Replica replica, ReplicaContext context, Recipients recipients, PendingWrites pending) {
+      Replica replica, ReplicaContext context, ProgressTracker recipients, PendingWrites pending) {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();
@@ -37,7 +37,7 @@ final class WriteDelivery {
 
   void send(PendingWrite write) {
     Append append = append(write);
-    for (Recipient recipient : recipients.all()) {
+    for (FollowerProgress recipient : recipients.all()) {
       if (recipient.takesWrites()) {
         replica.demand().sent(write.bytes());
         context.output().send(recipient.node(), append);
@@ -74,12 +74,13 @@ final class WriteDelivery {
       return;
     }
     boolean overdue = isOverdue(write);
-    for (Recipient recipient : lacking(write)) {
-      Echo echo = recipient.echo();
-      if (!echo.hasPassed(sentAt)) {
-        echo.ask(context.random(), context.nanos(), resendAfterNanos())
+    for (FollowerProgress recipient : lacking(write)) {
+      LossProbe lossProbe = recipient.lossProbe();
+      if (!lossProbe.hasPassed(sentAt)) {
+        lossProbe
+            .ask(context.random(), context.nanos(), resendAfterNanos())
             .ifPresent(number -> context.output().send(recipient.node(), question(number)));
-      } else if (overdue && context.nanos() - echo.answeredAtNanos() >= resendAfterNanos()) {
+      } else if (overdue && context.nanos() - lossProbe.answeredAtNanos() >= resendAfterNanos()) {
         // If it had come, it would be synced and answered by now.
         write.sentAgain(context.nanos());
         context.output().send(recipient.node(), append(write));
@@ -97,10 +98,10 @@ final class WriteDelivery {
   }
 
   /** Those who need a write, and have neither answered it nor are seen to work towards it. */
-  private List<Recipient> lacking(PendingWrite write) {
+  private List<FollowerProgress> lacking(PendingWrite write) {
     long silentSince = context.nanos() - resendAfterNanos();
-    List<Recipient> lacking = new ArrayList<>();
-    for (Recipient recipient : recipients.all()) {
+    List<FollowerProgress> lacking = new ArrayList<>();
+    for (FollowerProgress recipient : recipients.all()) {
       boolean needed = write.isCommitted() ? recipient.isTracked() : recipient.takesWrites();
       if (needed
           && !write.isHeldBy(recipient.slot())
@@ -119,7 +120,7 @@ final class WriteDelivery {
    * How long a write may go unacknowledged: two leases, plus the transfer time of everything that
    * this loop has sent.
    */
-  long patienceNanos() {
+  long timeoutNanos() {
     return twoLeasesNanos() + Math.max(backlogNanos(), congestionNanos());
   }
 
@@ -154,11 +155,11 @@ final class WriteDelivery {
   }
 
   private boolean allAreWorking() {
-    return recipients.all().stream().filter(Recipient::isTracked).allMatch(this::isWorking);
+    return recipients.all().stream().filter(FollowerProgress::isTracked).allMatch(this::isWorking);
   }
 
   /** Only a replica that is alive and has room catches up when it is given time. */
-  private boolean isWorking(Recipient recipient) {
+  private boolean isWorking(FollowerProgress recipient) {
     return recipient.shortage() == null
         && !context.peers().isSilent(recipient.node(), context.nanos());
   }
@@ -183,7 +184,7 @@ final class WriteDelivery {
    * Whether a recipient has not taken what is long committed. If many writes are pending there is
    * less time, but only for whom they are kept: others have some on their way at any moment.
    */
-  boolean isOwedTooLong(Recipient recipient) {
+  boolean isOwedTooLong(FollowerProgress recipient) {
     int max = context.settings().pendingWritesMax();
     boolean crowds =
         pending.size() >= max / 2 && pending.isHeldUpBy(recipient.slot(), Math.max(1, max / 4));
@@ -191,6 +192,6 @@ final class WriteDelivery {
         || pending.isOwed(
             recipient.slot(),
             recipient.followsSinceNanos(),
-            context.nanos() - (isWorking(recipient) ? patienceNanos() : twoLeasesNanos()));
+            context.nanos() - (isWorking(recipient) ? timeoutNanos() : twoLeasesNanos()));
   }
 }

@@ -1,7 +1,7 @@
 package io.starling.node.replication;
 
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.WriteGroup.Writer;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.BatchTooLargeException;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.WriteGroup.Writer;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.storage.entry.EntryHeader;
@@ -37,7 +37,7 @@ final class WriteStream {
   private final Replica replica;
   private final ReplicaContext context;
   private final long epoch;
-  private final Recipients recipients;
+  private final ProgressTracker recipients;
   private final PendingWrites pending;
   private final WriteQueue queue;
   private final WriteDelivery delivery;
@@ -46,7 +46,7 @@ final class WriteStream {
   private boolean lingering;
 
   WriteStream(
-      Replica replica, ReplicaContext context, Recipients recipients, PendingWrites pending) {
+      Replica replica, ReplicaContext context, ProgressTracker recipients, PendingWrites pending) {
     this.replica = replica;
     this.context = context;
     this.epoch = replica.configuration().epoch();
@@ -292,7 +292,7 @@ final class WriteStream {
         .output()
         .whenAcknowledgeable(
             sent.logPosition(),
-            () -> held(sequence, Recipients.SELF_SLOT, !replica.marks().suspect()));
+            () -> held(sequence, ProgressTracker.SELF_SLOT, !replica.marks().suspect()));
   }
 
   /**

@@ -2,7 +2,7 @@ package io.starling.node.resp;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

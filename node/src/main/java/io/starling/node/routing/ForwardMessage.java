@@ -1,6 +1,6 @@
 package io.starling.node.routing;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 

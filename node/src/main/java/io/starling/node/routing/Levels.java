@@ -5,19 +5,20 @@ package io.starling.node.routing;
  *
  * @param write copies that must hold a write before it is acknowledged
  * @param read which copy may answer
- * @param detour how a read of level {@code primary} has fared so far; clients say nothing of it
+ * @param followerRead how a read of level {@code primary} has fared so far; clients say nothing of
+ *     it
  */
-public record Levels(WriteLevel write, ReadLevel read, Detour detour) {
+public record Levels(WriteLevel write, ReadLevel read, FollowerRead followerRead) {
   /** Linearizable, surviving the loss of a minority. */
   public static final Levels DEFAULT = new Levels(WriteLevel.QUORUM, ReadLevel.PRIMARY);
 
   /** As a client asks. */
   public Levels(WriteLevel write, ReadLevel read) {
-    this(write, read, Detour.POSSIBLE);
+    this(write, read, FollowerRead.POSSIBLE);
   }
 
   /** The same, with another word on the detour. */
-  public Levels with(Detour changed) {
+  public Levels with(FollowerRead changed) {
     return new Levels(write, read, changed);
   }
 
@@ -43,7 +44,7 @@ public record Levels(WriteLevel write, ReadLevel read, Detour detour) {
    * Whether a linearizable read goes to another node than the primary, which answers it from its
    * own copy on the primary's word (ARCHITECTURE.md 3.5).
    */
-  public enum Detour {
+  public enum FollowerRead {
     /** The primary may send it on to another node. */
     POSSIBLE,
     /** It is sent to the node that gets it: to be answered from the copy there, or refused. */

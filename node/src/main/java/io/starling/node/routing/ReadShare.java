@@ -2,7 +2,7 @@ package io.starling.node.routing;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
@@ -32,7 +32,7 @@ public record ReadShare(NodeId node, int percent) {
    */
   public boolean covers(Command command, List<byte[]> arguments, Levels levels) {
     return levels.read() == ReadLevel.PRIMARY
-        && levels.detour() == Detour.POSSIBLE
+        && levels.followerRead() == FollowerRead.POSSIBLE
         && command.is(CommandFlag.READONLY)
         && !command.keys().isEmpty()
         && arguments.size() > command.keys().first()

@@ -3,9 +3,9 @@ package io.starling.node.routing;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandTable;
-import io.starling.node.command.Reply;
 import io.starling.node.command.SegmentView;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.Levels.FollowerRead;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +41,8 @@ public record SegmentRequest(
   }
 
   /** The same request, further on its way to an answer. */
-  public SegmentRequest with(Detour detour) {
-    return new SegmentRequest(segment, arguments, levels.with(detour), connection, command);
+  public SegmentRequest with(FollowerRead followerRead) {
+    return new SegmentRequest(segment, arguments, levels.with(followerRead), connection, command);
   }
 
   /** Evaluates it on a copy of its segment; never throws because of what a client sent. */

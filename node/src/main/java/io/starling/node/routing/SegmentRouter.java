@@ -1,6 +1,6 @@
 package io.starling.node.routing;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 
 /** Takes a request to where its segment is served. */
 public interface SegmentRouter {

@@ -3,7 +3,7 @@ package io.starling.node.settings;
 import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
-import io.starling.node.foresight.ForesightSettings;
+import io.starling.node.control.forecast.ForecasterSettings;
 import java.time.Duration;
 import java.util.OptionalDouble;
 
@@ -77,7 +77,7 @@ public record BalanceSettings(
   }
 
   /** How this node looks ahead. */
-  public ForesightSettings foresight() {
-    return new ForesightSettings(foresee, forecastInterval);
+  public ForecasterSettings forecaster() {
+    return new ForecasterSettings(foresee, forecastInterval);
   }
 }

@@ -14,18 +14,18 @@ import io.starling.node.lease.LeaseMessage.SegmentEpoch;
 import io.starling.node.lease.LeaseRequests;
 import io.starling.node.load.HotKeys;
 import io.starling.node.load.RoundTrips;
-import io.starling.node.replication.Aim;
+import io.starling.node.quota.LoopQuota;
 import io.starling.node.replication.CopyComparison;
-import io.starling.node.replication.Evaluation;
-import io.starling.node.replication.Now;
-import io.starling.node.replication.ReadReceiver;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaContext;
-import io.starling.node.replication.ReplicaEvent;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.ReplicaSettings;
-import io.starling.node.replication.SegmentRecord;
-import io.starling.node.room.LoopRoom;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
@@ -78,7 +78,7 @@ public final class Shard {
       ReplicaSettings settings,
       ShardOutput output,
       RandomGenerator random,
-      LoopRoom room,
+      LoopQuota room,
       Now now) {
     this.place = place;
     this.output = output;
@@ -291,7 +291,7 @@ public final class Shard {
   }
 
   /** Where segments should be; their serving primaries work towards it. */
-  public void aimAt(SortedMap<Integer, Aim> aims, Now now) {
+  public void aimAt(SortedMap<Integer, TargetConfiguration> aims, Now now) {
     context.step(now);
     aims.forEach(
         (segment, aim) -> {

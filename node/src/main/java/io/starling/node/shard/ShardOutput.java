@@ -1,7 +1,7 @@
 package io.starling.node.shard;
 
 import io.starling.node.lease.LeaseMessage;
-import io.starling.node.replication.ReplicaOutput;
+import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.id.NodeId;
 
 /** What a shard does to the world. */

@@ -1,6 +1,6 @@
 package io.starling.node.wire;
 
-import io.starling.node.replication.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;

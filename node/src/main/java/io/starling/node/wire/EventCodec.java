@@ -3,10 +3,10 @@ package io.starling.node.wire;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
-import io.starling.node.events.EventBook;
 import io.starling.node.events.EventMessage;
 import io.starling.node.events.EventMessage.EventsKnown;
 import io.starling.node.events.EventMessage.EventsTold;
+import io.starling.node.events.EventRegistry;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public final class EventCodec {
     return switch (proto.getBodyCase()) {
       case KNOWN -> new EventsKnown(proto.getKnown() & DIGEST_MAX);
       case TOLD -> {
-        if (proto.getTold().getEventsCount() > EventBook.EVENTS_MAX) {
+        if (proto.getTold().getEventsCount() > EventRegistry.EVENTS_MAX) {
           throw new IllegalArgumentException(proto.getTold().getEventsCount() + " events");
         }
         yield new EventsTold(

@@ -3,8 +3,8 @@ package io.starling.node.wire;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.AnswerPart;
@@ -12,7 +12,7 @@ import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
 import io.starling.node.routing.Levels;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
 import java.nio.ByteBuffer;
@@ -48,7 +48,7 @@ public final class ForwardCodec {
             .setSegment(request.segment())
             .setWriteLevel(LevelCodec.toProto(request.levels().write()))
             .setReadLevel(LevelCodec.toProto(request.levels().read()))
-            .setDetour(toProto(request.levels().detour()))
+            .setDetour(toProto(request.levels().followerRead()))
             .setConnection(request.connection())
             .setResumes(forward.resumes());
     for (byte[] argument : request.arguments()) {
@@ -118,8 +118,8 @@ public final class ForwardCodec {
         WriteCodec.segment(proto.getSegment()), arguments, levels(proto), proto.getConnection());
   }
 
-  private static DetourProto toProto(Detour detour) {
-    return switch (detour) {
+  private static DetourProto toProto(FollowerRead followerRead) {
+    return switch (followerRead) {
       case POSSIBLE -> DetourProto.DETOUR_POSSIBLE;
       case TAKEN -> DetourProto.DETOUR_TAKEN;
       case OVER -> DetourProto.DETOUR_OVER;
@@ -127,17 +127,17 @@ public final class ForwardCodec {
   }
 
   private static Levels levels(ForwardProto proto) {
-    Detour detour =
+    FollowerRead followerRead =
         switch (proto.getDetour()) {
-          case DETOUR_POSSIBLE -> Detour.POSSIBLE;
-          case DETOUR_TAKEN -> Detour.TAKEN;
-          case DETOUR_OVER -> Detour.OVER;
+          case DETOUR_POSSIBLE -> FollowerRead.POSSIBLE;
+          case DETOUR_TAKEN -> FollowerRead.TAKEN;
+          case DETOUR_OVER -> FollowerRead.OVER;
           case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown detour");
         };
     return new Levels(
         LevelCodec.fromProto(proto.getWriteLevel()),
         LevelCodec.fromProto(proto.getReadLevel()),
-        detour);
+        followerRead);
   }
 
   private static Reply fromProto(ReplyProto proto) {

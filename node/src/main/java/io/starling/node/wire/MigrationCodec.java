@@ -1,16 +1,16 @@
 package io.starling.node.wire;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.starling.node.migration.DeclineReason;
-import io.starling.node.migration.MigrationMessage;
-import io.starling.node.migration.MigrationMessage.Declined;
-import io.starling.node.migration.MigrationMessage.Ended;
-import io.starling.node.migration.MigrationMessage.Granted;
-import io.starling.node.migration.MigrationMessage.Moved;
-import io.starling.node.migration.MigrationMessage.Offer;
-import io.starling.node.migration.MigrationMessage.ShedWanted;
-import io.starling.node.migration.MigrationMessage.TakeBack;
-import io.starling.node.migration.MoveKind;
+import io.starling.node.control.migration.DeclineReason;
+import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage.Declined;
+import io.starling.node.control.migration.MigrationMessage.Ended;
+import io.starling.node.control.migration.MigrationMessage.Granted;
+import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.Offer;
+import io.starling.node.control.migration.MigrationMessage.ShedWanted;
+import io.starling.node.control.migration.MigrationMessage.TakeBack;
+import io.starling.node.control.migration.MoveKind;
 import io.starling.storage.id.NodeId;
 
 /** What nodes say to each other about moves. */

@@ -1,9 +1,9 @@
 package io.starling.node.wire;
 
-import io.starling.node.replication.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.ReplicaMessage.VersionsTold.Word;
-import io.starling.node.replication.ReplicaMessage.VersionsWanted;
-import io.starling.node.replication.ReplicaMessage.VersionsWanted.Question;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import java.util.List;
 
 /** What the holder of a copy asks its primary before it answers reads, and the primary's word. */

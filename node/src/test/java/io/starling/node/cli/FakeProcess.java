@@ -6,20 +6,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A process that ends when it is told to. */
-final class FakeProcess extends Process {
+public final class FakeProcess extends Process {
   private final long pid;
   private final CompletableFuture<Process> end = new CompletableFuture<>();
   private boolean askedToStop;
 
-  FakeProcess(long pid) {
+  public FakeProcess(long pid) {
     this.pid = pid;
   }
 
-  void end() {
+  public void end() {
     end.complete(this);
   }
 
-  boolean askedToStop() {
+  public boolean askedToStop() {
     return askedToStop;
   }
 

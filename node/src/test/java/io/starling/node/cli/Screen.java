@@ -5,12 +5,12 @@ import java.io.StringWriter;
 import picocli.CommandLine;
 
 /** Runs commands and keeps what they print. */
-final class Screen {
-  final StringWriter out = new StringWriter();
-  final StringWriter err = new StringWriter();
+public final class Screen {
+  public final StringWriter out = new StringWriter();
+  public final StringWriter err = new StringWriter();
 
   /** Runs a command as the binary would, and returns its exit code. */
-  int run(Object command, String... arguments) {
+  public int run(Object command, String... arguments) {
     PlainFailures failures = new PlainFailures();
     return new CommandLine(command)
         .setCaseInsensitiveEnumValuesAllowed(true)

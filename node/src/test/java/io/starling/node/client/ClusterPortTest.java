@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.client.cluster.SegmentPlacement;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.settings.ClusterPortSettings;
@@ -104,9 +104,9 @@ class ClusterPortTest {
   void answersAfterAskingFromTheCopyHere() throws IOException {
     try (RawClient client = port.connect(PortMode.CLUSTER)) {
       client.exchange("ASKING\r\nGET foo\r\n", "+OK\r\n$-1\r\n");
-      assertEquals(Detour.TAKEN, port.node.requests.getLast().levels().detour());
+      assertEquals(FollowerRead.TAKEN, port.node.requests.getLast().levels().followerRead());
       client.exchange("ASKING\r\nSET foo 1\r\n", "+OK\r\n+OK\r\n");
-      assertEquals(Detour.POSSIBLE, port.node.requests.getLast().levels().detour());
+      assertEquals(FollowerRead.POSSIBLE, port.node.requests.getLast().levels().followerRead());
       client.exchange("GET foo\r\n", "-MOVED 12182 127.0.0.1:7002\r\n");
     }
   }

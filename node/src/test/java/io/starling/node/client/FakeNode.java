@@ -7,7 +7,7 @@ import io.starling.node.client.cluster.SegmentPlacement;
 import io.starling.node.client.server.ServerFacts;
 import io.starling.node.command.CommandTable;
 import io.starling.node.command.FakeSegment;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.client.reply.ReplyStream;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.settings.ClientLimits;
 import java.io.IOException;
 import java.net.InetAddress;

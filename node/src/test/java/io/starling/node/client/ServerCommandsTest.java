@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.client.cluster.SegmentPlacement;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LoopMetrics;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.argument.Ascii;
+import io.starling.node.command.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

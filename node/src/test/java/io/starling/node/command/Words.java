@@ -1,5 +1,6 @@
 package io.starling.node.command;
 
+import io.starling.node.command.reply.Reply;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

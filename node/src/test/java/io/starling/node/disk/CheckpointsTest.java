@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.loop.StoreThread;
+import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.journal.Checkpoint;
 import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.MappedJournal;
-import io.starling.storage.segment.StoreCatalogue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.node.replication.PreparedLoad;
+import io.starling.node.replication.protocol.PreparedLoad;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;

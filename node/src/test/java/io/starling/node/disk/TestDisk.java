@@ -1,7 +1,7 @@
 package io.starling.node.disk;
 
-import io.starling.node.disk.DataDisk.DiskSurroundings;
-import io.starling.node.room.NodeRoom;
+import io.starling.node.disk.DataDisk.DiskContext;
+import io.starling.node.quota.NodeQuota;
 import io.starling.storage.id.NodeId;
 
 /** Data directories for tests, whose failures end the test. */
@@ -9,14 +9,14 @@ public final class TestDisk {
   private TestDisk() {}
 
   public static DataDisk open(DiskSettings settings, NodeId node) {
-    DiskSurroundings surroundings =
-        new DiskSurroundings(
+    DiskContext context =
+        new DiskContext(
             (segment, key) -> {},
             () -> {},
             failure -> {
               throw failure;
             },
-            NodeRoom.unlimited(1));
-    return DataDisk.open(settings, node, surroundings);
+            NodeQuota.unlimited(1));
+    return DataDisk.open(settings, node, context);
   }
 }

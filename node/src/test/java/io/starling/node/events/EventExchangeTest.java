@@ -19,14 +19,14 @@ class EventExchangeTest {
   private static final List<NodeId> NODES =
       IntStream.range(0, 5).mapToObj(i -> new NodeId(0, i)).toList();
 
-  private final TreeMap<NodeId, EventBook> books = new TreeMap<>();
+  private final TreeMap<NodeId, EventRegistry> books = new TreeMap<>();
   private final TreeMap<NodeId, EventExchange> exchanges = new TreeMap<>();
   private final ArrayDeque<Runnable> onTheWay = new ArrayDeque<>();
   private int sent;
 
   EventExchangeTest() {
     for (NodeId node : NODES) {
-      EventBook book = new EventBook();
+      EventRegistry book = new EventRegistry();
       books.put(node, book);
       exchanges.put(
           node,
@@ -87,12 +87,12 @@ class EventExchangeTest {
 
   @Test
   void fullBooksAgreeWhatToKeep() {
-    for (int hour = 0; hour < 2 * EventBook.EVENTS_MAX; hour++) {
+    for (int hour = 0; hour < 2 * EventRegistry.EVENTS_MAX; hour++) {
       books.get(NODES.get(hour % 2)).merge(List.of(sale(hour, 0, 9, NOW)), NOW);
     }
     rounds(4);
     List<PlannedEvent> kept = books.get(NODES.get(0)).all();
-    assertEquals(EventBook.EVENTS_MAX, kept.size());
+    assertEquals(EventRegistry.EVENTS_MAX, kept.size());
     books.values().forEach(book -> assertEquals(kept, book.all()));
   }
 
@@ -108,7 +108,7 @@ class EventExchangeTest {
     assertTrue(books.get(NODES.get(2)).noteSeen("sale", new SeenEffect(2, NOW)));
     rounds(4);
     long year = 365 * 24 * HOUR;
-    for (EventBook book : books.values()) {
+    for (EventRegistry book : books.values()) {
       KnownEvent next = new KnownEvent("sale", NOW + year, NOW + year + HOUR, KnownEvent.UNKNOWN);
       book.merge(List.of(new PlannedEvent(next, 0, 99, false, NOW + year)), NOW + year);
       assertEquals(3, book.of(50, 60, NOW + year).getLast().remembered());
@@ -117,7 +117,7 @@ class EventExchangeTest {
 
   @Test
   void concernsOnlyTheSlotsThatWereNamed() {
-    EventBook book = books.get(NODES.get(0));
+    EventRegistry book = books.get(NODES.get(0));
     book.merge(List.of(sale(1, 100, 199, NOW)), NOW);
     assertEquals(List.of(), book.of(0, 99, NOW));
     assertEquals(1, book.of(64, 127, NOW).size());
@@ -126,22 +126,22 @@ class EventExchangeTest {
 
   @Test
   void hasNoMoreThanItSays() {
-    EventBook book = books.get(NODES.get(0));
-    for (int hour = 0; hour <= EventBook.EVENTS_MAX; hour++) {
+    EventRegistry book = books.get(NODES.get(0));
+    for (int hour = 0; hour <= EventRegistry.EVENTS_MAX; hour++) {
       boolean unused = book.merge(List.of(sale(hour, 0, 9, NOW)), NOW);
     }
     assertTrue(book.isFull(NOW));
-    assertEquals(EventBook.EVENTS_MAX, book.all().size());
+    assertEquals(EventRegistry.EVENTS_MAX, book.all().size());
   }
 
   @Test
   void thoseThatWereTakenBackMakeRoom() {
-    EventBook book = books.get(NODES.get(0));
-    for (int hour = 1; hour <= EventBook.EVENTS_MAX; hour++) {
+    EventRegistry book = books.get(NODES.get(0));
+    for (int hour = 1; hour <= EventRegistry.EVENTS_MAX; hour++) {
       boolean unused = book.merge(List.of(sale(hour, 0, 9, NOW)), NOW);
     }
     assertTrue(book.isFull(NOW));
-    assertEquals(EventBook.EVENTS_MAX, book.takeBack("sale", NOW));
+    assertEquals(EventRegistry.EVENTS_MAX, book.takeBack("sale", NOW));
     assertFalse(book.isFull(NOW));
     PlannedEvent next = sale(0, 0, 9, NOW + 1);
     assertTrue(book.merge(List.of(next), NOW + 1));

@@ -14,7 +14,7 @@ class RepetitionTest {
   private static final long CHRISTMAS = at("2026-12-24T12:00:00Z");
   private static final long DAY = Duration.ofDays(1).toMillis();
 
-  private final EventBook book = new EventBook();
+  private final EventRegistry book = new EventRegistry();
 
   private static long at(String time) {
     return Instant.parse(time).toEpochMilli();

@@ -10,6 +10,7 @@ import io.starling.forecast.history.LoadHistory;
 import io.starling.forecast.history.Resolution;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.cli.forecast.LoggedLoad;
 import io.starling.node.history.HistoryMessage.HistoryTold;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
 import io.starling.node.load.DemandCount;
@@ -34,7 +35,7 @@ class HistoryExchangeTest {
   private static final NodeId C = new NodeId(0, 3);
   private static final NodeId D = new NodeId(0, 4);
 
-  private final TreeMap<NodeId, HistoryBook> books = new TreeMap<>();
+  private final TreeMap<NodeId, LoadHistoryStore> books = new TreeMap<>();
   private final TreeMap<NodeId, HistoryExchange> exchanges = new TreeMap<>();
   private final TreeSet<NodeId> dead = new TreeSet<>();
   private final ArrayDeque<Runnable> onTheWay = new ArrayDeque<>();
@@ -44,7 +45,7 @@ class HistoryExchangeTest {
 
   HistoryExchangeTest() {
     for (NodeId node : List.of(A, B, C, D)) {
-      HistoryBook book = new HistoryBook();
+      LoadHistoryStore book = new LoadHistoryStore();
       books.put(node, book);
       exchanges.put(
           node, new HistoryExchange(node, book, (to, message) -> send(node, to, message)));

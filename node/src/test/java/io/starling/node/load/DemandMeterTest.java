@@ -2,7 +2,7 @@ package io.starling.node.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;

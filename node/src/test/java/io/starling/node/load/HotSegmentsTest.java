@@ -6,9 +6,9 @@ import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.HeavySegment;
 import io.starling.gossip.status.Holdings;
-import io.starling.gossip.status.Leave;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.MovesReport;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.Reserve;
@@ -38,7 +38,7 @@ class HotSegmentsTest {
                   Utilisation.IDLE,
                   0,
                   Holdings.NONE,
-                  Leave.STAYS,
+                  NodeLifecycle.STAYS,
                   LoadReport.UNKNOWN,
                   Reserve.NONE,
                   MovesReport.NONE,

@@ -7,9 +7,9 @@ import io.starling.forecast.shed.ResourceVector;
 import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
-import io.starling.gossip.status.Leave;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.MovesReport;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.Reserve;
 import io.starling.gossip.status.Resources;
@@ -29,7 +29,7 @@ class LoadViewTest {
         Utilisation.IDLE,
         0,
         new Holdings(0, 0, primaries, copies, 0, 0),
-        Leave.STAYS,
+        NodeLifecycle.STAYS,
         new LoadReport(
             new Resources(cores, 1_000, 2_000, 3_000),
             new Resources(1.5, 10, 20, 40),

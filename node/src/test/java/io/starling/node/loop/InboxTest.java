@@ -7,7 +7,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.disk.DiskSettings;
 import io.starling.node.disk.TestDisk;
-import io.starling.node.replication.Now;
+import io.starling.node.replication.protocol.Now;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Entry;

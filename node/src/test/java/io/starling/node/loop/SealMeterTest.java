@@ -3,7 +3,7 @@ package io.starling.node.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.node.metrics.LatencyBuckets;
-import io.starling.node.replication.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaEvent;
 import org.junit.jupiter.api.Test;
 
 class SealMeterTest {

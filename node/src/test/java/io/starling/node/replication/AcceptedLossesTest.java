@@ -3,7 +3,7 @@ package io.starling.node.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.replication.protocol.ReplicaSettings;
 import org.junit.jupiter.api.Test;
 
 /** One replica runs into a bug: the others of its loop go on. */

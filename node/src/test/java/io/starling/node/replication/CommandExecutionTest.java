@@ -28,7 +28,7 @@ class CommandExecutionTest {
     ensemble.pass(100);
     assertEquals("nil", ensemble.submit('a', "GET k", ALL).toString());
     ensemble.hold("a>b");
-    Told told = ensemble.submit('a', "GET l", ONE);
+    RecordedReplies told = ensemble.submit('a', "GET l", ONE);
     assertEquals("", told.toString(), "the removal may be lost, and the key be there again");
     ensemble.release("a>b");
     assertEquals("nil", told.toString());

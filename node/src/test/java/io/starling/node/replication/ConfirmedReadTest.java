@@ -3,10 +3,11 @@ package io.starling.node.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.forecast.shed.Placement;
-import io.starling.node.replication.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.ReplicaMessage.VersionsTold.Word;
-import io.starling.node.replication.ReplicaMessage.VersionsWanted;
-import io.starling.node.replication.ReplicaMessage.VersionsWanted.Question;
+import io.starling.node.replication.protocol.RampSettings;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import java.util.List;
@@ -73,7 +74,7 @@ class ConfirmedReadTest {
   @Test
   void aReadThatFollowsOneThatWasGivenBackInTheSameTurnIsAnswered() {
     ensemble.submit('a', "SET k v");
-    Told late = new Told();
+    RecordedReplies late = new RecordedReplies();
     ensemble.takeRead('b', "GET k", late);
     ensemble.stall(150);
     ensemble.actor('b').step();
@@ -85,7 +86,7 @@ class ConfirmedReadTest {
   @Test
   void asksAboutAllReadsOfATurnTogether() {
     ensemble.hold("b>a");
-    Told told = new Told();
+    RecordedReplies told = new RecordedReplies();
     for (int i = 0; i < MANY; i++) {
       ensemble.takeRead('b', "GET k" + i, told);
     }
@@ -101,7 +102,7 @@ class ConfirmedReadTest {
   void givesBackAReadIfItsCopyHasAnotherVersion() {
     ensemble.submit('a', "SET k v");
     ensemble.hold("b>a");
-    Told told = ensemble.read('b', "GET k");
+    RecordedReplies told = ensemble.read('b', "GET k");
     tell(new Version(epoch(), 99));
     assertEquals("not confirmed", told.toString());
   }
@@ -110,7 +111,7 @@ class ConfirmedReadTest {
   void givesBackAReadIfItsCopyHasAnEntryAndThePrimaryHasNone() {
     ensemble.submit('a', "SET k v");
     ensemble.hold("b>a");
-    Told told = ensemble.read('b', "GET k");
+    RecordedReplies told = ensemble.read('b', "GET k");
     tell(Version.ZERO);
     assertEquals("not confirmed", told.toString());
   }
@@ -120,7 +121,7 @@ class ConfirmedReadTest {
     ensemble.submit('a', "SET k v");
     Version version = ensemble.replica('b').ownCopy().header(Key.of("k")).version();
     ensemble.hold("b>a");
-    Told told = ensemble.read('b', "MGET k l");
+    RecordedReplies told = ensemble.read('b', "MGET k l");
     tell(version, version);
     assertEquals("not confirmed", told.toString());
   }
@@ -128,7 +129,7 @@ class ConfirmedReadTest {
   @Test
   void givesBackWhatIsNotAnsweredInTime() {
     ensemble.hold("b>a");
-    Told told = ensemble.read('b', "GET k");
+    RecordedReplies told = ensemble.read('b', "GET k");
     ensemble.pass(ANSWER_MILLIS - 20);
     assertEquals("", told.toString());
     ensemble.pass(40);
@@ -141,7 +142,7 @@ class ConfirmedReadTest {
   void givesBackWhatWaitsWhenTheEpochEnds() {
     long epoch = epoch();
     ensemble.hold("b>a", VersionsWanted.class::isInstance);
-    Told told = ensemble.read('b', "GET k");
+    RecordedReplies told = ensemble.read('b', "GET k");
     ensemble.aim('a', new Placement<>(Ensemble.id('c'), Ensemble.members("abc")), List.of());
     ensemble.pass(50);
     assertEquals(epoch + 1, ensemble.replica('b').configuration().epoch());

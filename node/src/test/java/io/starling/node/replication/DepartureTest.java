@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
-import io.starling.node.replication.ReplicaMessage.DepartureNoted;
+import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

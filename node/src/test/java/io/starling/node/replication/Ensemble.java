@@ -3,6 +3,14 @@ package io.starling.node.replication;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
@@ -20,7 +28,7 @@ import java.util.function.Predicate;
  * The replicas of one segment, the messages between them and the time, all moved by hand. Nodes are
  * letters. Leases are asked for and given at each tick unless somebody is cut off.
  */
-final class Ensemble {
+public final class Ensemble {
   static final int SEGMENT = 3;
   private static final long TICK_NANOS = 10_000_000;
   private static final int TICKS_MAX = 3_000;
@@ -54,7 +62,7 @@ final class Ensemble {
     actors.values().forEach(actor -> actor.replica().start());
   }
 
-  static NodeId id(char name) {
+  public static NodeId id(char name) {
     return new NodeId(0, name);
   }
 
@@ -86,7 +94,7 @@ final class Ensemble {
   void aim(char primary, Placement<NodeId> placement, List<NodeId> learners) {
     actor(primary).step();
     long epoch = replica(primary).configuration().epoch();
-    replica(primary).aimAt(new Aim(epoch, placement, learners));
+    replica(primary).aimAt(new TargetConfiguration(epoch, placement, learners));
   }
 
   void post(NodeId from, NodeId to, Consumer<Actor> delivery, Object message) {
@@ -238,28 +246,28 @@ final class Ensemble {
     passUntil(() -> replica(name).isServing() && replica(name).isFullyInSync());
   }
 
-  Told submit(char name, String command) {
+  RecordedReplies submit(char name, String command) {
     return submit(name, command, Levels.DEFAULT);
   }
 
   /** Gives a command to a node; what is held stays held, all else is delivered. */
-  Told submit(char name, String command, Levels levels) {
-    Told told = take(name, command, levels);
+  RecordedReplies submit(char name, String command, Levels levels) {
+    RecordedReplies told = take(name, command, levels);
     settle();
     return told;
   }
 
   /** Gives a command to a node in a turn of its loop that goes on until {@link #settle}. */
-  Told take(char name, String command) {
+  RecordedReplies take(char name, String command) {
     return take(name, command, Levels.DEFAULT);
   }
 
-  private Told take(char name, String command, Levels levels) {
+  private RecordedReplies take(char name, String command, Levels levels) {
     List<byte[]> words =
         Arrays.stream(command.split(" ", -1))
             .map(word -> word.getBytes(StandardCharsets.UTF_8))
             .toList();
-    Told told = new Told();
+    RecordedReplies told = new RecordedReplies();
     actor(name).step();
     Evaluation evaluation = replica(name).submit(new SegmentRequest(SEGMENT, words, levels), told);
     if (evaluation instanceof Evaluation.NotServed refused) {
@@ -269,15 +277,15 @@ final class Ensemble {
   }
 
   /** Gives a read to a node to answer from its own copy on the primary's word. */
-  Told read(char name, String command) {
-    Told told = new Told();
+  RecordedReplies read(char name, String command) {
+    RecordedReplies told = new RecordedReplies();
     takeRead(name, command, told);
     settle();
     return told;
   }
 
   /** The same, without the end of the turn in which it is asked about. */
-  void takeRead(char name, String command, Told told) {
+  void takeRead(char name, String command, RecordedReplies told) {
     List<byte[]> words =
         Arrays.stream(command.split(" ", -1))
             .map(word -> word.getBytes(StandardCharsets.UTF_8))

@@ -9,13 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
-import io.starling.node.command.Reply.Failure;
-import io.starling.node.replication.ReplicaEvent.Damaged;
-import io.starling.node.room.LoopRoom;
-import io.starling.node.room.MemoryLimit;
-import io.starling.node.room.NodeRoom;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.command.reply.Reply.Failure;
+import io.starling.node.quota.LoopQuota;
+import io.starling.node.quota.MemoryLimit;
+import io.starling.node.quota.NodeQuota;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.ReplicaEvent.Damaged;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.eviction.EvictionPolicy;
@@ -175,8 +177,8 @@ class EvictionTest {
 
   @Test
   void aWriteWaitsForAnotherLoopAndIsRefusedOnlyIfThatStalls() {
-    NodeRoom room = new NodeRoom(2, new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
-    LoopRoom otherLoop = room.ofLoop(1);
+    NodeQuota room = new NodeQuota(2, new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
+    LoopQuota otherLoop = room.ofLoop(1);
     Eviction eviction = new Eviction(primary.id, room.ofLoop(0), primary, new SplittableRandom(1));
     long second = 1_000_000_000;
     for (int i = 0; i < 5; i++) {
@@ -213,7 +215,9 @@ class EvictionTest {
     Configuration known = primary.replica(1).configuration();
     primary
         .replica(1)
-        .aimAt(new Aim(known.epoch(), new Placement<>(other.id, known.members()), List.of()));
+        .aimAt(
+            new TargetConfiguration(
+                known.epoch(), new Placement<>(other.id, known.members()), List.of()));
     group.await("handed over", () -> other.replica(1).isFullyInSync());
     return other;
   }

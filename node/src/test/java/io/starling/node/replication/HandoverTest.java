@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.AgreementMessage.Accept;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.ReplicaMessage.Appended;
-import io.starling.node.replication.ReplicaMessage.CopySummary;
-import io.starling.node.replication.ReplicaMessage.PresenceTold;
-import io.starling.node.replication.ReplicaMessage.PresenceWanted;
-import io.starling.node.replication.ReplicaMessage.Sync;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
+import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Sync;
+import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.throttle.SyncPermits;
 import io.starling.node.routing.Levels;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
@@ -220,7 +223,8 @@ class HandoverTest {
     TestNode former = group.awaitPrimary(0);
     TestNode next = group.nodes.stream().filter(node -> node != former).findFirst().orElseThrow();
     Configuration known = former.replica(0).configuration();
-    Aim aim = Aim.at(known.epoch(), new Placement<>(next.id, known.members()));
+    TargetConfiguration aim =
+        TargetConfiguration.at(known.epoch(), new Placement<>(next.id, known.members()));
     former.shard.aimAt(new TreeMap<>(Map.of(0, aim)), group.now());
     group.await("the decision", () -> next.replica(0).isPrimary());
     assertTrue(next.replica(0).isServing(), "it waits for a tick");
@@ -281,7 +285,7 @@ class HandoverTest {
   void refusesWhileItIsSealedAndGoesOnWhenItDidNotDrain() {
     holdAllButPresence("b>a");
     holdAllButPresence("c>a");
-    Told pending = ensemble.submit('a', "SET k v");
+    RecordedReplies pending = ensemble.submit('a', "SET k v");
     aim('b', "abc");
     ensemble.pass(20);
     assertEquals("not served: CHANGING", ensemble.submit('a', "SET k w").toString());
@@ -351,7 +355,7 @@ class HandoverTest {
     ensemble.hold("a>c");
     ensemble.hold("d>a");
     aim('a', "abd");
-    Told told = ensemble.submit('a', "SET k v");
+    RecordedReplies told = ensemble.submit('a', "SET k v");
     long epoch = ensemble.replica('a').configuration().epoch();
     ensemble.forge('d', 'a', new Appended(Ensemble.SEGMENT, epoch, 1, true));
     assertEquals("", told.toString());
@@ -377,7 +381,7 @@ class HandoverTest {
     aim('a', "abd");
     ensemble.passUntil(() -> ensemble.replica('a').configuration().epoch() > epoch);
     ensemble.awaitServing('a');
-    ensemble.replica('a').aimAt(Aim.at(epoch, placement('b', "b")));
+    ensemble.replica('a').aimAt(TargetConfiguration.at(epoch, placement('b', "b")));
     ensemble.pass(500);
     assertEquals(epoch + 1, ensemble.replica('a').configuration().epoch());
   }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.PresenceWanted;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import org.junit.jupiter.api.Test;
 
 /** A large write that is late is waited for; one that is lost is sent again. */
@@ -21,7 +21,7 @@ class LargeWriteTest {
 
   @Test
   void whatIsLostIsSentAgainAfterMoreTimeThanASmallOne() {
-    Told told = submitAndLose();
+    RecordedReplies told = submitAndLose();
     ensemble.mend();
     ensemble.pass(300);
     assertEquals("", told.toString());
@@ -31,7 +31,7 @@ class LargeWriteTest {
 
   @Test
   void itIsSentAgainThoughTheFirstQuestionIsLostAsWell() {
-    Told told = submitAndLose();
+    RecordedReplies told = submitAndLose();
     ensemble.pass(300);
     ensemble.mend();
     ensemble.pass(400);
@@ -40,7 +40,7 @@ class LargeWriteTest {
 
   @Test
   void itIsSentAgainAsOftenAsItIsLost() {
-    Told told = submitAndLose();
+    RecordedReplies told = submitAndLose();
     ensemble.mend();
     ensemble.pass(300);
     ensemble.cutOff('a');
@@ -51,7 +51,7 @@ class LargeWriteTest {
     assertEquals("OK", told.toString());
   }
 
-  private Told submitAndLose() {
+  private RecordedReplies submitAndLose() {
     ensemble.cutOff('a');
     return ensemble.submit('a', LARGE);
   }
@@ -60,7 +60,7 @@ class LargeWriteTest {
   void whatIsStillOnItsWayIsNotSentAgain() {
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    Told told = ensemble.submit('a', LARGE);
+    RecordedReplies told = ensemble.submit('a', LARGE);
     ensemble.pass(1_000);
     assertEquals(1, ensemble.onTheWay("a>b", Append.class).size());
     ensemble.release("a>b");
@@ -72,7 +72,7 @@ class LargeWriteTest {
     ensemble.actor('b').syncFirst();
     ensemble.actor('b').holdDisk();
     ensemble.hold("a>b");
-    Told unused = ensemble.submit('a', LARGE);
+    RecordedReplies unused = ensemble.submit('a', LARGE);
     ensemble.pass(600);
     assertFalse(ensemble.onTheWay("a>b", PresenceWanted.class).isEmpty());
     ensemble.release("a>b");
@@ -85,7 +85,7 @@ class LargeWriteTest {
   void nobodyIsGivenUpWhileItsBytesMayBeOnTheirWay() {
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    Told unused = ensemble.submit('a', LARGE);
+    RecordedReplies unused = ensemble.submit('a', LARGE);
     ensemble.pass(1_300);
     assertFalse(ensemble.replica('a').lendersToAsk().isEmpty());
     ensemble.pass(200);

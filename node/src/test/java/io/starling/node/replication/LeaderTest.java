@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.Appended;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;
@@ -35,7 +36,7 @@ class LeaderTest {
   void answersAWriteWhenAMajorityHoldsIt() {
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    Told told = ensemble.submit('a', "SET k v");
+    RecordedReplies told = ensemble.submit('a', "SET k v");
     assertEquals("", told.toString());
     ensemble.release("a>c");
     assertEquals("OK", told.toString());
@@ -56,8 +57,8 @@ class LeaderTest {
     ensemble.hold("b>a");
     ensemble.hold("c>a");
     ensemble.submit('a', "SET k v");
-    Told ofIt = ensemble.submit('a', "GET k");
-    Told ofAnother = ensemble.submit('a', "GET other");
+    RecordedReplies ofIt = ensemble.submit('a', "GET k");
+    RecordedReplies ofAnother = ensemble.submit('a', "GET other");
     assertEquals("", ofIt.toString());
     assertEquals("nil", ofAnother.toString());
     ensemble.release("b>a");
@@ -69,7 +70,7 @@ class LeaderTest {
     ensemble.hold("b>a");
     ensemble.hold("c>a");
     ensemble.submit('a', "SET k v");
-    Told told = ensemble.submit('a', "SETNX k w");
+    RecordedReplies told = ensemble.submit('a', "SETNX k w");
     assertEquals("", told.toString());
     ensemble.release("c>a");
     assertEquals("0", told.toString());
@@ -80,7 +81,7 @@ class LeaderTest {
     ensemble.hold("b>a");
     ensemble.hold("c>a");
     ensemble.submit('a', "SET k v");
-    Told told = ensemble.submit('a', "segment.count");
+    RecordedReplies told = ensemble.submit('a', "segment.count");
     assertEquals("", told.toString());
     ensemble.release("c>a");
     assertEquals("1", told.toString());
@@ -92,7 +93,7 @@ class LeaderTest {
     ensemble.hold("a>c");
     ensemble.submit('a', "SET k v");
     ensemble.submit('a', "segment.flush");
-    Told told = ensemble.submit('a', "GET k");
+    RecordedReplies told = ensemble.submit('a', "GET k");
     ensemble.forge('b', 'a', new Appended(Ensemble.SEGMENT, epoch(), 1, true));
     ensemble.settle();
     assertEquals("", told.toString());
@@ -108,7 +109,7 @@ class LeaderTest {
   void aSuspectCopysAcknowledgementDoesNotCount() {
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    Told told = ensemble.submit('a', "SET k v");
+    RecordedReplies told = ensemble.submit('a', "SET k v");
     ensemble.forge('b', 'a', new Appended(Ensemble.SEGMENT, epoch(), 1, false));
     assertEquals("", told.toString());
     ensemble.forge('c', 'a', new Appended(Ensemble.SEGMENT, epoch(), 1, true));
@@ -119,7 +120,7 @@ class LeaderTest {
   void aStrangersAcknowledgementDoesNotCount() {
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    Told told = ensemble.submit('a', "SET k v");
+    RecordedReplies told = ensemble.submit('a', "SET k v");
     ensemble.forge('x', 'a', new Appended(Ensemble.SEGMENT, epoch(), 1, true));
     ensemble.forge('b', 'a', new Appended(Ensemble.SEGMENT, epoch() - 1, 1, true));
     assertEquals("", told.toString());
@@ -129,7 +130,7 @@ class LeaderTest {
   void sendsAWriteAgainUntilAMajorityHoldsIt() {
     ensemble.cutOff('b');
     ensemble.cutOff('c');
-    Told told = ensemble.submit('a', "SET k v");
+    RecordedReplies told = ensemble.submit('a', "SET k v");
     ensemble.mend();
     ensemble.pass(100);
     assertEquals("", told.toString());
@@ -142,7 +143,7 @@ class LeaderTest {
     ensemble.actor('a').syncFirst();
     ensemble.actor('a').holdDisk();
     ensemble.hold("a>c");
-    Told told = ensemble.submit('a', "SET k v");
+    RecordedReplies told = ensemble.submit('a', "SET k v");
     assertEquals("", told.toString());
     ensemble.actor('a').releaseDisk();
     assertEquals("OK", told.toString());
@@ -158,7 +159,7 @@ class LeaderTest {
   @Test
   void levelAllWaitsForEveryMember() {
     ensemble.hold("c>a");
-    Told told = ensemble.submit('a', "SET k v", ALL);
+    RecordedReplies told = ensemble.submit('a', "SET k v", ALL);
     assertEquals("", told.toString());
     ensemble.release("c>a");
     assertEquals("OK", told.toString());
@@ -179,7 +180,7 @@ class LeaderTest {
   @Test
   void levelAllIsUnknownWhenAMemberFallsSilentMeanwhile() {
     ensemble.cutOff('c');
-    Told told = ensemble.submit('a', "SET k v", ALL);
+    RecordedReplies told = ensemble.submit('a', "SET k v", ALL);
     ensemble.pass(2 * LEASE_MILLIS + 100);
     assertEquals("UNKNOWN", told.toString());
   }
@@ -189,7 +190,7 @@ class LeaderTest {
   void levelAllIsUnknownWhenAComparisonWithAMemberBreaksOffMeanwhile() {
     ensemble.cutOff('c');
     assertTrue(CopyComparison.begin(ensemble.replica('a'), (node, finding) -> {}).isPresent());
-    Told told = ensemble.submit('a', "SET k v", ALL);
+    RecordedReplies told = ensemble.submit('a', "SET k v", ALL);
     ensemble.replica('a').disconnected(Ensemble.id('c'));
     assertEquals("UNKNOWN", told.toString());
   }
@@ -229,7 +230,7 @@ class LeaderTest {
     ensemble.actor('a').holdDisk();
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    Told told = ensemble.submit('a', "SET k v", ONE);
+    RecordedReplies told = ensemble.submit('a', "SET k v", ONE);
     assertEquals("", told.toString());
     ensemble.actor('a').releaseDisk();
     assertEquals("OK", told.toString());
@@ -239,7 +240,7 @@ class LeaderTest {
   void commandsBehindTheWriteInFlightAreSentAsOneWrite() {
     ensemble.hold("a>b");
     ensemble.hold("c>a");
-    List<Told> counts = new ArrayList<>();
+    List<RecordedReplies> counts = new ArrayList<>();
     for (int client = 0; client < 3; client++) {
       counts.add(ensemble.take('a', "INCR n"));
       counts.add(ensemble.take('a', "SET other" + client + " v"));
@@ -258,8 +259,8 @@ class LeaderTest {
     return sent.stream().map(append -> append.write().version().sequence()).toList();
   }
 
-  private static List<String> texts(List<Told> told) {
-    return told.stream().map(Told::toString).toList();
+  private static List<String> texts(List<RecordedReplies> told) {
+    return told.stream().map(RecordedReplies::toString).toList();
   }
 
   @Test
@@ -268,7 +269,7 @@ class LeaderTest {
     ensemble.submit('a', "SET l v");
     ensemble.hold("a>b");
     ensemble.take('a', "DEL k");
-    Told one = ensemble.take('a', "DEL k l");
+    RecordedReplies one = ensemble.take('a', "DEL k l");
     ensemble.take('a', "SET k again");
     ensemble.settle();
     assertEquals("1", one.toString());
@@ -294,7 +295,7 @@ class LeaderTest {
     ensemble.pass(100);
     ensemble.hold("a>b");
     ensemble.hold("a>c");
-    Told told = ensemble.submit('a', "GET k");
+    RecordedReplies told = ensemble.submit('a', "GET k");
     assertEquals("", told.toString(), "nobody else knows yet that it is gone");
     Write.Put removal = (Write.Put) ensemble.onTheWay("a>b", Append.class).get(0).write();
     Entry tombstone = removal.entries().get(0).entry();
@@ -346,8 +347,8 @@ class LeaderTest {
   void whatWaitsWhenTheEpochEndsIsUnknownIfItWroteAndRefusedIfItRead() {
     ensemble.hold("b>a");
     ensemble.hold("c>a");
-    Told write = ensemble.submit('a', "SET k v");
-    Told read = ensemble.submit('a', "GET k");
+    RecordedReplies write = ensemble.submit('a', "SET k v");
+    RecordedReplies read = ensemble.submit('a', "GET k");
     ensemble.actor('a').step();
     ensemble.replica('a').learn(Ensemble.configuration(epoch() + 1, "b/abc"));
     assertEquals("UNKNOWN", write.toString());
@@ -368,7 +369,7 @@ class LeaderTest {
   void refusesWritesWhenAMajorityHasNoRoom() {
     ensemble.actor('b').log().becomeFull(true);
     ensemble.actor('c').log().becomeFull(true);
-    Told pending = ensemble.submit('a', "SET k v");
+    RecordedReplies pending = ensemble.submit('a', "SET k v");
     assertEquals("", pending.toString());
     assertEquals("DISKFULL", ensemble.submit('a', "SET k w").toString());
     ensemble.actor('c').log().becomeFull(false);
@@ -382,8 +383,8 @@ class LeaderTest {
     ensemble.submit('a', "SET k v");
     ensemble.actor('b').log().becomeFull(true);
     ensemble.actor('c').log().becomeFull(true);
-    Told write = ensemble.submit('a', "SET l w");
-    Told read = ensemble.submit('a', "GET l");
+    RecordedReplies write = ensemble.submit('a', "SET l w");
+    RecordedReplies read = ensemble.submit('a', "GET l");
     ensemble.pass(20 * LEASE_MILLIS);
     assertEquals("UNKNOWN", write.toString());
     assertEquals("TRYAGAIN", read.toString());
@@ -432,7 +433,7 @@ class LeaderTest {
     ensemble.submit('a', "SET k v PX 100");
     ensemble.actor('b').log().becomeFull(true);
     ensemble.actor('c').log().becomeFull(true);
-    Told pending = ensemble.submit('a', "SET l w");
+    RecordedReplies pending = ensemble.submit('a', "SET l w");
     ensemble.pass(100);
     assertEquals("nil", ensemble.submit('a', "GET k").toString());
     ensemble.actor('b').log().becomeFull(false);
@@ -448,7 +449,7 @@ class LeaderTest {
     ensemble.pass(100);
     ensemble.hold("b>a");
     ensemble.hold("c>a");
-    Told read = ensemble.submit('a', "GET k");
+    RecordedReplies read = ensemble.submit('a', "GET k");
     ensemble.actor('a').step();
     ensemble.replica('a').learn(Ensemble.configuration(epoch() + 1, "b/abc"));
     assertEquals("TRYAGAIN", read.toString());

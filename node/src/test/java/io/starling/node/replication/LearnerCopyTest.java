@@ -7,14 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
-import io.starling.node.replication.ReplicaMessage.Release;
+import io.starling.node.replication.protocol.ReplicaMessage.Release;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The copies of nodes that are no members: how they become one, and how they are given back. */
 class LearnerCopyTest {
-  private static final long PATIENCE_MILLIS = ReplicaSettings.DEFAULT.learnerPatience().toMillis();
+  private static final long TIMEOUT_MILLIS = ReplicaSettings.DEFAULT.learnerTimeout().toMillis();
 
   private final Ensemble ensemble = new Ensemble("abcd", "a/abc");
 
@@ -52,7 +53,7 @@ class LearnerCopyTest {
   @Test
   void isKeptForAsLongAsItIsWanted() {
     keepAsLearner();
-    ensemble.pass(3 * PATIENCE_MILLIS);
+    ensemble.pass(3 * TIMEOUT_MILLIS);
     assertNotNull(ensemble.replica('d').copy());
     assertEquals("OK", ensemble.submit('a', "SET k w").toString());
     assertTrue(ensemble.replica('a').isFullyInSync());
@@ -81,9 +82,9 @@ class LearnerCopyTest {
   void isGivenUpWhenNoPrimaryIsHeardOf() {
     keepAsLearner();
     ensemble.cutOff('d');
-    ensemble.pass(PATIENCE_MILLIS / 2);
+    ensemble.pass(TIMEOUT_MILLIS / 2);
     assertNotNull(ensemble.replica('d').copy());
-    ensemble.pass(PATIENCE_MILLIS);
+    ensemble.pass(TIMEOUT_MILLIS);
     assertNull(ensemble.replica('d').copy());
   }
 
@@ -120,11 +121,11 @@ class LearnerCopyTest {
   void isKeptOverSilenceAndRestartsOnceItIsStaged() {
     stageAndLoseThePrimary();
     ensemble.actor('d').restart();
-    ensemble.pass(3 * PATIENCE_MILLIS);
+    ensemble.pass(3 * TIMEOUT_MILLIS);
     assertNotNull(ensemble.replica('d').copy());
     assertTrue(ensemble.replica('d').isEqualLearner());
     ensemble.actor('d').restartSuspect();
-    ensemble.pass(3 * PATIENCE_MILLIS);
+    ensemble.pass(3 * TIMEOUT_MILLIS);
     assertNotNull(ensemble.replica('d').copy(), "it may be the only one");
   }
 
@@ -155,7 +156,7 @@ class LearnerCopyTest {
     aim("abc");
     keepAsLearner();
     ensemble.passUntil(() -> ensemble.replica('d').isEqualLearner());
-    ensemble.pass(PATIENCE_MILLIS / 4);
+    ensemble.pass(TIMEOUT_MILLIS / 4);
     release(3);
     assertNotNull(ensemble.replica('d').copy());
     release(4);

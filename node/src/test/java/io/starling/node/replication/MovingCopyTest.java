@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.antientropy.sync.SyncSettings;
 import io.starling.forecast.shed.Placement;
+import io.starling.node.replication.protocol.LoadSettings;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +32,7 @@ class MovingCopyTest {
         new SyncSettings(400, 1, 1 << 20, 5_000_000_000L, 16, 1 << 20),
         usual.sealMax(),
         usual.handovers(),
-        usual.learnerPatience(),
+        usual.learnerTimeout(),
         usual.audit(),
         usual.ramp(),
         usual.barrierInterval(),
@@ -91,7 +94,7 @@ class MovingCopyTest {
     ensemble.hold("a>d");
     ensemble.hold("b>a");
     ensemble.hold("c>a");
-    Told uncommitted = ensemble.submit('a', "SET early v");
+    RecordedReplies uncommitted = ensemble.submit('a', "SET early v");
     ensemble.pass(300);
     assertEquals(List.of(), ensemble.onTheWay("a>d", ReplicaMessage.Append.class));
 
@@ -158,7 +161,7 @@ class MovingCopyTest {
     beginToFill();
     ensemble.hold("a>d");
     write(CROWD);
-    Told held = ensemble.submit('a', "SET more x");
+    RecordedReplies held = ensemble.submit('a', "SET more x");
     assertEquals("", held.toString());
     ensemble.release("a>d");
     assertEquals("OK", held.toString());
@@ -169,7 +172,7 @@ class MovingCopyTest {
     beginToFill();
     ensemble.hold("a>d");
     write(CROWD);
-    Told held = ensemble.submit('a', "SET more x");
+    RecordedReplies held = ensemble.submit('a', "SET more x");
     assertEquals("", held.toString());
     ensemble.pass(300);
     assertEquals("OK", held.toString());

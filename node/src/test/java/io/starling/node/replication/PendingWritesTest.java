@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
@@ -46,15 +46,15 @@ class PendingWritesTest {
     return added;
   }
 
-  private static Told waitFor(PendingWrite write) {
-    Told told = new Told();
+  private static RecordedReplies waitFor(PendingWrite write) {
+    RecordedReplies told = new RecordedReplies();
     write.awaitCommit(new Waiter(Reply.OK, true, told));
     return told;
   }
 
   @Test
   void whoWaitsIsToldOnceWhenAMajorityHoldsTheWrite() {
-    Told told = waitFor(put(1, "k"));
+    RecordedReplies told = waitFor(put(1, "k"));
     pending.held(1, SELF, true);
     pending.held(1, SELF, true);
     assertEquals("", told.toString());
@@ -123,7 +123,7 @@ class PendingWritesTest {
   @Test
   void whoWaitsForAllIsAnsweredWhenAllMembersHaveIt() {
     PendingWrite write = put(1, "k");
-    Told told = new Told();
+    RecordedReplies told = new RecordedReplies();
     write.awaitAll(new Waiter(Reply.OK, true, told));
     commit(1);
     pending.release(0b011);
@@ -139,7 +139,7 @@ class PendingWritesTest {
     commit(1);
     pending.held(1, C, true);
     PendingWrite write = put(2, "l");
-    Told told = new Told();
+    RecordedReplies told = new RecordedReplies();
     write.awaitAll(new Waiter(Reply.OK, true, told));
     commit(2);
     pending.held(2, C, true);
@@ -151,9 +151,9 @@ class PendingWritesTest {
   @Test
   void whoWaitsForAllLearnsThatNotAllWillAnswer() {
     PendingWrite write = put(1, "k");
-    Told all = new Told();
+    RecordedReplies all = new RecordedReplies();
     write.awaitAll(new Waiter(Reply.OK, true, all));
-    Told majority = waitFor(write);
+    RecordedReplies majority = waitFor(write);
     pending.abandonWaitersForAll("a member does not answer");
     assertEquals("UNKNOWN", all.toString());
     assertEquals("", majority.toString());
@@ -212,8 +212,8 @@ class PendingWritesTest {
 
   @Test
   void atTheEndOfAnEpochEverybodyGetsAnAnswer() {
-    Told first = waitFor(put(1, "k"));
-    Told second = waitFor(put(2, "k"));
+    RecordedReplies first = waitFor(put(1, "k"));
+    RecordedReplies second = waitFor(put(2, "k"));
     pending.abandon("epoch 1 has ended");
     assertEquals("UNKNOWN", first.toString());
     assertEquals("UNKNOWN", second.toString());

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
-import io.starling.node.replication.ReplicaEvent.RampFailed;
-import io.starling.node.replication.ReplicaEvent.ReadsShared;
+import io.starling.node.replication.protocol.RampSettings;
+import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
+import io.starling.node.replication.protocol.ReplicaEvent.ReadsShared;
 import io.starling.node.routing.Levels;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.routing.Levels.FollowerRead;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RampTest {
   private static final long RAMP_MILLIS = RampSettings.DEFAULT.length().toMillis();
   private static final int KEYS = 200;
-  private static final Levels RETURNED = Levels.DEFAULT.with(Detour.OVER);
+  private static final Levels RETURNED = Levels.DEFAULT.with(FollowerRead.OVER);
 
   private final Ensemble ensemble = new Ensemble("abcd", "a/abc");
 

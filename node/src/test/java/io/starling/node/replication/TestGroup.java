@@ -1,5 +1,9 @@
 package io.starling.node.replication;
 
+import io.starling.node.replication.protocol.AuditSettings;
+import io.starling.node.replication.protocol.LoadSettings;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +64,7 @@ final class TestGroup {
         usual.sync(),
         usual.sealMax(),
         usual.handovers(),
-        usual.learnerPatience(),
+        usual.learnerTimeout(),
         usual.audit(),
         usual.ramp(),
         usual.barrierInterval(),

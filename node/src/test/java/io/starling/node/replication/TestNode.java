@@ -4,9 +4,15 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.lease.LeaseMessage;
-import io.starling.node.room.NodeRoom;
+import io.starling.node.quota.NodeQuota;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.PreparedLoad;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.shard.Shard;
@@ -32,7 +38,7 @@ import java.util.function.Consumer;
 /** One node of a {@link TestGroup}: a disk that never waits, and messages that wait to be taken. */
 final class TestNode implements ShardOutput {
   final NodeId id;
-  final NodeRoom room = NodeRoom.unlimited(1);
+  final NodeQuota room = NodeQuota.unlimited(1);
   final Deque<Consumer<TestGroup>> sent = new ArrayDeque<>();
   final List<ReplicaEvent> events = new ArrayList<>();
   final TreeMap<Integer, SegmentRecord> records = new TreeMap<>();

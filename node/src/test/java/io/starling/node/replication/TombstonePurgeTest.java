@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.node.replication.ReplicaMessage.Sync;
+import io.starling.node.replication.protocol.ReplicaMessage.Sync;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,12 +2,12 @@ package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import org.junit.jupiter.api.Test;
 
 class WaiterTest {
-  private final Told told = new Told();
+  private final RecordedReplies told = new RecordedReplies();
 
   @Test
   void answersWhenTheLastOfItsCommitsHasCome() {
@@ -44,7 +44,7 @@ class WaiterTest {
     write.abandon("the epoch ended");
     write.committed();
     assertEquals("UNKNOWN", told.toString());
-    Told reader = new Told();
+    RecordedReplies reader = new RecordedReplies();
     Waiter read = new Waiter(Reply.OK, false, reader);
     read.expect();
     read.abandon("the epoch ended");

@@ -3,7 +3,7 @@ package io.starling.node.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.node.replication.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import java.util.List;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** One write is in flight; later commands read through the queue and share its fate. */
 class WriteStreamTest {
   private final Ensemble ensemble = new Ensemble("abc", "a/abc");
-  private final Told inFlight;
+  private final RecordedReplies inFlight;
 
   WriteStreamTest() {
     ensemble.awaitServing('a');
@@ -23,11 +23,11 @@ class WriteStreamTest {
     inFlight = submit("SET first v");
   }
 
-  private Told submit(String command) {
+  private RecordedReplies submit(String command) {
     return ensemble.submit('a', command);
   }
 
-  private List<Told> submitAll(String... commands) {
+  private List<RecordedReplies> submitAll(String... commands) {
     return Stream.of(commands).map(this::submit).toList();
   }
 
@@ -39,7 +39,7 @@ class WriteStreamTest {
 
   @Test
   void aDependentWriteIsSentOnlyAfterTheCommit() {
-    List<Told> replies = submitAll("DEL first l", "GET l", "GET k");
+    List<RecordedReplies> replies = submitAll("DEL first l", "GET l", "GET k");
     assertEquals(List.of(1), entriesSent());
     assertEquals("[, , 1]", replies.toString());
     ensemble.release("a>c");
@@ -49,7 +49,7 @@ class WriteStreamTest {
 
   @Test
   void commandsSeeAQueuedFlush() {
-    List<Told> replies = submitAll("INCR k", "segment.flush", "INCR k", "GET l");
+    List<RecordedReplies> replies = submitAll("INCR k", "segment.flush", "INCR k", "GET l");
     ensemble.release("a>c");
     assertEquals("[2, OK, 1, nil]", replies.toString());
     assertEquals(List.of(1, 1, 0, 1), entriesSent());
@@ -65,7 +65,7 @@ class WriteStreamTest {
 
   @Test
   void queuedWritesAreCertainlyNotAppliedWhenTheEpochEnds() {
-    List<Told> replies = submitAll("APPEND first w", "GET first");
+    List<RecordedReplies> replies = submitAll("APPEND first w", "GET first");
     ensemble.actor('a').step();
     Replica replica = ensemble.replica('a');
     replica.learn(Ensemble.configuration(replica.configuration().epoch() + 1, "b/abc"));
@@ -75,7 +75,7 @@ class WriteStreamTest {
 
   @Test
   void aGroupThatFindsTheDiskFullFailsWithAllThatDependsOnIt() {
-    List<Told> replies = submitAll("INCR k", "GET k", "segment.flush", "INCR l");
+    List<RecordedReplies> replies = submitAll("INCR k", "GET k", "segment.flush", "INCR l");
     ensemble.actor('a').log().becomeFull(true);
     ensemble.release("a>c");
     assertEquals("OK [DISKFULL, TRYAGAIN, DISKFULL, DISKFULL]", inFlight + " " + replies);
@@ -84,7 +84,7 @@ class WriteStreamTest {
 
   @Test
   void onlyUnrelatedDeletesPassAWriteThatMembersHaveNoMemoryFor() {
-    Told queued = submit("SET m v");
+    RecordedReplies queued = submit("SET m v");
     ensemble.actor('b').limitMemory(1);
     ensemble.actor('c').limitMemory(1);
     ensemble.release("a>b");
@@ -94,7 +94,7 @@ class WriteStreamTest {
 
   @Test
   void fullMembersTakeAGroupThatFreesMoreThanItAdds() {
-    List<Told> replies = submitAll("DEL k l", "SET m v");
+    List<RecordedReplies> replies = submitAll("DEL k l", "SET m v");
     ensemble.hold("c>a");
     ensemble.release("a>c");
     ensemble.actor('c').limitMemory(1);
@@ -115,7 +115,8 @@ class WriteStreamTest {
   @Test
   void largeWritesWaitForALaggingReplicaAndSmallOnesDoNot() {
     ensemble.release("a>c");
-    List<Told> replies = submitAll("SETRANGE x 3000000 v", "SETRANGE y 99999 v", "SET z v");
+    List<RecordedReplies> replies =
+        submitAll("SETRANGE x 3000000 v", "SETRANGE y 99999 v", "SET z v");
     assertEquals("[3000001, , OK]", replies.toString());
     ensemble.release("a>b");
     assertEquals("[3000001, 100000, OK]", replies.toString());

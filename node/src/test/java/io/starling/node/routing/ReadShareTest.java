@@ -48,7 +48,7 @@ class ReadShareTest {
     assertFalse(covers(100, "SET k v"));
     assertFalse(covers(100, "SEGMENT.COUNT"));
     assertFalse(covers(100, "GET k", new Levels(WriteLevel.QUORUM, ReadLevel.ONE)));
-    assertFalse(covers(100, "GET k", Levels.DEFAULT.with(Levels.Detour.OVER)));
+    assertFalse(covers(100, "GET k", Levels.DEFAULT.with(Levels.FollowerRead.OVER)));
     assertTrue(covers(100, "MEMORY USAGE k"));
   }
 

@@ -2,7 +2,7 @@ package io.starling.node.settings;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.node.command.ErrorCode;
+import io.starling.node.command.reply.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

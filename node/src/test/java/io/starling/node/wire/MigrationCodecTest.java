@@ -2,7 +2,7 @@ package io.starling.node.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.starling.node.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage;
 import java.nio.ByteBuffer;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;

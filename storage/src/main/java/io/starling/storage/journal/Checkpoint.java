@@ -1,7 +1,7 @@
 package io.starling.storage.journal;
 
+import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.segment.SegmentStore;
-import io.starling.storage.segment.StoreCatalogue;
 import java.util.List;
 
 /**

@@ -1,12 +1,12 @@
 package io.starling.storage.journal;
 
+import io.starling.storage.chronicle.CreateFailures;
+import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
-import io.starling.storage.segment.CreateFailures;
-import io.starling.storage.segment.DiskSpace;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -26,10 +26,10 @@ public final class EntryFinder implements StoredValue {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
   /** No address. */
-  static final long NOWHERE = 0;
+  public static final long NOWHERE = 0;
 
   private final MapGeometry geometry;
-  private final SliceRoom room;
+  private final SliceCapacity room;
   private final long slicesAddress;
   private final EntryPlace place = new EntryPlace();
   private final PointerBytesStore memory = new PointerBytesStore();
@@ -40,7 +40,7 @@ public final class EntryFinder implements StoredValue {
   private long slotKey;
   private int slot;
 
-  private EntryFinder(MapGeometry geometry, SliceRoom room, long slicesAddress) {
+  private EntryFinder(MapGeometry geometry, SliceCapacity room, long slicesAddress) {
     this.geometry = geometry;
     this.room = room;
     this.slicesAddress = slicesAddress;
@@ -51,7 +51,7 @@ public final class EntryFinder implements StoredValue {
     MapGeometry geometry = MapGeometry.of(map);
     return new EntryFinder(
         geometry,
-        new SliceRoom(geometry, map.bsAddress()),
+        new SliceCapacity(geometry, map.bsAddress()),
         map.bsAddress() + geometry.sliceOffset(0));
   }
 
@@ -78,7 +78,7 @@ public final class EntryFinder implements StoredValue {
   }
 
   /** Where the search for a key begins. */
-  long slotAddress(long keyHash) {
+  public long slotAddress(long keyHash) {
     long first = geometry.firstSlot(geometry.slotKey(keyHash));
     return sliceAddress(keyHash) + first * geometry.slotLength();
   }
@@ -87,7 +87,7 @@ public final class EntryFinder implements StoredValue {
    * Where the entry lies that is most likely that of a key; {@link #NOWHERE} if there is none, or
    * if not so many bytes may be read from there on.
    */
-  long likelyEntryAddress(long keyHash, int bytes) {
+  public long likelyEntryAddress(long keyHash, int bytes) {
     long address = sliceAddress(keyHash);
     long wanted = geometry.slotKey(keyHash);
     int next = geometry.firstSlot(wanted);
@@ -171,8 +171,8 @@ public final class EntryFinder implements StoredValue {
     long end = valueOffset + EntryWalk.stopBitLength(length) + length;
     boolean hasSlot = geometry.slotAt(slice, slot) == 0;
     int chunk =
-        hasSlot ? room.take(geometry.sliceOf(keyHash), geometry.chunksOf(end)) : SliceRoom.NONE;
-    if (chunk == SliceRoom.NONE) {
+        hasSlot ? room.take(geometry.sliceOf(keyHash), geometry.chunksOf(end)) : SliceCapacity.NONE;
+    if (chunk == SliceCapacity.NONE) {
       return false;
     }
     long address = slice + geometry.chunkOffset(chunk);

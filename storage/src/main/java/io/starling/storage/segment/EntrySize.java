@@ -19,7 +19,7 @@ public final class EntrySize {
     return of(key, header.valueLength());
   }
 
-  static long of(Key key, int valueLength) {
+  public static long of(Key key, int valueLength) {
     return (long) key.length() + valueLength + OVERHEAD;
   }
 
@@ -28,7 +28,7 @@ public final class EntrySize {
    *
    * @throws IllegalArgumentException naming the limit: whoever lets clients in has checked before
    */
-  static void check(Key key, Entry entry) {
+  public static void check(Key key, Entry entry) {
     if (key.length() > Key.LENGTH_MAX) {
       throw new IllegalArgumentException(
           "a key has at most " + Key.LENGTH_MAX + " bytes, not " + key.length());

@@ -1,5 +1,7 @@
 package io.starling.storage.crash;
 
+import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.chronicle.StoreOpening;
 import io.starling.storage.directory.BootId;
 import io.starling.storage.directory.DataDirectory;
 import io.starling.storage.entry.Entry;
@@ -17,8 +19,6 @@ import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.metadata.FileMetadataStore;
 import io.starling.storage.segment.HeapSegmentStore;
 import io.starling.storage.segment.SegmentStore;
-import io.starling.storage.segment.StoreCatalogue;
-import io.starling.storage.segment.StoreOpening;
 import java.io.IOException;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,5 +1,7 @@
 package io.starling.storage.crash;
 
+import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.chronicle.StoreOpening;
 import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
@@ -16,8 +18,6 @@ import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.SegmentStore;
-import io.starling.storage.segment.StoreCatalogue;
-import io.starling.storage.segment.StoreOpening;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.starling.chaos.simulation.check;
 
 import io.starling.gossip.agreement.Accepted;
 import io.starling.gossip.agreement.ChainState;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.id.NodeId;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -39,7 +39,7 @@ public final class LeaseLedger {
   private final TreeMap<Place, Lease> leases = new TreeMap<>();
 
   /** Lent to another than the primary: they count from when that one leads the next epoch. */
-  private final TreeMap<Place, Lease> ofHeirs = new TreeMap<>();
+  private final TreeMap<Place, Lease> ofSuccessors = new TreeMap<>();
 
   private final TreeMap<Place, Promised> promises = new TreeMap<>();
   private final TreeMap<Integer, TreeMap<Long, NodeId>> primaries = new TreeMap<>();
@@ -58,14 +58,14 @@ public final class LeaseLedger {
     } else if (holder.equals(primariesOf(segment).getOrDefault(epoch, holder))) {
       counts(place, lease);
     } else {
-      ofHeirs.put(place, lease);
+      ofSuccessors.put(place, lease);
     }
   }
 
   /** A primary has come to an epoch: what it was lent in the one before counts on. */
   public void leads(int segment, long epoch, NodeId primary) {
     primariesOf(segment).put(epoch, primary);
-    for (TreeMap<Place, Lease> held : List.of(new TreeMap<>(leases), ofHeirs)) {
+    for (TreeMap<Place, Lease> held : List.of(new TreeMap<>(leases), ofSuccessors)) {
       held.forEach(
           (place, lease) -> {
             if (place.segment == segment

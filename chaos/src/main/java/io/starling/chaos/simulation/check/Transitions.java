@@ -1,6 +1,6 @@
 package io.starling.chaos.simulation.check;
 
-import io.starling.node.replication.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

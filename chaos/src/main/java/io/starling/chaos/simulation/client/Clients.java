@@ -1,8 +1,8 @@
 package io.starling.chaos.simulation.client;
 
-import io.starling.chaos.history.Call;
-import io.starling.chaos.history.Operation;
-import io.starling.chaos.history.Outcome;
+import io.starling.chaos.checker.Call;
+import io.starling.chaos.checker.Operation;
+import io.starling.chaos.checker.Outcome;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Incidents.Source;

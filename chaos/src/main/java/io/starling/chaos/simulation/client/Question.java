@@ -1,9 +1,9 @@
 package io.starling.chaos.simulation.client;
 
-import io.starling.chaos.history.Call;
-import io.starling.chaos.history.Outcome;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.chaos.checker.Call;
+import io.starling.chaos.checker.Outcome;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package io.starling.chaos.simulation.client;
 
-import io.starling.chaos.history.Call;
-import io.starling.chaos.history.Deadlines;
-import io.starling.chaos.history.Operation;
-import io.starling.chaos.history.Outcome;
+import io.starling.chaos.checker.Call;
+import io.starling.chaos.checker.Deadlines;
+import io.starling.chaos.checker.Operation;
+import io.starling.chaos.checker.Outcome;
 import io.starling.chaos.simulation.check.RemovalLedger.Removal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.starling.chaos.simulation.client;
 
-import io.starling.chaos.history.Outcome;
+import io.starling.chaos.checker.Outcome;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.NodeProcess;
 import io.starling.chaos.simulation.world.EventQueue;
-import io.starling.node.command.Reply;
-import io.starling.node.replication.Evaluation.NotServed;
-import io.starling.node.replication.Evaluation.Reason;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.replication.protocol.Evaluation.NotServed;
+import io.starling.node.replication.protocol.Evaluation.Reason;
+import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * answers is the answer.
  */
 final class SimulatedClient {
-  private static final Duration PATIENCE = Duration.ofMillis(2500);
+  private static final Duration TIMEOUT = Duration.ofMillis(2500);
   private static final long WAY_NANOS_MAX = 500_000;
   private static final long RETRY_NANOS_MAX = 30_000_000;
 
@@ -39,7 +39,7 @@ final class SimulatedClient {
   private int target;
   private long asked;
   private boolean underWay;
-  private Detour detour = Detour.POSSIBLE;
+  private FollowerRead followerRead = FollowerRead.POSSIBLE;
   private @Nullable Question question;
   private @Nullable BiConsumer<Question, Outcome> whenDone;
 
@@ -59,16 +59,16 @@ final class SimulatedClient {
     question = next;
     whenDone = then;
     long number = ++asked;
-    detour = Detour.POSSIBLE;
+    followerRead = FollowerRead.POSSIBLE;
     if (asksAnyNode) {
       target = random.nextInt(STAY_LENGTH) > 0 ? target : anyNode();
-    } else if (next.isRead() && random.nextInt(100) < cluster.character().percentDetours()) {
-      detour = Detour.TAKEN;
+    } else if (next.isRead() && random.nextInt(100) < cluster.character().percentFollowerReads()) {
+      followerRead = FollowerRead.TAKEN;
       target = anyNode();
     }
     send(number, next);
     queue.after(
-        PATIENCE.toNanos(), () -> finish(number, underWay ? Outcome.UNKNOWN : Outcome.NOT_APPLIED));
+        TIMEOUT.toNanos(), () -> finish(number, underWay ? Outcome.UNKNOWN : Outcome.NOT_APPLIED));
   }
 
   private int anyNode() {
@@ -106,7 +106,7 @@ final class SimulatedClient {
           reply -> onTheWay(() -> answered(number, reply)));
     } else {
       process.submit(
-          sent.request().with(detour),
+          sent.request().with(followerRead),
           reply -> onTheWay(() -> answered(number, reply)),
           refusal -> onTheWay(() -> refused(number, refusal)));
     }
@@ -133,10 +133,10 @@ final class SimulatedClient {
     NodeId hinted = refusal == null ? null : refusal.primary();
     int hint = hinted == null ? -1 : cluster.indexOf(hinted);
     target = hint >= 0 && random.nextInt(8) > 0 ? hint : anyNode();
-    if (detour == Detour.TAKEN) {
-      detour = Detour.OVER;
+    if (followerRead == FollowerRead.TAKEN) {
+      followerRead = FollowerRead.OVER;
     } else if (refusal != null && refusal.reason() == Reason.RAMPING) {
-      detour = Detour.TAKEN;
+      followerRead = FollowerRead.TAKEN;
     }
     queue.after(
         1 + random.nextLong(RETRY_NANOS_MAX),

@@ -1,6 +1,6 @@
 package io.starling.chaos.simulation.client;
 
-import io.starling.chaos.history.Call;
+import io.starling.chaos.checker.Call;
 import io.starling.chaos.simulation.cluster.RunCharacter;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;

@@ -6,9 +6,9 @@ import io.starling.chaos.simulation.world.SimulatedNetwork;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ public final class Cluster implements Post {
   private final Witness witness;
   private final Sabotage sabotage;
   private final Incidents incidents;
-  private final Wishes wishes = new Wishes();
+  private final ScriptedMoves wishes = new ScriptedMoves();
   private final List<Machine> machines = new ArrayList<>();
 
   /**
@@ -46,8 +46,8 @@ public final class Cluster implements Post {
     this.witness = witness;
     this.sabotage = sabotage;
     this.incidents = incidents;
-    Surroundings shared =
-        new Surroundings(queue, character, this, witness, wishes, sabotage, gossips);
+    SimulationContext shared =
+        new SimulationContext(queue, character, this, witness, wishes, sabotage, gossips);
     for (int i = 0; i < character.machines(); i++) {
       machines.add(new Machine(i, shared, random.split()));
     }
@@ -105,8 +105,8 @@ public final class Cluster implements Post {
         target.index(),
         () -> receiver.inLoop(() -> deliver(self, receiver, target, message)),
         () -> {
-          sender.desk().disconnected(to);
-          receiver.desk().disconnected(self);
+          sender.dispatcher().disconnected(to);
+          receiver.dispatcher().disconnected(self);
         });
     return true;
   }
@@ -116,7 +116,7 @@ public final class Cluster implements Post {
     for (Machine machine : machines) {
       NodeProcess process = machine.process();
       if (process != null) {
-        process.desk().disconnected(node);
+        process.dispatcher().disconnected(node);
       }
     }
   }
@@ -226,7 +226,7 @@ public final class Cluster implements Post {
   }
 
   /** What somebody wants moved. */
-  public Wishes wishes() {
+  public ScriptedMoves wishes() {
     return wishes;
   }
 

@@ -3,8 +3,8 @@ package io.starling.chaos.simulation.cluster;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.starling.chaos.membership.NodeLoop;
-import io.starling.chaos.membership.SimulatedMembership;
+import io.starling.chaos.simulation.membership.NodeLoop;
+import io.starling.chaos.simulation.membership.SimulatedMembership;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.gossip.transport.PeerConnections;
@@ -38,30 +38,30 @@ final class GossipedPeers implements PeerView, PeerConnections {
    */
   GossipedPeers(
       Machine machine,
-      Surroundings surroundings,
+      SimulationContext context,
       long incarnation,
       Consumer<Runnable> loop,
       RandomGenerator random) {
     this.machine = machine;
-    this.post = surroundings.post();
+    this.post = context.post();
     String zone = post.zoneOf(machine.id());
     this.membership =
         new SimulatedMembership(
             this,
             new Member(machine.id(), incarnation, address(), 1, 1, 1, zone),
-            IntStream.range(0, surroundings.character().machines())
+            IntStream.range(0, context.character().machines())
                 .filter(other -> other != machine.index())
                 .mapToObj(GossipedPeers::addressOf)
                 .toList(),
             new NodeLoop() {
               @Override
               public long nowNanos() {
-                return surroundings.queue().nowNanos();
+                return context.queue().nowNanos();
               }
 
               @Override
               public void after(long delayNanos, Runnable task) {
-                surroundings.queue().after(delayNanos, () -> loop.accept(task));
+                context.queue().after(delayNanos, () -> loop.accept(task));
               }
             },
             random);

@@ -18,7 +18,7 @@ final class LeaseWatch {
   private record Asked(List<SegmentEpoch> segments, long untilNanos) {}
 
   private final NodeId self;
-  private final Surroundings surroundings;
+  private final SimulationContext context;
   private final LongPredicate counts;
   private final TreeMap<Long, Asked> askedByNonce = new TreeMap<>();
   private final TreeMap<Long, List<SegmentEpoch>> listByNonce = new TreeMap<>();
@@ -26,9 +26,9 @@ final class LeaseWatch {
   /**
    * @param counts whether a lease that ends at a local time is counted now
    */
-  LeaseWatch(NodeId self, Surroundings surroundings, LongPredicate counts) {
+  LeaseWatch(NodeId self, SimulationContext context, LongPredicate counts) {
     this.self = self;
-    this.surroundings = surroundings;
+    this.context = context;
     this.counts = counts;
   }
 
@@ -47,7 +47,7 @@ final class LeaseWatch {
   }
 
   private void asked(long nonce, List<SegmentEpoch> segments, long nowNanos) {
-    long trusted = surroundings.character().replica().lease().trustedNanos();
+    long trusted = context.character().replica().lease().trustedNanos();
     askedByNonce.put(nonce, new Asked(segments, nowNanos + trusted));
   }
 
@@ -58,7 +58,7 @@ final class LeaseWatch {
     }
     for (SegmentEpoch each : asked.segments) {
       if (!answer.refused().contains(each.segment())) {
-        surroundings
+        context
             .witness()
             .leases()
             .lent(each.segment(), each.epoch(), lender, self, () -> counts.test(asked.untilNanos));

@@ -5,7 +5,7 @@ import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.gossip.status.Resources;
-import io.starling.node.foresight.ForesightSettings;
+import io.starling.node.control.forecast.ForecasterSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -18,14 +18,14 @@ import java.util.stream.Stream;
  * @param policy which all nodes share
  * @param cores of each machine, as a multiple of the smallest
  * @param reads that each segment is asked a second whatever clients do, of its primary
- * @param foresight how far nodes look ahead, if they do
+ * @param forecaster how far nodes look ahead, if they do
  * @param campaigns what is announced of each segment
  */
 record LoadCharacter(
     Policy policy,
     List<Double> cores,
     List<Double> reads,
-    ForesightSettings foresight,
+    ForecasterSettings forecaster,
     List<List<Campaign>> campaigns) {
   /**
    * Something that somebody has said will change the load of a segment.
@@ -34,8 +34,8 @@ record LoadCharacter(
    */
   record Campaign(KnownEvent announced, double factor) {}
 
-  private static final ForesightSettings NO_FORESIGHT =
-      new ForesightSettings(Duration.ZERO, Duration.ofSeconds(1));
+  private static final ForecasterSettings NO_FORESIGHT =
+      new ForecasterSettings(Duration.ZERO, Duration.ofSeconds(1));
 
   /** One of so many runs with a load has nodes that look ahead: learning takes its time. */
   private static final int FORESEES_ONE_OF = 3;
@@ -65,14 +65,14 @@ record LoadCharacter(
             .limit(segments)
             .boxed()
             .toList(),
-        foresees ? foresight(random) : NO_FORESIGHT,
+        foresees ? forecaster(random) : NO_FORESIGHT,
         Stream.generate(() -> foresees ? campaigns(random) : List.<Campaign>of())
             .limit(segments)
             .toList());
   }
 
-  private static ForesightSettings foresight(RandomGenerator random) {
-    return new ForesightSettings(
+  private static ForecasterSettings forecaster(RandomGenerator random) {
+    return new ForecasterSettings(
         Duration.ofSeconds(random.nextInt(1, 10)), Duration.ofSeconds(random.nextInt(2, 10)));
   }
 

@@ -6,10 +6,10 @@ import io.starling.chaos.simulation.world.SkewedClock;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.HealthReport;
-import io.starling.gossip.status.Leave;
-import io.starling.node.replication.CopyMarks;
-import io.starling.node.replication.Now;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
@@ -26,7 +26,7 @@ public final class Machine implements SimulatedDisk.Observer {
   private static final List<Float> SHORT_OF_MEMORY = List.of(0F, 0F, 1F);
 
   private final int index;
-  private final Surroundings surroundings;
+  private final SimulationContext context;
   private final RandomGenerator random;
   private final TreeMap<Integer, List<Write>> writesOfCommand = new TreeMap<>();
   private SkewedClock clock;
@@ -44,9 +44,9 @@ public final class Machine implements SimulatedDisk.Observer {
   private boolean stopping;
   private boolean shortOfMemory;
 
-  Machine(int index, Surroundings surroundings, RandomGenerator random) {
+  Machine(int index, SimulationContext context, RandomGenerator random) {
     this.index = index;
-    this.surroundings = surroundings;
+    this.context = context;
     this.random = random;
     this.clock = newClock();
     this.disk = newDisk();
@@ -55,26 +55,26 @@ public final class Machine implements SimulatedDisk.Observer {
 
   private SkewedClock newClock() {
     int drift = random.nextInt(-SkewedClock.DRIFT_MAX_PPM, SkewedClock.DRIFT_MAX_PPM + 1);
-    int most = (int) surroundings.character().wallOffMax().toMillis();
+    int most = (int) context.character().wallOffMax().toMillis();
     SkewedClock made = new SkewedClock(random.nextLong(), drift, random.nextInt(-most, most));
-    surroundings.witness().wallClocks().isOff(made.wallOffsetMillis());
+    context.witness().wallClocks().isOff(made.wallOffsetMillis());
     return made;
   }
 
   private SimulatedDisk newDisk() {
     SimulatedDisk made = new SimulatedDisk(queue(), random, this);
-    made.setLatency(surroundings.character().diskLatencyMax().toNanos());
+    made.setLatency(context.character().diskLatencyMax().toNanos());
     return made;
   }
 
   private NodeId newId() {
     NodeId made = new NodeId(random.nextLong(), random.nextLong());
-    surroundings.witness().trace().name(made, "n" + index + "'".repeat(wipes));
+    context.witness().trace().name(made, "n" + index + "'".repeat(wipes));
     return made;
   }
 
   private EventQueue queue() {
-    return surroundings.queue();
+    return context.queue();
   }
 
   /** Place in the network. */
@@ -103,7 +103,7 @@ public final class Machine implements SimulatedDisk.Observer {
   /** Somebody sets its wall clock. */
   public void jumpWall(long millis) {
     clock.jumpWall(millis);
-    surroundings.witness().wallClocks().isOff(clock.wallOffsetMillis());
+    context.witness().wallClocks().isOff(clock.wallOffsetMillis());
   }
 
   /** Whether this machine belongs to the cluster. */
@@ -127,11 +127,11 @@ public final class Machine implements SimulatedDisk.Observer {
   }
 
   /** What an operator has told the node on it of whether it stays. */
-  Leave leave() {
+  NodeLifecycle leave() {
     return switch (stay) {
-      case DRAINING -> Leave.DRAINS;
-      case EVACUATING -> Leave.EVACUATES;
-      case ABSENT, PRESENT, DEPARTED -> stopping ? Leave.STOPS : Leave.STAYS;
+      case DRAINING -> NodeLifecycle.DRAINS;
+      case EVACUATING -> NodeLifecycle.EVACUATES;
+      case ABSENT, PRESENT, DEPARTED -> stopping ? NodeLifecycle.STOPS : NodeLifecycle.STAYS;
     };
   }
 
@@ -154,7 +154,7 @@ public final class Machine implements SimulatedDisk.Observer {
   /** It is to be emptied, even if there is no place for all that it has. */
   public void evacuate() {
     stay = Stay.EVACUATING;
-    surroundings.witness().moves().evacuates(id);
+    context.witness().moves().evacuates(id);
   }
 
   /** It is to stay after all. */
@@ -183,7 +183,7 @@ public final class Machine implements SimulatedDisk.Observer {
 
   /** Since when it has run with a healthy disk; {@link Long#MAX_VALUE} if it does not. */
   long wellSinceNanos() {
-    long healthy = surroundings.character().diskLatencyMax().toNanos();
+    long healthy = context.character().diskLatencyMax().toNanos();
     boolean isWell =
         process != null && !isPaused() && !disk.isFull() && disk.latencyMaxNanos() <= healthy;
     return isWell
@@ -197,9 +197,9 @@ public final class Machine implements SimulatedDisk.Observer {
 
   /** Makes this node the founder of the cluster: the one member of every segment. */
   void found() {
-    for (int segment = 0; segment < surroundings.character().layout().segmentCount(); segment++) {
+    for (int segment = 0; segment < context.character().layout().segmentCount(); segment++) {
       Configuration first = new Configuration(segment, 1, id, List.of(id));
-      boolean unused = surroundings.witness().configurations().decided(first);
+      boolean unused = context.witness().configurations().decided(first);
       disk.storeAtRest(new SegmentRecord(ChainState.of(first), CopyMarks.EMPTY));
     }
   }
@@ -209,7 +209,7 @@ public final class Machine implements SimulatedDisk.Observer {
     if (process != null || !stay.isHere()) {
       return;
     }
-    boolean suspectsItself = suspect && surroundings.sabotage().suspectsItself();
+    boolean suspectsItself = suspect && context.sabotage().suspectsItself();
     for (SegmentRecord record : List.copyOf(disk.records().values())) {
       if (suspectsItself || torn.contains(record.chain().known().segment())) {
         storeAsSuspect(record);
@@ -217,13 +217,13 @@ public final class Machine implements SimulatedDisk.Observer {
     }
     suspect = false;
     torn.clear();
-    if (surroundings.character().syncsEachWrite()) {
+    if (context.character().syncsEachWrite()) {
       disk.syncAtOnce(); // As a real start does: what is replayed is acknowledged without a wait.
     }
-    NodeProcess started = new NodeProcess(this, surroundings, incarnations++, everRan, random);
+    NodeProcess started = new NodeProcess(this, context, incarnations++, everRan, random);
     process = started;
     startedNanos = queue().nowNanos();
-    surroundings.witness().ups().up(id);
+    context.witness().ups().up(id);
     started.start();
     everRan = true;
   }
@@ -236,7 +236,7 @@ public final class Machine implements SimulatedDisk.Observer {
   public void crash() {
     end();
     disk.lostProcess();
-    surroundings.post().hungUp(id);
+    context.post().hungUp(id);
   }
 
   /**
@@ -248,7 +248,7 @@ public final class Machine implements SimulatedDisk.Observer {
     end();
     torn.addAll(disk.lostPower(withPages));
     clock = newClock();
-    suspect |= !surroundings.character().syncsEachWrite();
+    suspect |= !context.character().syncsEachWrite();
   }
 
   /** The disk is replaced by an empty one: from now on this is another node. */
@@ -266,16 +266,16 @@ public final class Machine implements SimulatedDisk.Observer {
   /** The process is stopped and goes on after a while, as by SIGSTOP and SIGCONT. */
   public void pause(long nanos) {
     pausedUntilNanos = queue().nowNanos() + nanos;
-    if (!surroundings.sabotage().clockCountsPauses()) {
+    if (!context.sabotage().clockCountsPauses()) {
       clock.loseTime(nanos);
     }
-    surroundings.witness().ups().down(id, queue().nowNanos());
+    context.witness().ups().down(id, queue().nowNanos());
     queue().after(nanos, this::noteIfUp);
   }
 
   private void noteIfUp() {
     if (process != null && !isPaused()) {
-      surroundings.witness().ups().up(id);
+      context.witness().ups().up(id);
     }
   }
 
@@ -289,7 +289,7 @@ public final class Machine implements SimulatedDisk.Observer {
     if (process != null) {
       process.end();
       process = null;
-      surroundings.witness().ups().down(id, queue().nowNanos());
+      context.witness().ups().down(id, queue().nowNanos());
     }
     stopping = false;
     resume();
@@ -298,9 +298,9 @@ public final class Machine implements SimulatedDisk.Observer {
   @Override
   public void appended(int segment, Write write) {
     writesOfCommand.computeIfAbsent(segment, unused -> new ArrayList<>()).add(write);
-    surroundings.witness().entries().written(id, segment, write);
-    if (surroundings.character().memory().evicts()) {
-      surroundings.witness().removals().written(segment, write, queue().nowNanos());
+    context.witness().entries().written(id, segment, write);
+    if (context.character().memory().evicts()) {
+      context.witness().removals().written(segment, write, queue().nowNanos());
     }
   }
 
@@ -314,7 +314,7 @@ public final class Machine implements SimulatedDisk.Observer {
 
   @Override
   public boolean checksEntries() {
-    return surroundings.sabotage().checksEntries();
+    return context.sabotage().checksEntries();
   }
 
   /** What entered the journal of a segment since it was asked last. */

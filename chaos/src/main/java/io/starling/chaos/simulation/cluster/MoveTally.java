@@ -1,8 +1,8 @@
 package io.starling.chaos.simulation.cluster;
 
-import io.starling.node.migration.MigrationMessage;
-import io.starling.node.migration.MigrationMessage.ShedWanted;
-import io.starling.node.migration.MoveEvent;
+import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage.ShedWanted;
+import io.starling.node.control.migration.MoveEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

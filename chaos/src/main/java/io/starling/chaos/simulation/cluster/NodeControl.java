@@ -7,39 +7,39 @@ import io.starling.forecast.shed.Site;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.Holdings;
-import io.starling.gossip.status.Leave;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.MoveCause;
 import io.starling.gossip.status.MovePhase;
 import io.starling.gossip.status.MoveStatus;
 import io.starling.gossip.status.MovesReport;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.Reserve;
 import io.starling.gossip.status.StatusExchange;
 import io.starling.gossip.status.StatusMessage;
-import io.starling.node.balance.Balancer;
-import io.starling.node.balance.DecisionLog;
-import io.starling.node.balance.Peer;
-import io.starling.node.balance.SpreadSettings;
-import io.starling.node.cluster.KnownConfigurations;
-import io.starling.node.cluster.Steering;
+import io.starling.node.control.balance.Balancer;
+import io.starling.node.control.balance.DecisionLog;
+import io.starling.node.control.balance.Peer;
+import io.starling.node.control.balance.SpreadSettings;
+import io.starling.node.control.migration.AdmissionState;
+import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.ShedWanted;
+import io.starling.node.control.migration.MigrationMessage.TakeBack;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.control.migration.MoveView;
+import io.starling.node.control.migration.Mover;
+import io.starling.node.control.migration.ReserveSize;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.load.NodeLoad;
-import io.starling.node.migration.MigrationMessage;
-import io.starling.node.migration.MigrationMessage.Moved;
-import io.starling.node.migration.MigrationMessage.ShedWanted;
-import io.starling.node.migration.MigrationMessage.TakeBack;
-import io.starling.node.migration.MoveEvent;
-import io.starling.node.migration.MoveKind;
-import io.starling.node.migration.MoveView;
-import io.starling.node.migration.Mover;
-import io.starling.node.migration.ReserveSize;
-import io.starling.node.migration.Standing;
-import io.starling.node.migration.Wanted;
-import io.starling.node.replication.Aim;
-import io.starling.node.replication.MoveProgress;
-import io.starling.node.replication.Now;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.ReplicaEvent;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.shard.Shard;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -68,38 +68,38 @@ final class NodeControl {
   private static final Endpoints ENDPOINTS = new Endpoints("simulated", 1, 1, 1, 1, "");
 
   private final Machine machine;
-  private final Surroundings surroundings;
+  private final SimulationContext context;
   private final PeerView peers;
   private final Shard shard;
   private final KnownConfigurations configurations;
-  private final Steering steering;
+  private final PlacementReconciler reconciler;
   private final StatusExchange statuses;
   private final Mover mover;
   private final ReserveSize reserve;
-  private final OwnHealth health;
-  private final @Nullable OwnLoad load;
+  private final SimulatedHealth health;
+  private final @Nullable SimulatedLoad load;
   private final @Nullable Balancer balancer;
   private int traced;
-  private SortedMap<Integer, Wanted> decided = Collections.emptySortedMap();
+  private SortedMap<Integer, MigrationRequest> decided = Collections.emptySortedMap();
   private long decideAtNanos;
 
   NodeControl(
       Machine machine,
-      Surroundings surroundings,
+      SimulationContext context,
       long incarnation,
       PeerView peers,
       Shard shard,
       RandomGenerator random) {
-    RunCharacter character = surroundings.character();
+    RunCharacter character = context.character();
     this.machine = machine;
-    this.surroundings = surroundings;
+    this.context = context;
     this.peers = peers;
     this.shard = shard;
-    this.health = new OwnHealth(machine, character.replicas());
+    this.health = new SimulatedHealth(machine, character.replicas());
     this.configurations =
-        new KnownConfigurations(character.layout().segmentCount(), surroundings.queue()::nowNanos);
-    this.steering =
-        new Steering(
+        new KnownConfigurations(character.layout().segmentCount(), context.queue()::nowNanos);
+    this.reconciler =
+        new PlacementReconciler(
             machine.id(),
             character.replicas(),
             character.grace(),
@@ -121,7 +121,7 @@ final class NodeControl {
     this.reserve = new ReserveSize(machine.id(), RESERVE_BYTES_MIN);
     this.decideAtNanos = nanos();
     LoadCharacter loads = character.load();
-    this.load = loads == null ? null : new OwnLoad(loads, machine.index(), now());
+    this.load = loads == null ? null : new SimulatedLoad(loads, machine.index(), now());
     this.balancer = loads == null ? null : balancer(loads);
   }
 
@@ -129,18 +129,18 @@ final class NodeControl {
     Policy policy = loads.policy();
     return new Balancer(
         machine.id(),
-        SpreadSettings.of(surroundings.character().replicas()),
+        SpreadSettings.of(context.character().replicas()),
         policy,
-        loads.foresight().decided(),
+        loads.forecaster().decided(),
         (to, message) -> {
           if (message instanceof Moved moved && isForBalance(moved.segment())) {
-            surroundings
+            context
                 .witness()
                 .moves()
                 .balanced(
                     moved.segment(),
                     moved.epoch(),
-                    surroundings.queue().nowNanos(),
+                    context.queue().nowNanos(),
                     policy.freeze().toNanos());
           }
           say(to, message);
@@ -149,28 +149,28 @@ final class NodeControl {
 
   /** What fills a newcomer, or is taken back, goes as soon as it may. */
   private boolean isForBalance(int segment) {
-    Wanted wanted = decided.get(segment);
+    MigrationRequest wanted = decided.get(segment);
     return wanted != null && wanted.kind() == MoveKind.BALANCE;
   }
 
   private void say(NodeId to, MigrationMessage message) {
-    surroundings.witness().tally().said(message);
+    context.witness().tally().said(message);
     send(to, new PeerMessage.Migration(message));
   }
 
   private void send(NodeId to, PeerMessage message) {
-    surroundings.post().send(machine, to, message);
+    context.post().send(machine, to, message);
   }
 
   /** Works towards where segments should be; some times a second. */
   void run() {
-    steering.leave(health.leave());
-    steering.run(nanos());
+    reconciler.leave(health.leave());
+    reconciler.run(nanos());
   }
 
   private void move(SortedMap<Integer, Placement<NodeId>> desired) {
     List<NodeId> live = peers.live(nanos());
-    SortedMap<Integer, Wanted> wanted = structural(desired, live);
+    SortedMap<Integer, MigrationRequest> wanted = structural(desired, live);
     boolean decides = nanos() - decideAtNanos >= 0;
     if (decides) {
       decideAtNanos = nanos() + DECISION.toNanos();
@@ -185,10 +185,11 @@ final class NodeControl {
       decided = wanted;
     }
     List<NodeId> stayers = live.stream().filter(this::stays).toList();
-    mover.want(surroundings.wishes().over(wanted, stayers), stayers::contains);
+    mover.want(context.wishes().over(wanted, stayers), stayers::contains);
     mover.observe(progress(), nanos());
     mover.tick(
-        new Standing(health.leave().isLeaving(), /* busy= */ false, reserveBytes(), DISK_BYTES),
+        new AdmissionState(
+            health.leave().isLeaving(), /* busy= */ false, reserveBytes(), DISK_BYTES),
         nanos());
   }
 
@@ -210,13 +211,10 @@ final class NodeControl {
   private void traceDecisions(List<DecisionLog.Entry> entries) {
     for (DecisionLog.Entry entry :
         entries.subList(Math.min(traced, entries.size()), entries.size())) {
-      surroundings
+      context
           .witness()
           .trace()
-          .note(
-              surroundings.queue().nowNanos(),
-              entry.segment(),
-              () -> machine + ": " + entry.what());
+          .note(context.queue().nowNanos(), entry.segment(), () -> machine + ": " + entry.what());
     }
     traced = entries.size();
   }
@@ -224,9 +222,9 @@ final class NodeControl {
   /**
    * A member that is there and leaves is replaced in its own time; one that is missing, at once.
    */
-  private SortedMap<Integer, Wanted> structural(
+  private SortedMap<Integer, MigrationRequest> structural(
       SortedMap<Integer, Placement<NodeId>> desired, List<NodeId> live) {
-    TreeMap<Integer, Wanted> wanted = new TreeMap<>();
+    TreeMap<Integer, MigrationRequest> wanted = new TreeMap<>();
     for (Replica replica : shard.replicas()) {
       Placement<NodeId> placement = desired.get(replica.segment());
       if (placement != null) {
@@ -236,7 +234,7 @@ final class NodeControl {
         SegmentCopy copy = replica.copy();
         wanted.put(
             replica.segment(),
-            new Wanted(
+            new MigrationRequest(
                 placement,
                 drains ? MoveKind.DRAIN : MoveKind.FILL,
                 copy == null ? 0 : copy.usedBytes()));
@@ -248,7 +246,7 @@ final class NodeControl {
   boolean hasHeardOfForce() {
     return configurations.members().values().stream()
         .flatMap(List::stream)
-        .anyMatch(member -> leaveOf(member) == Leave.EVACUATES);
+        .anyMatch(member -> leaveOf(member) == NodeLifecycle.EVACUATES);
   }
 
   private boolean stays(NodeId node) {
@@ -259,15 +257,15 @@ final class NodeControl {
   private SortedMap<NodeId, Site> sites() {
     TreeMap<NodeId, Site> sites = new TreeMap<>();
     for (NodeId node : peers.live(nanos())) {
-      sites.put(node, new Site(surroundings.post().zoneOf(node), 1, true));
+      sites.put(node, new Site(context.post().zoneOf(node), 1, true));
     }
     return sites;
   }
 
-  private Leave leaveOf(NodeId node) {
+  private NodeLifecycle leaveOf(NodeId node) {
     return node.equals(machine.id())
         ? health.leave()
-        : statuses.status(node).map(status -> status.report().leave()).orElse(Leave.STAYS);
+        : statuses.status(node).map(status -> status.report().leave()).orElse(NodeLifecycle.STAYS);
   }
 
   private void tell(List<NodeId> live) {
@@ -276,7 +274,7 @@ final class NodeControl {
       load.measure(shard, now());
       measured = load.load();
     }
-    health.look(statuses.statuses(), steering.away().keySet());
+    health.look(statuses.statuses(), reconciler.away().keySet());
     statuses.members(live);
     statuses.publish(
         nanos(),
@@ -335,17 +333,17 @@ final class NodeControl {
         move.lastError());
   }
 
-  private io.starling.node.balance.Surroundings around() {
+  private io.starling.node.control.balance.BalancerInput around() {
     TreeMap<Integer, Configuration> known = new TreeMap<>();
     TreeMap<Integer, List<NodeId>> equal = new TreeMap<>();
     for (Replica replica : shard.replicas()) {
       known.put(replica.segment(), replica.configuration());
       equal.put(replica.segment(), replica.equalMembers());
     }
-    return new io.starling.node.balance.Surroundings(
+    return new io.starling.node.control.balance.BalancerInput(
         machine.id(),
         peers.live(nanos()).stream()
-            .map(node -> new Peer(node, surroundings.post().zoneOf(node), stays(node)))
+            .map(node -> new Peer(node, context.post().zoneOf(node), stays(node)))
             .toList(),
         statuses.statuses(),
         load == null ? NodeLoad.UNKNOWN : load.load(),
@@ -363,7 +361,7 @@ final class NodeControl {
   /** An operator wants a segment of which this node is the primary elsewhere. */
   void order(Configuration from, Placement<NodeId> to) {
     if (balancer != null) {
-      balancer.order(from, to, Wishes.COPY_BYTES, nanos(), now().wallMillis());
+      balancer.order(from, to, ScriptedMoves.COPY_BYTES, nanos(), now().wallMillis());
     }
   }
 
@@ -422,9 +420,9 @@ final class NodeControl {
     }
 
     @Override
-    public void aim(SortedMap<Integer, Aim> aims) {
-      TreeMap<Integer, Aim> told = new TreeMap<>();
-      aims.forEach((segment, aim) -> told.put(segment, surroundings.sabotage().aim(aim)));
+    public void aim(SortedMap<Integer, TargetConfiguration> aims) {
+      TreeMap<Integer, TargetConfiguration> told = new TreeMap<>();
+      aims.forEach((segment, aim) -> told.put(segment, context.sabotage().aim(aim)));
       shard.aimAt(told, now());
     }
 
@@ -449,9 +447,9 @@ final class NodeControl {
 
     @Override
     public void happened(MoveEvent event) {
-      surroundings.witness().coverage().happened(event);
-      surroundings.witness().tally().happened(event);
-      steering.happened(event, nanos());
+      context.witness().coverage().happened(event);
+      context.witness().tally().happened(event);
+      reconciler.happened(event, nanos());
       if (balancer != null) {
         balancer.happened(event, nanos(), now().wallMillis());
       }

@@ -5,13 +5,13 @@ import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.AgreementMessage.Prepare;
 import io.starling.gossip.agreement.AgreementMessage.Promise;
 import io.starling.node.lease.LeaseMessage;
-import io.starling.node.replication.PreparedLoad;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.ReplicaEvent;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.ReplicaMessage.Appended;
-import io.starling.node.replication.ReplicaMessage.CopySummary;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.PreparedLoad;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
+import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
@@ -22,19 +22,19 @@ import java.util.function.Consumer;
 /** The outlets of a shard: simulated network and disk, with the witness looking on. */
 final class NodeOutput implements ShardOutput {
   private final Machine machine;
-  private final Surroundings surroundings;
+  private final SimulationContext context;
   private final NodeProcess process;
 
-  NodeOutput(Machine machine, Surroundings surroundings, NodeProcess process) {
+  NodeOutput(Machine machine, SimulationContext context, NodeProcess process) {
     this.machine = machine;
-    this.surroundings = surroundings;
+    this.context = context;
     this.process = process;
   }
 
   @Override
   public void send(NodeId to, ReplicaMessage message) {
     if (message instanceof CopySummary || message instanceof Appended) {
-      surroundings.witness().epochs().spoke(machine.id(), message.segment(), message.epoch());
+      context.witness().epochs().spoke(machine.id(), message.segment(), message.epoch());
     }
     post(to, new PeerMessage.Replication(message));
   }
@@ -50,7 +50,7 @@ final class NodeOutput implements ShardOutput {
   }
 
   private void promised(int segment, long epoch, NodeId proposer) {
-    surroundings.witness().leases().promised(segment, epoch, machine.id(), proposer);
+    context.witness().leases().promised(segment, epoch, machine.id(), proposer);
   }
 
   @Override
@@ -61,7 +61,7 @@ final class NodeOutput implements ShardOutput {
 
   private void post(NodeId to, PeerMessage message) {
     if (process.isAlive()) {
-      surroundings.post().send(machine, to, message);
+      context.post().send(machine, to, message);
     }
   }
 
@@ -82,7 +82,7 @@ final class NodeOutput implements ShardOutput {
 
   @Override
   public void whenAcknowledgeable(long logPosition, Runnable then) {
-    if (surroundings.character().syncsEachWrite() && !machine.disk().isSynced(logPosition)) {
+    if (context.character().syncsEachWrite() && !machine.disk().isSynced(logPosition)) {
       machine.disk().syncJournal(() -> process.inLoop(then));
     } else {
       then.run();
@@ -133,21 +133,21 @@ final class NodeOutput implements ShardOutput {
 
   @Override
   public void happened(ReplicaEvent event) {
-    surroundings
+    context
         .witness()
         .trace()
-        .note(surroundings.queue().nowNanos(), event.segment(), () -> machine + ": " + event);
-    surroundings.witness().coverage().happened(event);
-    surroundings.witness().transitions().happened(event);
+        .note(context.queue().nowNanos(), event.segment(), () -> machine + ": " + event);
+    context.witness().coverage().happened(event);
+    context.witness().transitions().happened(event);
     if (event instanceof ReplicaEvent.Opened || event instanceof ReplicaEvent.SuccessorOpened) {
-      process.desk().tryAgainSoon();
+      process.dispatcher().tryAgainSoon();
     }
     if (event instanceof ReplicaEvent.Adopted adopted) {
-      if (surroundings.witness().configurations().decided(adopted.configuration())) {
-        surroundings.witness().moves().decided(adopted.configuration());
+      if (context.witness().configurations().decided(adopted.configuration())) {
+        context.witness().moves().decided(adopted.configuration());
       }
       if (adopted.configuration().primary().equals(machine.id())) {
-        surroundings.witness().leases().leads(event.segment(), event.epoch(), machine.id());
+        context.witness().leases().leads(event.segment(), event.epoch(), machine.id());
       }
       process.adopted(adopted.configuration());
     } else if (event instanceof ReplicaEvent.RampFailed failed) {
@@ -156,12 +156,12 @@ final class NodeOutput implements ShardOutput {
       process.control().lost(lost.segment(), lost.node());
     } else if (event instanceof ReplicaEvent.HandingOver handingOver) {
       Replica replica = Objects.requireNonNull(process.shard().replica(handingOver.segment()));
-      long now = surroundings.queue().nowNanos();
-      surroundings.witness().moves().proposed(replica.configuration(), now);
+      long now = context.queue().nowNanos();
+      context.witness().moves().proposed(replica.configuration(), now);
     } else if (event instanceof ReplicaEvent.Opened opened) {
       Replica replica = Objects.requireNonNull(process.shard().replica(opened.segment()));
       SegmentCopy copy = Objects.requireNonNull(replica.copy());
-      surroundings.witness().entries().opened(opened.segment(), opened.epoch(), copy);
+      context.witness().entries().opened(opened.segment(), opened.epoch(), copy);
     }
   }
 }

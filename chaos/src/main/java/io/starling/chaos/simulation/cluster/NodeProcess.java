@@ -10,15 +10,15 @@ import io.starling.gossip.assignment.AssignmentMap;
 import io.starling.gossip.assignment.AssignmentMessage;
 import io.starling.gossip.assignment.AssignmentOutput;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
-import io.starling.node.replication.Evaluation;
-import io.starling.node.replication.Now;
-import io.starling.node.replication.ReadReceiver;
+import io.starling.node.quota.NodeQuota;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.SegmentRecord;
-import io.starling.node.room.NodeRoom;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
@@ -50,12 +50,12 @@ public final class NodeProcess {
   private static final int SHIPPED_MAX = 10_000;
 
   private final Machine machine;
-  private final Surroundings surroundings;
+  private final SimulationContext context;
   private final long incarnation;
   private final PeerView peers;
   private final LeaseWatch leases;
   private final Shard shard;
-  private final NodeDesk desk;
+  private final NodeDispatcher dispatcher;
   private final NodeControl control;
   private final AssignmentMap map;
   private final AssignmentExchange exchange;
@@ -67,67 +67,67 @@ public final class NodeProcess {
    */
   NodeProcess(
       Machine machine,
-      Surroundings surroundings,
+      SimulationContext context,
       long incarnation,
       boolean restarted,
       RandomGenerator random) {
     this.machine = machine;
-    this.surroundings = surroundings;
+    this.context = context;
     this.incarnation = incarnation;
     this.peers =
-        surroundings.gossips()
-            ? new GossipedPeers(machine, surroundings, incarnation, this::inLoop, random)
+        context.gossips()
+            ? new GossipedPeers(machine, context, incarnation, this::inLoop, random)
             : new HeardPeers(machine.id());
-    this.leases = new LeaseWatch(machine.id(), surroundings, this::counts);
-    this.desk = new NodeDesk(machine, surroundings, this, incarnation);
-    NodeOutput output = new NodeOutput(machine, surroundings, this);
-    Sabotage sabotage = surroundings.sabotage();
+    this.leases = new LeaseWatch(machine.id(), context, this::counts);
+    this.dispatcher = new NodeDispatcher(machine, context, this, incarnation);
+    NodeOutput output = new NodeOutput(machine, context, this);
+    Sabotage sabotage = context.sabotage();
     this.shard =
         new Shard(
             new LoopPlace(machine.id(), 0, 1, restarted && sabotage.remembersThatItLent()),
-            surroundings.character().replica(),
+            context.character().replica(),
             sabotage.outputs(machine.id(), output),
             random,
-            new NodeRoom(1, surroundings.character().memory()).ofLoop(0),
+            new NodeQuota(1, context.character().memory()).ofLoop(0),
             now());
-    this.control = new NodeControl(machine, surroundings, incarnation, peers, shard, random);
+    this.control = new NodeControl(machine, context, incarnation, peers, shard, random);
     shard.limitMoves(
         random.nextBoolean()
             ? Double.POSITIVE_INFINITY
-            : random.nextDouble(SHIPPED_MIN, SHIPPED_MAX) * surroundings.character().replicas(),
+            : random.nextDouble(SHIPPED_MIN, SHIPPED_MAX) * context.character().replicas(),
         now());
-    this.map = new AssignmentMap(surroundings.character().layout().segmentCount());
+    this.map = new AssignmentMap(context.character().layout().segmentCount());
     this.exchange =
         new AssignmentExchange(machine.id(), map, GOSSIP_BYTES_MAX, random, new MapOutput());
   }
 
   /** Takes up what is on disk and begins. */
   void start() {
-    surroundings.witness().epochs().restarted(machine.id(), machine.disk().records());
+    context.witness().epochs().restarted(machine.id(), machine.disk().records());
     for (SegmentRecord record : List.copyOf(machine.disk().records().values())) {
       adopted(record.chain().known());
       shard.add(record, machine.disk().hasCopy(record.chain().known().segment()));
     }
     shard.start(now());
     peers.start();
-    RunCharacter character = surroundings.character();
+    RunCharacter character = context.character();
     every(character.tick(), this::tick);
-    every(character.gossip(), () -> exchange.tick(surroundings.post().addresses()));
+    every(character.gossip(), () -> exchange.tick(context.post().addresses()));
     every(PROBE, this::probe);
     every(character.control(), control::run);
     every(JOURNAL_SYNC, () -> machine.disk().syncJournal(() -> {}));
   }
 
   private void probe() {
-    for (NodeId peer : surroundings.post().addresses()) {
+    for (NodeId peer : context.post().addresses()) {
       if (!peer.equals(machine.id())) {
-        surroundings.post().send(machine, peer, new PeerMessage.Probe());
+        context.post().send(machine, peer, new PeerMessage.Probe());
       }
     }
   }
 
   private void every(Duration interval, Runnable duty) {
-    surroundings
+    context
         .queue()
         .after(
             interval.toNanos(),
@@ -161,8 +161,8 @@ public final class NodeProcess {
   }
 
   private void resumeLater() {
-    long wait = machine.pausedUntilNanos() - surroundings.queue().nowNanos();
-    surroundings.queue().after(wait, this::resume);
+    long wait = machine.pausedUntilNanos() - context.queue().nowNanos();
+    context.queue().after(wait, this::resume);
   }
 
   private void resume() {
@@ -180,14 +180,14 @@ public final class NodeProcess {
   private void tick() {
     shard.tick(now());
     shard.replicas().forEach(this::watch);
-    desk.tick();
+    dispatcher.tick();
   }
 
   /** To be called after a step of the shard: only then does it know what time it is. */
   private void watch(Replica replica) {
     if (replica.isServing()) {
       long epoch = replica.configuration().epoch();
-      surroundings.witness().serving().serves(replica.segment(), epoch, machine.id(), incarnation);
+      context.witness().serving().serves(replica.segment(), epoch, machine.id(), incarnation);
     }
   }
 
@@ -199,9 +199,9 @@ public final class NodeProcess {
       case PeerMessage.Agreement agreement -> shard.receive(from, agreement.message(), now);
       case PeerMessage.Replication replication -> {
         shard.receive(from, replication.message(), now);
-        desk.goOn();
+        dispatcher.goOn();
       }
-      case PeerMessage.Forwarding forwarding -> desk.receive(from, forwarding.message());
+      case PeerMessage.Forwarding forwarding -> dispatcher.receive(from, forwarding.message());
       case PeerMessage.Lease lease -> {
         if (lease.message() instanceof LeaseAnswer answer) {
           leases.answered(from, answer);
@@ -221,7 +221,7 @@ public final class NodeProcess {
    * is called at most once; never if the process dies first.
    */
   public void ask(SegmentRequest request, ReplyReceiver receiver) {
-    inLoop(() -> desk.ask(request, receiver));
+    inLoop(() -> dispatcher.ask(request, receiver));
   }
 
   /**
@@ -234,7 +234,7 @@ public final class NodeProcess {
           SegmentRequest request = understood(asked);
           Acknowledgement acknowledgement =
               new Acknowledgement(
-                  asked, reply -> receiver.receive(surroundings.sabotage().reply(reply)));
+                  asked, reply -> receiver.receive(context.sabotage().reply(reply)));
           if (evaluate(request, acknowledgement) instanceof Evaluation.NotServed refused
               && !isReadHere(request, acknowledgement, refusals, refused)) {
             refusals.refused(refused);
@@ -253,7 +253,7 @@ public final class NodeProcess {
     shard.replicas().forEach(this::watch);
     acknowledgement.rests(machine.takeWrites(request.segment()));
     if (evaluation instanceof Evaluation.NotServed refused) {
-      surroundings.witness().coverage().happened(refused.reason());
+      context.witness().coverage().happened(refused.reason());
     }
     return evaluation;
   }
@@ -264,17 +264,17 @@ public final class NodeProcess {
     Replica replica = shard.replica(request.segment());
     return evaluation instanceof Evaluation.NotServed
             && replica != null
-            && surroundings.sabotage().evaluatesAllTheSame(replica, request, receiver)
+            && context.sabotage().evaluatesAllTheSame(replica, request, receiver)
         ? new Evaluation.Taken()
         : evaluation;
   }
 
   /** What this node takes a request for: nothing else, unless it is broken on purpose. */
   private SegmentRequest understood(SegmentRequest asked) {
-    SegmentRequest request = surroundings.sabotage().request(asked);
+    SegmentRequest request = context.sabotage().request(asked);
     Replica replica = shard.replica(asked.segment());
     return replica != null && replica.isServing()
-        ? surroundings.sabotage().evaluated(request, now().wallMillis())
+        ? context.sabotage().evaluated(request, now().wallMillis())
         : request;
   }
 
@@ -296,13 +296,14 @@ public final class NodeProcess {
             refusals.refused(refused);
           }
         };
-    return request.levels().detour() == Detour.TAKEN && shard.readConfirmed(request, reader, now());
+    return request.levels().followerRead() == FollowerRead.TAKEN
+        && shard.readConfirmed(request, reader, now());
   }
 
   /** The turn of the loop ends when it has taken what comes in meanwhile. */
   void endTurnSoon() {
-    long turn = surroundings.character().turn().toNanos();
-    surroundings.queue().after(turn, () -> inLoop(() -> shard.endTurn(now())));
+    long turn = context.character().turn().toNanos();
+    context.queue().after(turn, () -> inLoop(() -> shard.endTurn(now())));
   }
 
   /** Told that a request was certainly not evaluated. */
@@ -346,8 +347,8 @@ public final class NodeProcess {
       writes = wrote ? List.of(made.getLast()) : List.of();
       Replica replica = shard.replica(request.segment());
       members = replica == null ? List.of() : replica.configuration().members();
-      if (surroundings.character().memory().evicts()) {
-        surroundings.witness().removals().asked(request.segment(), writes, named);
+      if (context.character().memory().evicts()) {
+        context.witness().removals().asked(request.segment(), writes, named);
       }
       SegmentCopy copy = shard.copy(request.segment());
       if (!wrote && replica != null && copy != null && alwaysWrites()) {
@@ -361,7 +362,7 @@ public final class NodeProcess {
 
     /** An eviction is the last write made if the command itself is queued behind it. */
     private boolean madeRoom(Write write) {
-      return surroundings.character().memory().evicts()
+      return context.character().memory().evicts()
           && request.is(CommandFlag.DENYOOM)
           && write instanceof Write.Put put
           && !put.setsValue();
@@ -382,7 +383,7 @@ public final class NodeProcess {
       failed = reply instanceof Reply.Failure;
       succeeded = !failed;
       if (reply instanceof Reply.Failure failure) {
-        surroundings.witness().coverage().happened(failure.code());
+        context.witness().coverage().happened(failure.code());
       }
       noteIfCommitted();
       receiver.receive(reply);
@@ -393,15 +394,12 @@ public final class NodeProcess {
         Key key = Key.of(request.arguments().get(1));
         writes =
             List.of(
-                surroundings
-                    .witness()
-                    .entries()
-                    .firstWriteAfter(request.segment(), key, queuedAfter));
+                context.witness().entries().firstWriteAfter(request.segment(), key, queuedAfter));
       }
       if (!succeeded || writes.isEmpty()) {
         return;
       }
-      EntryLedger entries = surroundings.witness().entries();
+      EntryLedger entries = context.witness().entries();
       int segment = request.segment();
       switch (request.levels().write()) {
         case QUORUM -> entries.committed(segment, writes);
@@ -415,8 +413,7 @@ public final class NodeProcess {
 
     /** Nobody but this node is said to hold it. */
     private void checkSynced() {
-      if (surroundings.character().syncsEachWrite()
-          && !machine.disk().isSynced(journalledThrough)) {
+      if (context.character().syncsEachWrite() && !machine.disk().isSynced(journalledThrough)) {
         throw new InvariantViolatedException(
             Invariant.I3, request.segment(), "a write of level one is acknowledged unsynced");
       }
@@ -431,14 +428,14 @@ public final class NodeProcess {
   /** A replica has adopted a configuration. */
   void adopted(Configuration decided) {
     map.adopt(decided);
-    desk.adopted(decided.segment(), decided.primary());
+    dispatcher.adopted(decided.segment(), decided.primary());
     control.adopted(decided);
-    surroundings.queue().after(0, () -> inLoop(control::goOn));
+    context.queue().after(0, () -> inLoop(control::goOn));
   }
 
   /** Where clients ask that ask any node. */
-  NodeDesk desk() {
-    return desk;
+  NodeDispatcher dispatcher() {
+    return dispatcher;
   }
 
   /** What this node decides about where segments should be. */
@@ -460,7 +457,7 @@ public final class NodeProcess {
   private final class MapOutput implements AssignmentOutput {
     @Override
     public void send(NodeId to, AssignmentMessage message) {
-      surroundings.post().send(machine, to, new PeerMessage.Assignment(message));
+      context.post().send(machine, to, new PeerMessage.Assignment(message));
     }
 
     @Override

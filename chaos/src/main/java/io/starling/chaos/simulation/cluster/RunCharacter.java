@@ -2,14 +2,14 @@ package io.starling.chaos.simulation.cluster;
 
 import io.starling.antientropy.sync.SyncSettings;
 import io.starling.gossip.agreement.ChainSettings;
+import io.starling.node.control.migration.MigrationSettings;
+import io.starling.node.forwarding.DispatcherSettings;
 import io.starling.node.lease.LeaseSettings;
-import io.starling.node.loop.DeskSettings;
-import io.starling.node.migration.MigrationSettings;
-import io.starling.node.replication.AuditSettings;
-import io.starling.node.replication.LoadSettings;
-import io.starling.node.replication.RampSettings;
-import io.starling.node.replication.ReplicaSettings;
-import io.starling.node.room.MemoryLimit;
+import io.starling.node.quota.MemoryLimit;
+import io.starling.node.replication.protocol.AuditSettings;
+import io.starling.node.replication.protocol.LoadSettings;
+import io.starling.node.replication.protocol.RampSettings;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.eviction.EvictionPolicy;
 import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param disksFill whether disks run full, and no key has a deadline: a read that finds no room for
  *     the removal of what has expired only hides it, and another wall clock may show it again
  * @param memory what the entries of a node may take; little where it matters
- * @param percentDetours of the reads that are asked of any node, to be answered from its copy on
- *     the primary's word
+ * @param percentFollowerReads of the reads that are asked of any node, to be answered from its copy
+ *     on the primary's word
  * @param wallOffMax how far a wall clock is off at most, and is set forward or back: some
  *     milliseconds where somebody keeps them right, so that the end of each key can be judged
  * @param mailWaits whether what is on the way when a process dies reaches the next one; otherwise
@@ -65,7 +65,7 @@ public record RunCharacter(
     Duration diskLatencyMax,
     boolean disksFill,
     MemoryLimit memory,
-    int percentDetours,
+    int percentFollowerReads,
     Duration wallOffMax,
     boolean mailWaits,
     Duration turn) {
@@ -139,7 +139,7 @@ public record RunCharacter(
         diskLatencyMax,
         disksFill,
         MemoryLimit.NONE,
-        percentDetours,
+        percentFollowerReads,
         wallOffMax,
         mailWaits,
         turn);
@@ -158,10 +158,10 @@ public record RunCharacter(
    * How nodes treat requests that they cannot answer at once. In every other run few of them may
    * wait, and lists go to other nodes in parts. Drawn as below.
    */
-  DeskSettings desk() {
-    DeskSettings usual = DeskSettings.DEFAULT;
+  DispatcherSettings dispatcher() {
+    DispatcherSettings usual = DispatcherSettings.DEFAULT;
     return control.toMillis() % (2 * DISTANCES) < DISTANCES
-        ? new DeskSettings(usual.patience(), usual.detourMax(), FEW, /* partBytes= */ 1)
+        ? new DispatcherSettings(usual.timeout(), usual.followerReadMax(), FEW, /* partBytes= */ 1)
         : usual;
   }
 

@@ -1,8 +1,8 @@
 package io.starling.chaos.simulation.cluster;
 
-import io.starling.node.command.Reply;
-import io.starling.node.replication.Aim;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.Replica;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.ShardOutput;
@@ -37,7 +37,7 @@ public interface Sabotage {
   }
 
   /** Where a primary is told to bring its segment. */
-  default Aim aim(Aim meant) {
+  default TargetConfiguration aim(TargetConfiguration meant) {
     return meant;
   }
 

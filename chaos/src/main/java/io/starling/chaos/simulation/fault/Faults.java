@@ -108,7 +108,7 @@ public final class Faults {
       return;
     }
     FaultKind kind = kinds.get(own.nextInt(kinds.size()));
-    Blow blow = new Blow(cluster, budget, durationNanosMax, own);
+    InjectedFault blow = new InjectedFault(cluster, budget, durationNanosMax, own);
     if (blow.strike(kind)) {
       injected.merge(kind, 1, Integer::sum);
       cluster
@@ -122,7 +122,7 @@ public final class Faults {
   /** Ends all that is wrong; nothing goes wrong any more. */
   public void stop() {
     stopped = true;
-    Blow.heal(cluster);
+    InjectedFault.heal(cluster);
   }
 
   /** How many faults there were, those that were left out among them. */

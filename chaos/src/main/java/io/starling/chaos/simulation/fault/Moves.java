@@ -6,7 +6,7 @@ import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.chaos.simulation.cluster.Stay;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.migration.MoveKind;
+import io.starling.node.control.migration.MoveKind;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.starling.gossip.agreement.AgreementMessage.Decided;
 import io.starling.gossip.agreement.AgreementMessage.Propose;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.id.NodeId;
 

@@ -1,8 +1,8 @@
 package io.starling.chaos.simulation.planted;
 
 import io.starling.chaos.simulation.cluster.Sabotage;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;
@@ -20,7 +20,7 @@ final class BrokenAnswers {
       return new SegmentRequest(
           asked.segment(),
           asked.arguments(),
-          new Levels(levels.write(), ReadLevel.ONE, levels.detour()));
+          new Levels(levels.write(), ReadLevel.ONE, levels.followerRead()));
     }
   }
 
@@ -33,7 +33,7 @@ final class BrokenAnswers {
           ? new SegmentRequest(
               asked.segment(),
               asked.arguments(),
-              new Levels(WriteLevel.QUORUM, levels.read(), levels.detour()))
+              new Levels(WriteLevel.QUORUM, levels.read(), levels.followerRead()))
           : asked;
     }
   }

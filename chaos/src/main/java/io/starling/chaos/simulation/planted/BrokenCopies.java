@@ -2,9 +2,9 @@ package io.starling.chaos.simulation.planted;
 
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.ReplicaMessage.Append;
-import io.starling.node.replication.ReplicaMessage.CopySummary;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;

@@ -2,10 +2,10 @@ package io.starling.chaos.simulation.planted;
 
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.forecast.shed.Placement;
-import io.starling.node.replication.Aim;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.ReplicaMessage.LearnerReport;
-import io.starling.node.replication.ReplicaMessage.LearnerReport.State;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
+import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
+import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.id.NodeId;
 import java.util.List;
@@ -33,14 +33,14 @@ final class BrokenMoves {
   /** A group gives up a member before it gets another one. */
   static final class TakesOutBeforeItPutsIn implements Sabotage {
     @Override
-    public Aim aim(Aim meant) {
+    public TargetConfiguration aim(TargetConfiguration meant) {
       List<NodeId> members = meant.placement().members();
       NodeId primary = meant.placement().primary();
       List<NodeId> fewer =
           members.stream()
               .filter(node -> node.equals(primary) || !node.equals(members.getLast()))
               .toList();
-      return Aim.at(meant.epoch(), new Placement<>(primary, fewer));
+      return TargetConfiguration.at(meant.epoch(), new Placement<>(primary, fewer));
     }
   }
 }

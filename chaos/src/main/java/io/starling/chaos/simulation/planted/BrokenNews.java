@@ -3,7 +3,7 @@ package io.starling.chaos.simulation.planted;
 import io.starling.chaos.simulation.cluster.PeerMessage;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.gossip.agreement.AgreementMessage.Prepare;
-import io.starling.node.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.storage.id.NodeId;
 
 /** What can be wrong with what nodes tell each other. */

@@ -1,9 +1,9 @@
 package io.starling.chaos.simulation.planted;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.ReplicaMessage.CopySummary;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.id.NodeId;
 import java.util.TreeMap;

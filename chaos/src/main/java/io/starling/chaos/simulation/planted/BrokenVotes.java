@@ -7,7 +7,7 @@ import io.starling.gossip.agreement.AgreementMessage.Prepare;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.lease.LeaseMessage;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
-import io.starling.node.replication.ReplicaMessage.Appended;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.starling.chaos.simulation.scenario;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.starling.chaos.history.LinearizabilityChecker;
-import io.starling.chaos.history.Verdict;
+import io.starling.chaos.checker.LinearizabilityChecker;
+import io.starling.chaos.checker.Verdict;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.check.Trace;
@@ -23,11 +23,11 @@ import io.starling.chaos.simulation.world.EventQueue;
 import io.starling.chaos.simulation.world.LinkQuality;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.migration.MoveKind;
-import io.starling.node.replication.MoveProgress;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.ReplicaEvent;
-import io.starling.node.room.MemoryLimit;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * method lets virtual time pass, or changes something at once.
  */
 public final class Stage {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final Duration STEP = Duration.ofMillis(5);
   private static final long CHECKER_STEPS_MAX = 5_000_000;
 
@@ -150,7 +150,7 @@ public final class Stage {
 
   /** Lets time pass until something is so; it must be soon. */
   public void await(String what, BooleanSupplier reached) {
-    long deadline = queue.nowNanos() + PATIENCE.toNanos();
+    long deadline = queue.nowNanos() + TIMEOUT.toNanos();
     while (!reached.getAsBoolean()) {
       if (queue.nowNanos() > deadline) {
         throw new InvariantViolatedException(

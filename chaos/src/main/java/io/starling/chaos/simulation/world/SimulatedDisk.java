@@ -1,7 +1,7 @@
 package io.starling.chaos.simulation.world;
 
 import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.node.replication.SegmentRecord;
+import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;

@@ -1,6 +1,6 @@
 package io.starling.chaos.simulation.world;
 
-import io.starling.node.replication.Now;
+import io.starling.node.replication.protocol.Now;
 
 /**
  * The clocks of one machine: a monotonic one that runs up to one part in a hundred too fast or too

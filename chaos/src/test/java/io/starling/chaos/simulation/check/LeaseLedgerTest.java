@@ -11,7 +11,7 @@ class LeaseLedgerTest {
   private static final NodeId PRIMARY = new NodeId(0, 1);
   private static final NodeId LENDER = new NodeId(0, 2);
   private static final NodeId OTHER = new NodeId(0, 3);
-  private static final NodeId HEIR = new NodeId(0, 4);
+  private static final NodeId SUCCESSOR = new NodeId(0, 4);
 
   private final LeaseLedger ledger = new LeaseLedger();
   private boolean counted = true;
@@ -44,23 +44,23 @@ class LeaseLedgerTest {
 
   @Test
   void whatAnHeirIsLentBindsFromTheEpochThatItLeads() {
-    ledger.lent(SEGMENT, 4, LENDER, HEIR, () -> true);
+    ledger.lent(SEGMENT, 4, LENDER, SUCCESSOR, () -> true);
     ledger.promised(SEGMENT, 5, LENDER, PRIMARY);
     assertCaught(5);
-    ledger.leads(SEGMENT, 5, HEIR);
+    ledger.leads(SEGMENT, 5, SUCCESSOR);
     assertCaught(6);
   }
 
   @Test
   void alsoIfItComesWhenThatEpochHasBegun() {
-    ledger.leads(SEGMENT, 5, HEIR);
-    ledger.lent(SEGMENT, 4, LENDER, HEIR, () -> true);
+    ledger.leads(SEGMENT, 5, SUCCESSOR);
+    ledger.lent(SEGMENT, 4, LENDER, SUCCESSOR, () -> true);
     assertCaught(6);
   }
 
   @Test
   void anotherPrimaryTakesNoLeasesOver() {
-    ledger.lent(SEGMENT, 4, LENDER, HEIR, () -> true);
+    ledger.lent(SEGMENT, 4, LENDER, SUCCESSOR, () -> true);
     ledger.leads(SEGMENT, 5, OTHER);
     ledger.promised(SEGMENT, 6, LENDER, OTHER);
   }

@@ -3,10 +3,10 @@ package io.starling.chaos.simulation.client;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.chaos.history.LinearizabilityChecker;
-import io.starling.chaos.history.Operation;
-import io.starling.chaos.history.Outcome;
-import io.starling.chaos.history.Verdict;
+import io.starling.chaos.checker.LinearizabilityChecker;
+import io.starling.chaos.checker.Operation;
+import io.starling.chaos.checker.Outcome;
+import io.starling.chaos.checker.Verdict;
 import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.chaos.simulation.scenario.Stage;

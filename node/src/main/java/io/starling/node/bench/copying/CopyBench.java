@@ -2,7 +2,7 @@ package io.starling.node.bench.copying;
 
 import io.starling.antientropy.sync.SyncSettings;
 import io.starling.node.bench.copying.CopyResult.Measured;
-import io.starling.node.room.NodeRoom;
+import io.starling.node.quota.NodeQuota;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
 import java.lang.management.ManagementFactory;
@@ -40,7 +40,7 @@ public final class CopyBench {
   }
 
   private Side side(String name, int number) {
-    return new Side(directory.resolve(name), new NodeId(1, number), NodeRoom.unlimited(1), syncs);
+    return new Side(directory.resolve(name), new NodeId(1, number), NodeQuota.unlimited(1), syncs);
   }
 
   private void fill(Side source) {

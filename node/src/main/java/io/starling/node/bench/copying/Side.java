@@ -4,11 +4,11 @@ import io.netty.channel.DefaultEventLoop;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.sync.SyncMessage;
 import io.starling.node.disk.DataDisk;
-import io.starling.node.disk.DataDisk.DiskSurroundings;
+import io.starling.node.disk.DataDisk.DiskContext;
 import io.starling.node.disk.DiskSettings;
-import io.starling.node.replication.ReplicaMessage;
-import io.starling.node.replication.ReplicaMessage.Sync;
-import io.starling.node.room.NodeRoom;
+import io.starling.node.quota.NodeQuota;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.Sync;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
@@ -32,10 +32,9 @@ final class Side implements AutoCloseable {
   private final TreeMap<Integer, SegmentCopy> copies = new TreeMap<>();
   private final long threadId;
 
-  Side(Path directory, NodeId self, NodeRoom room, boolean syncs) {
-    DiskSurroundings surroundings =
-        new DiskSurroundings((segment, key) -> {}, this::awaitTurn, Side::fail, room);
-    disk = DataDisk.open(DiskSettings.of(directory, syncs, 1 << 30), self, surroundings);
+  Side(Path directory, NodeId self, NodeQuota room, boolean syncs) {
+    DiskContext context = new DiskContext((segment, key) -> {}, this::awaitTurn, Side::fail, room);
+    disk = DataDisk.open(DiskSettings.of(directory, syncs, 1 << 30), self, context);
     disk.thread().start();
     threadId = await(() -> Thread.currentThread().threadId());
   }

@@ -1,8 +1,8 @@
 package io.starling.node.client.cluster;
 
 import io.starling.node.client.cluster.ClusterNode.Health;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.starling.node.client.keys;
 
-import io.starling.node.command.ErrorCode;
 import io.starling.node.command.KeyRange;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.HashSlot;
 import java.util.List;
 import java.util.function.IntUnaryOperator;

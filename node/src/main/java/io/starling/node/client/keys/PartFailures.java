@@ -1,7 +1,7 @@
 package io.starling.node.client.keys;
 
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.cluster.SegmentPlacement;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
 import io.starling.node.command.argument.Limits;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
-import io.starling.node.routing.Levels.Detour;
+import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.SegmentRequest;
@@ -93,7 +93,9 @@ public final class RedirectingRouting implements KeyRouting {
       Command command, int segment, List<byte[]> arguments, Caller caller) {
     SegmentRequest request = request(command, segment, arguments, caller);
     boolean linearizable = caller.levels().read() == ReadLevel.PRIMARY;
-    return linearizable && command.is(CommandFlag.READONLY) ? request.with(Detour.TAKEN) : request;
+    return linearizable && command.is(CommandFlag.READONLY)
+        ? request.with(FollowerRead.TAKEN)
+        : request;
   }
 
   private Reply redirection(ErrorCode how, int slot, NodeId target) {

@@ -1,6 +1,6 @@
 package io.starling.node.client.keys;
 
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -2,12 +2,12 @@ package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.ErrorCode;
 import io.starling.node.command.Evaluation.Split;
 import io.starling.node.command.KeyRange;
-import io.starling.node.command.Reply;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;

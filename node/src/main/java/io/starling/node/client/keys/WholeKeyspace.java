@@ -2,8 +2,8 @@ package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.ErrorCode;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;

@@ -1,7 +1,7 @@
 package io.starling.node.client.reply;
 
 import io.starling.node.client.limits.TransferQuota.Permit;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import org.jspecify.annotations.Nullable;

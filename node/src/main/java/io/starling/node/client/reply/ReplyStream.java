@@ -7,7 +7,7 @@ import io.netty.channel.ChannelPromise;
 import io.starling.node.client.limits.RequestWindows;
 import io.starling.node.client.limits.TransferQuota;
 import io.starling.node.client.limits.TransferQuota.Permit;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LatencyBuckets;
 import io.starling.node.resp.ReplyWriter;
 import java.util.ArrayDeque;

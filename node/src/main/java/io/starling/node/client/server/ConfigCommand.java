@@ -2,9 +2,9 @@ package io.starling.node.client.server;
 
 import io.starling.node.client.server.ConfigurationParameters.Change;
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.ErrorCode;
 import io.starling.node.command.Glob;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

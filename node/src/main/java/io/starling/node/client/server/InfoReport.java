@@ -4,7 +4,7 @@ import io.starling.node.client.server.ServerFacts.KeyCounts;
 import io.starling.node.client.server.ServerFacts.MemoryUse;
 import io.starling.node.client.server.ServerFacts.ProcessorUse;
 import io.starling.node.client.server.ServerFacts.Section;
-import io.starling.node.command.Reply;
+import io.starling.node.command.reply.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

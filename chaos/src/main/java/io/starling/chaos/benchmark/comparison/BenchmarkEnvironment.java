@@ -1,0 +1,41 @@
+package io.starling.chaos.benchmark.comparison;
+
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** Where figures come from, without which they say little. */
+final class BenchmarkEnvironment {
+  private BenchmarkEnvironment() {}
+
+  /**
+   * Says it in Markdown.
+   *
+   * @param redis its version
+   * @param hazelcast its jar, whose name has its version; null if it does not take part
+   * @param directory of the data
+   */
+  static String describe(String redis, @Nullable Path hazelcast, Path directory)
+      throws IOException {
+    FileStore disk = Files.getFileStore(directory);
+    boolean isUsual =
+        disk.equals(Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir"))));
+    return String.format(
+        Locale.ROOT,
+        "Redis %s%s, Java %s, %s %s, %d processors, all on one machine, load included.%s%n",
+        redis,
+        hazelcast == null ? "" : ", " + name(hazelcast),
+        Runtime.version().feature(),
+        System.getProperty("os.name"),
+        System.getProperty("os.arch"),
+        Runtime.getRuntime().availableProcessors(),
+        isUsual ? "" : " Data on a separate file system (" + disk.type() + ").");
+  }
+
+  private static String name(Path jar) {
+    return jar.getFileName().toString().replace(".jar", "").replace("hazelcast-", "Hazelcast ");
+  }
+}

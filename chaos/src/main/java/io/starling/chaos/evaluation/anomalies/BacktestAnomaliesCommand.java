@@ -1,0 +1,84 @@
+package io.starling.chaos.evaluation.anomalies;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.TableOptions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code starling backtest-anomalies}. */
+@Command(
+    name = "backtest-anomalies",
+    header = "Score the detectors of anomalies on labelled series.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "%nEvery detector is shown the samples once, in order, and never a label. FOLDER is one of:",
+      "  the Numenta Anomaly Benchmark, or a part of it (data/, labels/combined_windows.json):",
+      "    scored as it scores, standard profile; 0 is silence, 100 is perfect",
+      "  servers with several metrics (NAME_train.csv.gz, _test.csv.gz, _test_label.txt.gz):",
+      "    area under precision and recall, row by row, mean of all servers",
+      "%nThe constants of Starling's detectors were chosen on the tuning half, every other file by"
+          + " name. The held-out half is scored with the threshold that suits the tuning half best."
+    },
+    footer = {
+      "%nExamples:",
+      "    starling backtest-anomalies nab",
+      "    starling backtest-anomalies servers --row-seconds 300",
+      "%nExit codes: 0 done, 1 the folder cannot be read, 2 wrong command line."
+    })
+final class BacktestAnomaliesCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "FOLDER", description = "The series and their labels.")
+  private Path folder = Path.of("");
+
+  @Option(
+      names = "--row-seconds",
+      paramLabel = "N",
+      defaultValue = "60",
+      description =
+          "Seconds between two rows of servers, which have no times. Default: ${DEFAULT-VALUE}.")
+  private int rowSeconds = 60;
+
+  @Mixin private TableOptions input = new TableOptions();
+
+  @Option(names = "--json", description = "Print the result as JSON.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws IOException, CommandFailedException {
+    if (NumentaFolder.isOne(folder)) {
+      List<SeriesStanding> standings = SeriesStanding.of(NumentaFolder.read(folder, input.hints()));
+      print(json ? asJson(standings) : SeriesStanding.text(standings));
+      return 0;
+    }
+    List<ServerMetrics> servers = ServerMetrics.read(folder, input.hints());
+    if (servers.isEmpty()) {
+      throw new CommandFailedException(
+          folder + " holds neither the Numenta Anomaly Benchmark nor servers; see --help");
+    }
+    List<ServersStanding> standings = ServersStanding.of(servers, rowSeconds);
+    print(json ? asJson(standings) : ServersStanding.text(standings));
+    return 0;
+  }
+
+  private static String asJson(Object standings) throws IOException {
+    return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(standings);
+  }
+
+  private void print(String text) {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(text);
+    out.flush();
+  }
+}

@@ -1,0 +1,300 @@
+package io.starling.chaos.harness.arena;
+
+import io.starling.chaos.harness.process.ClientPort;
+import io.starling.chaos.harness.workload.ClientPool.Library;
+import io.starling.chaos.harness.workload.Connecting.Recovery;
+import io.starling.chaos.harness.workload.Promise;
+import io.starling.chaos.harness.workload.WorkloadSettings;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+
+/** What is run, and who calls it. */
+public final class ClusterOptions {
+  private static final String EVERY_SECOND = "everysec";
+  private static final String QUORUM = "quorum";
+  private static final int NODES = 3;
+  private static final int NODES_MAX = 100;
+  private static final String PORT_ONE = "port1";
+  private static final String PORT_TWO = "port2";
+
+  @Option(
+      names = "--client",
+      paramLabel = "jedis|lettuce",
+      defaultValue = "jedis",
+      converter = LibraryWord.class,
+      description = "The client library. Default: ${DEFAULT-VALUE}.")
+  private Library client = Library.JEDIS;
+
+  @Option(
+      names = "--mode",
+      paramLabel = "port1|port2",
+      defaultValue = PORT_TWO,
+      converter = PortWord.class,
+      description =
+          "Plain clients on port one, or cluster clients on port two. Default: ${DEFAULT-VALUE}.")
+  private ClientPort mode = ClientPort.CLUSTER;
+
+  @Option(
+      names = "--nodes",
+      paramLabel = "N",
+      description = "Nodes of the cluster. Default: 3, or as many as what is named takes.")
+  private @Nullable Integer nodes;
+
+  @Option(
+      names = "--threads",
+      paramLabel = "N",
+      defaultValue = "16",
+      description = "Threads that call, one call at a time each. Default: ${DEFAULT-VALUE}.")
+  private int threads = 16;
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      defaultValue = "2000",
+      description =
+          "Calls a second of all threads together, 0 for as many as are answered. The default"
+              + " leaves two processors time for what is to be seen. Default: ${DEFAULT-VALUE}.")
+  private int rate = 2000;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "MILLIS",
+      description =
+          "After which a client takes the outcome of a call as unknown. Default: 500, or as Jedis"
+              + " has it, 2000, where clients are to see no error.")
+  private @Nullable Integer timeoutMillis;
+
+  @Option(
+      names = "--jar",
+      paramLabel = "FILE",
+      description = "The program whose nodes are run. Default: the one that runs this command.")
+  private @Nullable Path jar;
+
+  @Option(
+      names = "--upgrade-from",
+      paramLabel = "FILE",
+      description =
+          "The program that each node is started with the first time, such as the last release."
+              + " From its first restart on a node runs --jar: `rolling-restart` becomes an"
+              + " upgrade.")
+  private @Nullable Path formerJar;
+
+  @Option(
+      names = "--jvm-option",
+      paramLabel = "OPTION",
+      description = "Given to the JVM of each node, behind those of this one; may be repeated.")
+  private List<String> jvmOptions = new ArrayList<>();
+
+  @Option(
+      names = "--node-option",
+      paramLabel = "OPTION",
+      description =
+          "Given to each node of Starling, such as --node-option=--lease=2s; may be repeated.")
+  private List<String> nodeOptions = new ArrayList<>();
+
+  @Option(
+      names = "--durability",
+      paramLabel = "sync|everysec",
+      defaultValue = EVERY_SECOND,
+      description = "When nodes of Starling have a write on disk. Default: ${DEFAULT-VALUE}.")
+  private String durability = EVERY_SECOND;
+
+  @Option(
+      names = "--write-level",
+      paramLabel = "quorum|one|all",
+      defaultValue = QUORUM,
+      description =
+          "How many copies of Starling have a write when it is acknowledged. With `one` it may be"
+              + " lost until somebody has read it. Default: ${DEFAULT-VALUE}.")
+  private String writeLevel = QUORUM;
+
+  @Option(
+      names = "--loss-max",
+      paramLabel = "MILLIS",
+      description =
+          "How old an acknowledged write may be that is missing after all nodes lost power at once."
+              + " Default: what --durability promises, 1000 with everysec.")
+  private @Nullable Integer lossMillisMax;
+
+  @Option(
+      names = "--directory",
+      paramLabel = "DIR",
+      description =
+          "For data and logs; kept. Default: a new one for temporary files, kept only if something"
+              + " is wrong.")
+  private @Nullable Path directory;
+
+  /**
+   * To be called before anything is started.
+   *
+   * @param faults that are to be inflicted
+   * @throws ParameterException if there can be no such cluster, no such load, or nothing to do
+   */
+  public void check(CommandSpec spec, int faults) {
+    try {
+      if (faults < 1) {
+        throw new IllegalArgumentException("faults: %d is not above 0".formatted(faults));
+      }
+      if (nodes() < 1 || nodes() > NODES_MAX) {
+        throw new IllegalArgumentException(
+            "nodes: %d is not in 1 to %d".formatted(nodes(), NODES_MAX));
+      }
+      requireOneOf("--durability", durability, EVERY_SECOND, "sync");
+      requireOneOf("--write-level", writeLevel, QUORUM, "one", "all");
+      WorkloadSettings unused = load();
+      if (formerJar != null && !Files.isRegularFile(formerJar)) {
+        throw new IllegalArgumentException("--upgrade-from: no such file: " + formerJar);
+      }
+    } catch (IllegalArgumentException wrong) {
+      throw new ParameterException(
+          spec.commandLine(), "There can be no such run: " + wrong.getMessage(), wrong);
+    }
+  }
+
+  private static void requireOneOf(String option, String given, String... words) {
+    if (!List.of(words).contains(given)) {
+      throw new IllegalArgumentException(
+          "%s is none of %s: %s".formatted(option, String.join(", ", words), given));
+    }
+  }
+
+  public int nodes() {
+    return nodes == null ? NODES : nodes;
+  }
+
+  /** Takes more nodes than usual if something needs them, unless somebody has said how many. */
+  public void provide(int needed) {
+    nodes = nodes == null ? Math.max(NODES, needed) : nodes;
+  }
+
+  /**
+   * Runs a cluster of another size.
+   *
+   * @param copies that each segment has
+   */
+  public void resize(int size, int copies) {
+    nodes = size;
+    nodeOptions = List.of("--replicas", String.valueOf(copies));
+  }
+
+  public int threads() {
+    return threads;
+  }
+
+  /** Calls a second of all threads together; 0: as many as are answered. */
+  public int rate() {
+    return rate;
+  }
+
+  /** The load that was asked for. */
+  public WorkloadSettings load() {
+    return WorkloadSettings.DEFAULT
+        .withThreads(threads)
+        .withCallsPerSecond(rate)
+        .withPromise(writeLevel.equals("one") ? Promise.LASTING_ONCE_SEEN : Promise.LASTING);
+  }
+
+  /**
+   * @param server that is put to the test
+   */
+  public Setting setting(String server) {
+    String port = mode == ClientPort.ANY_KEY ? PORT_ONE : PORT_TWO;
+    return new Setting(server, client.name().toLowerCase(Locale.ROOT), port, threads, rate);
+  }
+
+  public Duration timeout(Recovery recovery) {
+    int byDefault =
+        switch (recovery) {
+          case BY_CALLER -> 500;
+          case BY_CLIENT -> 2_000;
+        };
+    return Duration.ofMillis(timeoutMillis == null ? byDefault : timeoutMillis);
+  }
+
+  public List<String> jvmOptions() {
+    return List.copyOf(jvmOptions);
+  }
+
+  public List<String> nodeOptions() {
+    List<String> all = new ArrayList<>(List.of("--durability", durability));
+    if (!writeLevel.equals(QUORUM)) {
+      // Otherwise the environment may say it: that is how the checks are shown to fail.
+      all.addAll(List.of("--write-level", writeLevel));
+    }
+    all.addAll(nodeOptions);
+    return List.copyOf(all);
+  }
+
+  /** How old an acknowledged write may be that is missing after all nodes lost power at once. */
+  Duration lossMax() {
+    int promised = durability.equals(EVERY_SECOND) ? 1_000 : 0;
+    return Duration.ofMillis(lossMillisMax == null ? promised : lossMillisMax);
+  }
+
+  public Optional<Path> jar() {
+    return Optional.ofNullable(jar);
+  }
+
+  /** What nodes are started with the first time, if it is another program. */
+  public Optional<Path> formerJar() {
+    return Optional.ofNullable(formerJar);
+  }
+
+  public Optional<Path> directory() {
+    return Optional.ofNullable(directory);
+  }
+
+  /** Data and logs of a run that held tell nobody anything, unless they were asked for. */
+  public void settle(Arena arena, Verdict result, PrintWriter progress) {
+    if (result.held() && directory == null) {
+      arena.forgetData();
+    } else {
+      progress.println("data and logs are in " + arena.directory());
+      progress.flush();
+    }
+  }
+
+  public Library library() {
+    return client;
+  }
+
+  public ClientPort port() {
+    return mode;
+  }
+
+  /** A word of the command line. */
+  static final class LibraryWord implements ITypeConverter<Library> {
+    @Override
+    public Library convert(String word) {
+      return switch (word) {
+        case "jedis" -> Library.JEDIS;
+        case "lettuce" -> Library.LETTUCE;
+        default -> throw new TypeConversionException("it is jedis or lettuce");
+      };
+    }
+  }
+
+  /** A word of the command line. */
+  static final class PortWord implements ITypeConverter<ClientPort> {
+    @Override
+    public ClientPort convert(String word) {
+      return switch (word) {
+        case PORT_ONE -> ClientPort.ANY_KEY;
+        case PORT_TWO -> ClientPort.CLUSTER;
+        default -> throw new TypeConversionException("it is port1 or port2");
+      };
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package io.starling.chaos.harness.process;
+
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Lets a process have no more than a part of a processor: by a {@link ControlGroup}. Needs root.
+ */
+public final class ProcessorLimit implements AutoCloseable {
+  private static final String CPU = "cpu";
+
+  /** Short, so that a process at its limit waits often and not long. */
+  private static final int PERIOD_MICROS = 20_000;
+
+  private final ControlGroup group;
+
+  private ProcessorLimit(ControlGroup group) {
+    this.group = group;
+  }
+
+  /** Why no process can be limited here; empty if they can. */
+  public static Optional<String> obstacle() {
+    try (ControlGroup attempt = ControlGroup.attempt(CPU)) {
+      limit(attempt, 1);
+      return Optional.empty();
+    } catch (IOException refused) {
+      return Optional.of("a control group cannot be made: " + refused.getMessage());
+    }
+  }
+
+  /**
+   * Limits a process with all its threads.
+   *
+   * @param name of the group, which no other has
+   */
+  public static ProcessorLimit of(String name, long pid, double cores) throws IOException {
+    ControlGroup group = ControlGroup.create(name, CPU);
+    limit(group, cores);
+    group.add(pid);
+    return new ProcessorLimit(group);
+  }
+
+  private static void limit(ControlGroup group, double cores) throws IOException {
+    long quota = Math.max(1_000, Math.round(cores * PERIOD_MICROS));
+    if (group.isUnified()) {
+      group.write(CPU, "cpu.max", quota + " " + PERIOD_MICROS);
+    } else {
+      group.write(CPU, "cpu.cfs_period_us", Integer.toString(PERIOD_MICROS));
+      group.write(CPU, "cpu.cfs_quota_us", Long.toString(quota));
+    }
+  }
+
+  /** Lifts the limit. */
+  @Override
+  public void close() {
+    group.close();
+  }
+}

@@ -1,0 +1,38 @@
+package io.starling.chaos.scenario.survival;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.storage.directory.DurableFiles;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** Where a report is kept. */
+final class ReportFiles {
+  private static final JSON PRETTY =
+      JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).without(JSON.Feature.USE_FIELDS);
+
+  /** What is in the JSON. */
+  record Kept(Origin origin, SurvivalReport result) {}
+
+  @Option(
+      names = "--out",
+      paramLabel = "DIR",
+      defaultValue = "chaos-report",
+      description =
+          "For report.html, which opens without a network, and report.json. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private Path directory = Path.of("chaos-report");
+
+  void write(SurvivalReport report, Origin origin, PrintWriter progress) throws IOException {
+    Files.createDirectories(directory);
+    Path page = directory.resolve("report.html");
+    DurableFiles.write(page, SurvivalPage.of(report, origin));
+    DurableFiles.write(
+        directory.resolve("report.json"), PRETTY.asString(new Kept(origin, report)) + "\n");
+    progress.println(origin.text());
+    progress.println("the report is in " + page);
+    progress.flush();
+  }
+}

@@ -1,0 +1,81 @@
+package io.starling.chaos.scenario.survival;
+
+import io.starling.chaos.harness.arena.Arena;
+import io.starling.chaos.harness.arena.ClusterOptions;
+import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.faults.PlannedFault;
+import io.starling.chaos.harness.process.ServerProcess;
+import io.starling.chaos.harness.process.StarlingNode;
+import io.starling.chaos.harness.workload.Connecting.Recovery;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code starling rolling-restart}. */
+@Command(
+    name = "rolling-restart",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Runs a cluster on this machine under a mixed load while each node in turn is told to end"
+          + " (SIGTERM) and started again.",
+      "On port one the clients are set up as by people who restart their servers: they know all"
+          + " nodes, Jedis tests a connection before it uses it, Lettuce is as it comes.",
+      "Ends with 0 only if nothing was lost or wrong and no client saw an error."
+    })
+final class RollingRestartCommand implements Callable<Integer> {
+  private static final Duration TIME_MAX = Duration.ofMinutes(30);
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ClusterOptions cluster = new ClusterOptions();
+  @Mixin private ServerOption server = new ServerOption();
+  @Mixin private ReportOption report = new ReportOption();
+
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "How often each node is restarted. Default: ${DEFAULT-VALUE}.")
+  private int rounds = 1;
+
+  @Option(
+      names = "--rollback",
+      description =
+          "With --upgrade-from: after each round of upgrades, restart every node with the old jar again.")
+  private boolean rollback;
+
+  @Override
+  public Integer call() throws Exception {
+    cluster.check(spec, rounds);
+    if (rollback && (cluster.formerJar().isEmpty() || server.redis().isPresent())) {
+      throw new ParameterException(
+          spec.commandLine(), "--rollback needs --upgrade-from and Starling nodes.");
+    }
+    List<PlannedFault> plan =
+        PlannedFault.rollingRestart(cluster.nodes(), rollback ? 2 * rounds : rounds);
+    SurvivalReport result =
+        new Acceptance(cluster, server, Recovery.BY_CLIENT, report.progress(spec))
+            .run(
+                plan.stream().map(PlannedFault::scenario).toList(),
+                (arena, run) -> restart(plan, arena, run.get()))
+            .withoutErrors()
+            .withAllOf(plan.size());
+    return report.print(spec, result);
+  }
+
+  private SurvivalReport restart(List<PlannedFault> plan, Arena arena, SurvivalRun run)
+      throws IOException, InterruptedException {
+    for (ServerProcess process : arena.cluster().processes()) {
+      if (rollback && process.server() instanceof StarlingNode node) {
+        node.alternatePrograms();
+      }
+    }
+    return run.run(plan, cluster.load().withSeed(1), TIME_MAX);
+  }
+}

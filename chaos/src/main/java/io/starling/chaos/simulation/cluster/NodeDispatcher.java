@@ -1,0 +1,191 @@
+package io.starling.chaos.simulation.cluster;
+
+import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.check.InvariantViolatedException;
+import io.starling.gossip.agreement.AgreementMessage.Decided;
+import io.starling.node.forwarding.RequestDispatcher;
+import io.starling.node.metrics.LoopCounter;
+import io.starling.node.replication.Replica;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.routing.ForwardMessage;
+import io.starling.node.routing.ForwardMessage.Forward;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The desk of a node, as a real one has it, on the shard and the connections of a simulated one. It
+ * gets what clients ask who ask any node, and what other nodes forward.
+ *
+ * <p>Does nothing, not even to the order of events, while nobody asks it.
+ */
+final class NodeDispatcher implements RequestDispatcher.Context {
+  /** Requests of one process at most: an answer to the one before it must not pass for another. */
+  private static final int IDS_SHIFT = 32;
+
+  private final Machine machine;
+  private final SimulationContext context;
+  private final NodeProcess process;
+  private final RequestDispatcher dispatcher;
+
+  /** Requests of this node's own clients that have no answer yet, each known by its very words. */
+  private final List<List<byte[]>> asked = new ArrayList<>();
+
+  private boolean triesAgain;
+
+  NodeDispatcher(
+      Machine machine, SimulationContext context, NodeProcess process, long incarnation) {
+    this.machine = machine;
+    this.context = context;
+    this.process = process;
+    this.dispatcher =
+        new RequestDispatcher(
+            this,
+            context.character().dispatcher(),
+            incarnation << IDS_SHIFT,
+            /* idStep= */ 1,
+            new LoopCounter());
+  }
+
+  /** Takes a request of a client. */
+  void ask(SegmentRequest request, ReplyReceiver client) {
+    // Arrays are equal only to themselves: the same question, asked once more, is another request.
+    List<byte[]> words = request.arguments().stream().map(byte[]::clone).toList();
+    asked.add(words);
+    dispatcher.serve(
+        new SegmentRequest(request.segment(), words, request.levels(), request.connection()),
+        reply -> {
+          asked.remove(words);
+          client.receive(context.sabotage().reply(reply));
+        },
+        machine.now());
+  }
+
+  /** Takes what another node forwards, or its answer. */
+  void receive(NodeId from, ForwardMessage message) {
+    if (message instanceof Forward forward) {
+      serve(from, forward);
+    } else {
+      dispatcher.answered(message, machine.now());
+    }
+  }
+
+  private void serve(NodeId from, Forward forward) {
+    SegmentRequest request = forward.request();
+    if (asked.contains(request.arguments())) {
+      throw new InvariantViolatedException(
+          Invariant.I14, request.segment(), from + " sends " + machine + " its own request");
+    }
+    if (context.sabotage().forwardsWhatWasForwarded()) {
+      ReplyReceiver back =
+          reply -> {
+            boolean unused = send(from, new ForwardMessage.Answer(forward.id(), reply));
+          };
+      dispatcher.serve(request, back, machine.now());
+    } else {
+      dispatcher.serveForwarded(from, forward, machine.now());
+    }
+  }
+
+  /** Lets time pass. */
+  void tick() {
+    dispatcher.tick(machine.now());
+  }
+
+  /** The shard has taken a step: what it could not answer on a primary's word goes there. */
+  void goOn() {
+    dispatcher.goOn(machine.now());
+  }
+
+  /** A segment has another primary. */
+  void adopted(int segment, NodeId primary) {
+    dispatcher.adopted(segment, primary, machine.now());
+  }
+
+  /** The connection to a node broke. */
+  void disconnected(NodeId peer) {
+    if (dispatcher.outstanding() > 0) {
+      process.inLoop(() -> dispatcher.disconnected(peer, machine.now()));
+    }
+  }
+
+  @Override
+  public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
+    return process.evaluate(request, reply);
+  }
+
+  @Override
+  public boolean send(NodeId to, ForwardMessage message) {
+    return process.isAlive() && context.post().sendConnected(machine, to, message);
+  }
+
+  @Override
+  public NodeId self() {
+    return machine.id();
+  }
+
+  @Override
+  public @Nullable NodeId primaryOf(int segment) {
+    Replica replica = process.shard().replica(segment);
+    return replica == null ? null : replica.configuration().primary();
+  }
+
+  @Override
+  public void heard(NodeId node, Now now) {
+    process.shard().heard(node, now);
+  }
+
+  @Override
+  public boolean isSilent(NodeId node) {
+    return process.shard().isSilent(node, machine.now());
+  }
+
+  @Override
+  public void tellWhoLeads(NodeId asker, int segment) {
+    Replica replica = process.shard().replica(segment);
+    if (replica != null) {
+      Decided decided = new Decided(replica.configuration());
+      context.post().send(machine, asker, new PeerMessage.Agreement(decided));
+    }
+  }
+
+  @Override
+  public void answeredElsewhere(SegmentRequest request, Now now) {}
+
+  @Override
+  public boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now) {
+    return process.shard().readConfirmed(request, receiver, now);
+  }
+
+  /** Everywhere in a run in which clients have reads answered by any node. */
+  @Override
+  public boolean spreadsReads(int segment) {
+    return context.character().percentFollowerReads() > 0;
+  }
+
+  @Override
+  public void turnedAway(SegmentRequest request) {
+    Replica replica = process.shard().replica(request.segment());
+    if (replica != null && replica.isPrimary()) {
+      replica.demand().turnedAway(request.arguments());
+    }
+  }
+
+  @Override
+  public void tryAgainSoon() {
+    if (!triesAgain && dispatcher.outstanding() > 0) {
+      triesAgain = true;
+      context.queue().after(0, () -> process.inLoop(this::tryAgain));
+    }
+  }
+
+  private void tryAgain() {
+    triesAgain = false;
+    dispatcher.tryAgain(machine.now());
+  }
+}

@@ -1,0 +1,36 @@
+package io.starling.chaos.scenario.survival;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+
+final class ChaosCommandTest {
+  /** At once, with the exit code for it, and in words: a cluster takes a while to start. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--nodes 0",
+        "--threads 999",
+        "--count -1",
+        "--server memcached",
+        "explode",
+        "--matrix --nodes 5",
+        "--matrix --server redis",
+        "--matrix --durability sync",
+        "--matrix kill+loss",
+        "--matrix failing-over/zone-loss"
+      })
+  void refusesWhatThereCannotBe(String line) {
+    StringWriter told = new StringWriter();
+    CommandLine command = new CommandLine(new ChaosCommand());
+    command.setErr(new PrintWriter(told)).setOut(new PrintWriter(new StringWriter()));
+    assertEquals(CommandLine.ExitCode.USAGE, command.execute(line.split(" ", -1)), told::toString);
+    assertTrue(
+        told.toString().length() > 0 && !told.toString().contains("Exception"), told::toString);
+  }
+}

@@ -1,0 +1,37 @@
+package io.starling.chaos.simulation.seeds;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.chaos.simulation.seeds.SeedRecord.Range;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class SeedRecordTest {
+  private static final long HOUR = 3600;
+
+  @Test
+  void aRunGoesOnAfterTheLastSeedOfAll() {
+    SeedRecord record = new SeedRecord(List.of(of("b", 1001, List.of()), of("a", 1, List.of())));
+    assertEquals(2001, record.next());
+    assertEquals(1, new SeedRecord(List.of()).next());
+  }
+
+  @Test
+  void oneStateOfTheSourceHasOneLine() {
+    SeedRecord record = new SeedRecord(List.of());
+    record.add(of("a", 1, List.of()));
+    record.add(of("a", 1001, List.of(1234L)));
+    record.add(of("b", 2001, List.of()));
+    String text = record.text();
+    assertTrue(text.contains("| a | 2,000 | 10 | 2 | 1234 |"), text);
+    assertTrue(text.contains("| b | 1,000 | 5 | 1 | none |"), text);
+    assertTrue(text.contains("| all | 3,000 | 15 | 3 | 1234 |"), text);
+    assertTrue(text.contains("With b it were 40 seeds a second"), text);
+    assertTrue(text.contains("these never happened: 2001 was unlucky"), text);
+  }
+
+  private static Range of(String commit, long first, List<Long> failed) {
+    return new Range(commit, first, 1000, 5, HOUR, failed, 25, List.of(first + " was unlucky"));
+  }
+}

@@ -1,0 +1,48 @@
+package io.starling.forecast.foresight;
+
+import java.util.ArrayDeque;
+
+/**
+ * Forecasts of one distance on their way to the moment that they speak of. No more than four are
+ * followed at a time, evenly spaced.
+ */
+final class PendingForecasts {
+  private static final int FOLLOWED = 4;
+
+  private final long distanceMillis;
+  private final ArrayDeque<Claim> followed = new ArrayDeque<>(FOLLOWED);
+
+  /** What was said, and what is said by who makes no forecasts. */
+  private record Claim(long dueMillis, double expected, double load, double level) {}
+
+  PendingForecasts(long distanceMillis) {
+    this.distanceMillis = distanceMillis;
+  }
+
+  /**
+   * Follows a forecast, if it is time for one.
+   *
+   * @param load as it is
+   * @param level as it was on average
+   */
+  void make(long nowMillis, double expected, double load, double level) {
+    long dueMillis = nowMillis + distanceMillis;
+    followed.removeIf(claim -> claim.dueMillis() > dueMillis); // The clock was set back.
+    if (followed.isEmpty()
+        || dueMillis - followed.getLast().dueMillis() >= distanceMillis / FOLLOWED) {
+      followed.add(new Claim(dueMillis, expected, load, level));
+    }
+  }
+
+  /** Compares what is due with what has come; {@link Miss#NONE} if nothing is, or not in time. */
+  Miss due(long nowMillis, double load) {
+    Miss miss = Miss.NONE;
+    while (!followed.isEmpty() && followed.getFirst().dueMillis() <= nowMillis) {
+      Claim claim = followed.removeFirst();
+      if (nowMillis - claim.dueMillis() < distanceMillis / FOLLOWED) {
+        miss = new Miss(load - claim.expected(), load - claim.load(), load - claim.level());
+      }
+    }
+    return miss;
+  }
+}

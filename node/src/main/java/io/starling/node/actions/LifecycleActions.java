@@ -1,0 +1,152 @@
+package io.starling.node.actions;
+
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.node.admin.AdminAction;
+import io.starling.node.admin.AdminAction.Outcome;
+import io.starling.node.admin.AdminAction.Outcome.Done;
+import io.starling.node.admin.AdminAction.Outcome.Refused;
+import io.starling.node.admin.ControlTurn;
+import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.controlloop.MoveControl;
+import io.starling.node.controlloop.OperatorOverrides;
+import io.starling.node.quota.MemoryLimit;
+import io.starling.storage.id.NodeId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+
+/** What an operator may have a node do about nodes that leave; each runs in the control thread. */
+public final class LifecycleActions {
+  private final NodeId self;
+  private final int replicas;
+  private final MoveControl moves;
+  private final PlacementReconciler reconciler;
+  private final ControlTurn turn;
+  private final OperatorOverrides orders;
+
+  /**
+   * @param orders where is noted what outlasts a restart
+   */
+  public LifecycleActions(
+      NodeId self,
+      int replicas,
+      MoveControl moves,
+      PlacementReconciler reconciler,
+      ExecutorService control,
+      OperatorOverrides orders) {
+    this.self = self;
+    this.replicas = replicas;
+    this.moves = moves;
+    this.reconciler = reconciler;
+    this.turn = new ControlTurn(control);
+    this.orders = orders;
+  }
+
+  /** The actions, by name. */
+  public SortedMap<String, AdminAction> byName() {
+    TreeMap<String, AdminAction> actions = new TreeMap<>();
+    actions.put("drain", turn.of(this::drain));
+    actions.put("forget", turn.of(this::forget));
+    return actions;
+  }
+
+  private Outcome drain(Map<String, String> parameters) {
+    if (parameters.getOrDefault("undo", "false").equals("true")) {
+      leave(NodeLifecycle.STAYS);
+      return new Done("it stays, and takes copies again");
+    }
+    OtherNodes known = others();
+    int others = known.stayers().size();
+    if (others == 0) {
+      return new Refused(
+          ("no other node stays%s: its copies have nowhere to go. Start another node first, or have"
+                  + " one stay that is being drained (drain NODE --undo)")
+              .formatted(known.exceptions()));
+    }
+    boolean force = parameters.getOrDefault("force", "false").equals("true");
+    if (others < replicas && !force) {
+      return new Refused(
+          ("only %d other nodes stay%s, and every segment is to have %d copies: start another node"
+                  + " first, or accept fewer copies with --force")
+              .formatted(others, known.exceptions(), replicas));
+    }
+    MemoryLimit limit = moves.limit();
+    boolean limited = limit.bytes() > 0 && others >= replicas;
+    int homeless = limited ? moves.copiesWithoutRoom(known.stayers()) : 0;
+    Optional<String> refusal = force ? Optional.empty() : refusal(homeless, limit);
+    if (refusal.isPresent()) {
+      return new Refused(refusal.get());
+    }
+    leave(force ? NodeLifecycle.EVACUATES : NodeLifecycle.DRAINS);
+    return new Done("its copies go to the other nodes" + consequence(others, homeless, limit));
+  }
+
+  /**
+   * Why a node is not drained without force; empty if it is.
+   *
+   * @param homeless copies that do not fit into the memory of others
+   * @param limit of that memory
+   */
+  public static Optional<String> refusal(int homeless, MemoryLimit limit) {
+    return homeless == 0 || !limit.refuses()
+        ? Optional.empty()
+        : Optional.of(
+            ("%d of its copies do not fit into the maxmemory of the other nodes, which would refuse"
+                    + " writes: raise it there (CONFIG SET maxmemory) or start another node first,"
+                    + " or accept that with --force")
+                .formatted(homeless));
+  }
+
+  /** What is worse from then on; empty if nothing is. */
+  private String consequence(int others, int homeless, MemoryLimit limit) {
+    if (others < replicas) {
+      return ", and segments go on with "
+          + (others < 3 ? "ONE copy: the next lost node loses data" : "fewer copies");
+    }
+    if (homeless == 0) {
+      return "";
+    }
+    return limit.refuses()
+        ? ", which will REFUSE WRITES: raise their maxmemory"
+        : ", which evict keys: %d of them do not fit into their maxmemory".formatted(homeless);
+  }
+
+  private OtherNodes others() {
+    return OtherNodes.of(
+        moves.members().stream().map(Member::nodeId).filter(node -> !node.equals(self)).toList(),
+        reconciler.away().keySet(),
+        reconciler::leaveOf);
+  }
+
+  private void leave(NodeLifecycle how) {
+    reconciler.leave(how);
+    orders.leave(how);
+  }
+
+  private Outcome forget(Map<String, String> parameters) {
+    String named = parameters.getOrDefault("node", "");
+    List<NodeId> present = moves.members().stream().map(Member::nodeId).toList();
+    if (!NodeNames.called(named, present).isEmpty()) {
+      return new Refused("node " + named + " is there: drain it, then stop it");
+    }
+    List<NodeId> found = NodeNames.called(named, reconciler.away().keySet());
+    if (found.size() > 1) {
+      return new Refused(found.size() + " nodes are called " + named + ": give more digits");
+    }
+    if (found.isEmpty()) {
+      return new Done("no segment has a member of this name: there is nothing to forget");
+    }
+    List<Integer> only = moves.onlyCopiesOf(found.get(0), present);
+    if (!only.isEmpty()) {
+      return new Refused(
+          "it has the only copies of %d segments (%d, ...): bring it back, or its data are lost"
+              .formatted(only.size(), only.get(0)));
+    }
+    reconciler.forget(found.get(0), System.nanoTime());
+    return new Done("its copies are replaced now, as far as %s can".formatted(self));
+  }
+}

@@ -1,0 +1,144 @@
+package io.starling.node.cli.forecast;
+
+import io.starling.node.admin.AdminClient;
+import io.starling.node.cli.AdminOption;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.SecretOption;
+import io.starling.node.events.Repetition;
+import io.starling.storage.id.HashSlot;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** {@code starling event add}: announces something. */
+@Command(
+    name = "add",
+    header = "Announce an event, to come or past.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "%nA time is written as in 2026-11-27T08:00Z; without a zone it is one of this machine.",
+      "The same name with the same beginning replaces what was said before."
+    },
+    footer = {
+      "%nExamples:",
+      "    starling event add sale --from 2026-11-27T08:00Z --to 2026-11-27T20:00Z --factor 3",
+      "    starling event add christmas --from 2026-12-24T12:00Z --to 2026-12-26T23:00Z"
+          + " --repeat yearly",
+      "    starling event add match --from 2026-12-20T20:30 --to 2026-12-20T22:30 --key team:7",
+      "%nExit codes: 0 announced, 1 not so, 2 wrong command line."
+    })
+final class EventAddCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private AdminOption admin = new AdminOption();
+
+  @Mixin private SecretOption secret = new SecretOption();
+
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      required = true,
+      converter = TimeConverter.class,
+      description = "When it begins.")
+  private Instant from = Instant.EPOCH;
+
+  @Option(
+      names = "--to",
+      paramLabel = "TIME",
+      required = true,
+      converter = TimeConverter.class,
+      description = "When it has ended.")
+  private Instant to = Instant.EPOCH;
+
+  @Option(
+      names = "--factor",
+      paramLabel = "TIMES",
+      description = "What it multiplies the load by. Default: as earlier ones of this name did.")
+  private @Nullable Double factor;
+
+  @Option(
+      names = "--repeat",
+      paramLabel = "daily|weekly|yearly",
+      description = "It comes again at the same time, in UTC. Default: it does not.")
+  private Repetition repetition = Repetition.NONE;
+
+  @Option(
+      names = "--slots",
+      paramLabel = "FIRST-LAST",
+      description = "The hash slots that it concerns. Default: all.")
+  private String slots = "0-" + (HashSlot.COUNT - 1);
+
+  @Option(
+      names = "--key",
+      paramLabel = "KEY",
+      description = "The key that it concerns, or any with the same hash tag.")
+  private @Nullable String key;
+
+  @Parameters(paramLabel = "NAME", description = "Events of a name have the same effect.")
+  private String name = "";
+
+  /** Reads a time with a zone, or one of this machine. */
+  static final class TimeConverter implements ITypeConverter<Instant> {
+    @Override
+    public Instant convert(String text) {
+      try {
+        return switch (DateTimeFormatter.ISO_DATE_TIME.parseBest(
+            text, ZonedDateTime::from, LocalDateTime::from)) {
+          case ZonedDateTime zoned -> zoned.toInstant();
+          case LocalDateTime local -> local.atZone(ZoneId.systemDefault()).toInstant();
+          default -> throw new DateTimeException(text);
+        };
+      } catch (DateTimeException malformed) {
+        throw new TypeConversionException("a time is written as in 2026-11-27T08:00Z");
+      }
+    }
+  }
+
+  @Override
+  public Integer call() throws CommandFailedException {
+    TreeMap<String, String> parameters = new TreeMap<>(Map.of("name", name));
+    parameters.put("from", String.valueOf(from.toEpochMilli()));
+    parameters.put("to", String.valueOf(to.toEpochMilli()));
+    if (factor != null) {
+      parameters.put("factor", String.valueOf(factor));
+    }
+    parameters.put("repeat", repetition.name());
+    if (!slots.matches("\\d+(-\\d+)?")) {
+      throw new ParameterException(
+          spec.commandLine(), "--slots takes one slot, or the first and the last: 0-8191");
+    }
+    String[] range = (key == null ? slots : slotOf(key)).split("-", 2);
+    parameters.put("first-slot", range[0]);
+    parameters.put("last-slot", range[range.length - 1]);
+    try {
+      String said = new AdminClient(admin.address()).act("event-add", parameters, secret.text());
+      spec.commandLine().getOut().println(said);
+      return 0;
+    } catch (IOException e) {
+      throw new CommandFailedException(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static String slotOf(String key) {
+    return String.valueOf(HashSlot.of(key.getBytes(StandardCharsets.UTF_8)));
+  }
+}

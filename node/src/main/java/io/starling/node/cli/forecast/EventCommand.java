@@ -1,0 +1,90 @@
+package io.starling.node.cli.forecast;
+
+import io.starling.node.admin.AdminClient;
+import io.starling.node.admin.EventsReport;
+import io.starling.node.admin.EventsReport.EventReport;
+import io.starling.node.cli.AdminOption;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.SecretOption;
+import io.starling.node.text.TextTable;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code starling event}: what was announced. */
+@Command(
+    name = "event",
+    header = "Announce what will change the load, so that segments move before it comes.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    subcommands = {EventAddCommand.class, EventRemoveCommand.class},
+    description = {
+      "%nShows what was announced. Events of one name have the same effect: say how strong one is,",
+      "or announce past ones as well, and it is learned from them. Any node may be told."
+    },
+    footer = {
+      "%nExamples:",
+      "    starling event",
+      "    starling event add sale --from 2026-11-27T08:00Z --to 2026-11-27T20:00Z --factor 3",
+      "    starling event remove sale",
+      "%nExit codes: 0 shown, 1 no node answers, 2 wrong command line."
+    })
+public final class EventCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private AdminOption admin = new AdminOption();
+
+  @Mixin private SecretOption secret = new SecretOption();
+
+  @Option(names = "--json", description = "As JSON, for scripts.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws CommandFailedException {
+    EventsReport report;
+    try {
+      String said = new AdminClient(admin.address()).act("events", Map.of(), secret.text());
+      report = EventsReport.read(said);
+    } catch (IOException e) {
+      throw new CommandFailedException(admin.address() + " does not tell: " + e.getMessage());
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(json ? report.toJson() + "\n" : text(report));
+    out.flush();
+    return 0;
+  }
+
+  static String text(EventsReport report) {
+    if (report.events().isEmpty()) {
+      return "Nothing was announced.\n";
+    }
+    TextTable table = new TextTable("<NAME", "<FROM", "<TO", "<AGAIN", ">TIMES", "<SLOTS");
+    for (EventReport event : report.events()) {
+      table.row(
+          event.name(),
+          Instant.ofEpochMilli(event.fromMillis()).toString(),
+          Instant.ofEpochMilli(event.toMillis()).toString(),
+          event.repeat().equals("none") ? "" : event.repeat(),
+          times(event),
+          event.firstSlot() + "-" + event.lastSlot());
+    }
+    return table.toString();
+  }
+
+  private static String times(EventReport event) {
+    if (event.factor() > 0) {
+      return String.valueOf(event.factor());
+    }
+    return event.seen() > 0
+        ? String.format(Locale.ROOT, "learned: %.2f", event.seen())
+        : "to be learned";
+  }
+}

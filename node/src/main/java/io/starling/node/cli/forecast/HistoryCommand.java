@@ -1,0 +1,63 @@
+package io.starling.node.cli.forecast;
+
+import io.starling.forecast.history.Resolution;
+import io.starling.node.admin.HistoryReport;
+import io.starling.node.cli.CommandFailedException;
+import java.io.PrintWriter;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code starling history}: what the load of a node or a segment was. */
+@Command(
+    name = "history",
+    header = "Show what the load of a node or a segment was, or import it from a log.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    subcommands = HistoryImportCommand.class,
+    description = {
+      "%nWithout --segment the load of the node is shown that is asked. Every step is a mean.",
+      "Seconds are kept for five minutes, minutes for two days, hours for eight weeks."
+    },
+    footer = {
+      "%nExamples:",
+      "    starling history",
+      "    starling history --segment 17 --step hour --csv > segment-17.csv",
+      "    starling history import requests.csv.gz",
+      "%nExit codes: 0 shown, 1 no node answers, 2 wrong command line."
+    })
+public final class HistoryCommand implements Callable<Integer> {
+  private static final int COURSE_WIDTH = 60;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private HistoryOptions options = new HistoryOptions();
+
+  @Option(
+      names = "--step",
+      paramLabel = "STEP",
+      defaultValue = "minute",
+      description = "One of second, minute, hour. Default: ${DEFAULT-VALUE}.")
+  private Resolution step = Resolution.MINUTE;
+
+  @Option(names = "--json", description = "As JSON, for scripts.")
+  private boolean json;
+
+  @Option(names = "--csv", description = "As a table with a row for each step.")
+  private boolean csv;
+
+  @Override
+  public Integer call() throws CommandFailedException {
+    HistoryReport report = options.ask(step);
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(
+        json
+            ? report.toJson() + "\n"
+            : csv ? HistoryText.csv(report) : HistoryText.of(report, COURSE_WIDTH));
+    out.flush();
+    return 0;
+  }
+}

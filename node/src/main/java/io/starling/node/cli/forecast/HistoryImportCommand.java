@@ -1,0 +1,184 @@
+package io.starling.node.cli.forecast;
+
+import io.starling.node.admin.AdminClient;
+import io.starling.node.admin.SegmentReport;
+import io.starling.node.admin.StatusReport;
+import io.starling.node.cli.AdminOption;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.SecretOption;
+import io.starling.node.cli.TableOptions;
+import io.starling.node.cli.operate.OneCluster;
+import io.starling.node.settings.HostAndPort;
+import io.starling.node.table.Table;
+import io.starling.storage.id.SegmentLayout;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code starling history import}: seeds the history of segments from a log. */
+@Command(
+    name = "import",
+    header = "Seed the history of a running cluster from a log of requests.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "%nFILE is CSV with TIMESTAMP,KEY or TIMESTAMP,KEY,COUNT, the output of Redis MONITOR,"
+          + " or a series of total load; it may be gzipped. See docs/input-files.md.",
+      "Each segment's primary is told how many requests there were in each minute of the last two",
+      "days and each hour of the last eight weeks. What the cluster has observed by itself stays."
+    },
+    footer = {
+      "%nExamples:",
+      "    starling history import requests.csv.gz",
+      "    starling history import last-year.csv --shift-days 364 --dry-run",
+      "%nExit codes: 0 all segments have it, 1 not so, 2 wrong command line."
+    })
+final class HistoryImportCommand implements Callable<Integer> {
+  private static final int LINES_TO_A_LOOK = 1 << 16;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Mixin private AdminOption admin = new AdminOption();
+
+  @Mixin private SecretOption secret = new SecretOption();
+
+  @Option(
+      names = "--shift-days",
+      paramLabel = "DAYS",
+      defaultValue = "0",
+      description =
+          "Take all for so many days later. Whole weeks leave each day what it is. Default:"
+              + " ${DEFAULT-VALUE}.")
+  private int shiftDays;
+
+  @Option(names = "--dry-run", description = "Read the log and say what is in it; tell no node.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--key",
+      paramLabel = "C",
+      description = "Name or number (from 1) of the column with the keys. Default: detected.")
+  private @Nullable String key;
+
+  @Option(
+      names = "--column",
+      paramLabel = "C",
+      description = "Likewise of the counts, or of the total load.")
+  private @Nullable String column;
+
+  @Option(
+      names = "--total",
+      paramLabel = "MEASURE",
+      description =
+          "The file holds the load of all keys together: count (per step) or rate (per second).")
+  private TotalLoad.@Nullable Measure total;
+
+  @Mixin private TableOptions format = new TableOptions();
+
+  @Parameters(paramLabel = "FILE", description = "The log.")
+  private Path file = Path.of("");
+
+  @Override
+  public Integer call() throws CommandFailedException, IOException {
+    StatusReport cluster = OneCluster.seenFrom(admin.address()).status(/* withSegments= */ true);
+    SegmentLayout layout = new SegmentLayout(cluster.totals().segments());
+    LoggedLoad load = new LoggedLoad(System.currentTimeMillis());
+    PrintWriter out = spec.commandLine().getOut();
+    long left = read(layout, load);
+    if (load.segments().isEmpty()) {
+      throw new CommandFailedException(
+          "nothing in %s is of the last eight weeks (%d lines are not): see --shift-days"
+              .formatted(file, left));
+    }
+    out.printf(
+        "%s to %s, %d segments of %d; %d lines are too old, or in the future%n",
+        Instant.ofEpochMilli(load.firstMillis()),
+        Instant.ofEpochMilli(load.lastMillis()),
+        load.segments().size(),
+        layout.segmentCount(),
+        left);
+    if (!load.hasWholeMinute()) {
+      format
+          .hints()
+          .warnings()
+          .accept(file + ": only whole minutes are imported, and the log covers none");
+    }
+    boolean all = dryRun || tell(cluster, load, out);
+    out.flush();
+    return all ? 0 : 1;
+  }
+
+  /** Counts what is in the log; answers how many lines are of no time that is remembered. */
+  private long read(SegmentLayout layout, LoggedLoad load) throws IOException {
+    PrintWriter err = spec.commandLine().getErr();
+    long shiftMillis = Duration.ofDays(shiftDays).toMillis();
+    long lines = 0;
+    long left = 0;
+    try (Table table = Table.open(file, format.hints(), AccessLog.BYTES_MAX)) {
+      AccessLog log = total == null ? new AccessLog(table, key, column) : null;
+      if (log == null || log.isTotals()) {
+        TotalLoad totals = new TotalLoad(table, column, total);
+        lines = totals.size();
+        left = totals.addTo(load, layout.segmentCount(), shiftMillis);
+      } else {
+        for (AccessLog.Line line = log.next(); line != null; line = log.next()) {
+          left +=
+              load.add(layout.segmentOfKey(line.key()), line.atMillis() + shiftMillis, line.count())
+                  ? 0
+                  : 1;
+          if (++lines % LINES_TO_A_LOOK == 0) {
+            err.printf("\r%d lines, %d %%", lines, table.percentRead());
+            err.flush();
+          }
+        }
+      }
+    }
+    err.printf("\r%d lines read%n", lines);
+    err.flush();
+    return left;
+  }
+
+  private boolean tell(StatusReport cluster, LoggedLoad load, PrintWriter out)
+      throws CommandFailedException {
+    TreeMap<Integer, HostAndPort> primaries = new TreeMap<>();
+    for (SegmentReport segment : cluster.segments()) {
+      primaries.put(
+          segment.segment(), OneCluster.adminOf(OneCluster.node(cluster, segment.primary())));
+    }
+    int told = 0;
+    String why = "";
+    for (int segment : load.segments()) {
+      HostAndPort primary = primaries.get(segment);
+      try {
+        if (primary == null) {
+          throw new IOException("segment " + segment + " has no primary");
+        }
+        String history = Base64.getEncoder().encodeToString(load.history(segment));
+        String unused =
+            new AdminClient(primary)
+                .act(
+                    "history-import",
+                    Map.of("segment", Integer.toString(segment), "history", history),
+                    secret.text());
+        told++;
+      } catch (IOException e) {
+        why = "; the last that has not: " + primary + ": " + e.getMessage();
+      }
+    }
+    out.printf("%d of %d segments have their history%s%n", told, load.segments().size(), why);
+    return told == load.segments().size();
+  }
+}

@@ -1,0 +1,72 @@
+package io.starling.node.cli.operate;
+
+import io.starling.node.admin.AdminClient;
+import io.starling.node.admin.LoadReport.MoveTotals;
+import io.starling.node.admin.NodeReport;
+import io.starling.node.admin.SegmentReport;
+import io.starling.node.admin.StatusReport;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What one node sees, with what only the others know: all of their moves, of which nodes tell each
+ * other the first few, and the learners of their segments.
+ */
+final class WholeStatus {
+  private WholeStatus() {}
+
+  /** How a node is asked what it sees. */
+  @FunctionalInterface
+  interface Question {
+    StatusReport ask(NodeReport node) throws IOException;
+  }
+
+  /** Asks at the admin port. */
+  static Question atAdminPort(boolean withSegments) {
+    return node -> new AdminClient(OneCluster.adminOf(node)).status(withSegments);
+  }
+
+  /** Asks those who have more to tell; what one does not answer stays as it was told. */
+  static StatusReport of(StatusReport seen, Question question) {
+    List<NodeReport> nodes = new ArrayList<>();
+    TreeMap<Integer, List<String>> learners = new TreeMap<>();
+    for (NodeReport node : seen.nodes()) {
+      nodes.add(hasMore(node, seen) ? completed(node, question, learners) : node);
+    }
+    return seen.with(
+        nodes,
+        seen.segments().stream()
+            .map(each -> each.withLearners(learners.getOrDefault(each.segment(), each.learners())))
+            .toList());
+  }
+
+  /** Who moves nothing has no learners. */
+  private static boolean hasMore(NodeReport node, StatusReport seen) {
+    MoveTotals totals = node.load().moveTotals();
+    int moves = totals.underWay() + totals.onProbation();
+    boolean all = seen.segments().isEmpty() && moves <= node.load().moves().size();
+    return !node.id().equals(seen.nodeId()) && moves > 0 && !all;
+  }
+
+  private static NodeReport completed(
+      NodeReport node, Question question, SortedMap<Integer, List<String>> learners) {
+    try {
+      StatusReport own = question.ask(node);
+      for (SegmentReport segment : own.segments()) {
+        if (segment.primary().equals(node.id())) {
+          learners.put(segment.segment(), segment.learners());
+        }
+      }
+      return own.nodes().stream()
+          .filter(each -> each.id().equals(node.id()))
+          .findFirst()
+          .map(each -> node.withLoad(node.load().withMovesOf(each.load())))
+          .orElse(node);
+    } catch (IOException unanswered) {
+      return node;
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.starling.node.control.balance;
+
+import io.starling.forecast.shed.Decision;
+import io.starling.forecast.shed.Explanation;
+import io.starling.forecast.shed.Policy;
+import io.starling.forecast.shed.ShedRule;
+import io.starling.forecast.shed.View;
+import io.starling.forecast.whatif.Timing;
+import io.starling.forecast.whatif.WhatIf;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * The shed rule, and the trial of what it decides, with moves as fast as the last ones really were.
+ * Before there were any, they are as fast as the policy has it.
+ */
+final class PacedRule {
+  /** What is smaller takes its time for other reasons than its size. */
+  private static final double TELLING_BYTES = 64 << 20;
+
+  /** Of what was known before: so the last few moves decide. */
+  private static final double REMEMBERED = 0.7;
+
+  private static final Set<MoveKind> BY_ITSELF = EnumSet.of(MoveKind.BALANCE, MoveKind.MANUAL);
+
+  private final Policy policy;
+  private final List<Duration> foreseen;
+  private ShedRule<NodeId> rule;
+  private WhatIf<NodeId> trial;
+  private double bytes;
+  private double seconds;
+
+  PacedRule(Policy policy, List<Duration> foreseen) {
+    this.policy = policy;
+    this.foreseen = foreseen;
+    this.rule = new ShedRule<>(policy, NodeId::low);
+    this.trial = new WhatIf<>(policy, foreseen);
+  }
+
+  /**
+   * A copy has arrived, so long after it was offered. One of the many that travel together when a
+   * node is filled or emptied says nothing of one by itself.
+   */
+  void arrived(MigrationRequest copy, Duration took) {
+    long copyBytes = copy.bytes();
+    if (BY_ITSELF.contains(copy.kind()) && copyBytes >= TELLING_BYTES && took.isPositive()) {
+      bytes = REMEMBERED * bytes + copyBytes;
+      seconds = REMEMBERED * seconds + took.toNanos() / 1e9;
+      Policy paced = policy.withBandwidth(bytes / seconds);
+      rule = new ShedRule<>(paced, NodeId::low);
+      trial = new WhatIf<>(paced, foreseen);
+    }
+  }
+
+  Decision<NodeId> plan(View<NodeId> view) {
+    return trial.tried(view, rule.decide(view));
+  }
+
+  List<Explanation<NodeId>> explain(View<NodeId> view, int segment) {
+    return rule.explain(view, segment);
+  }
+
+  SortedMap<Integer, Timing> timings(View<NodeId> view, Decision<NodeId> plan) {
+    return trial.timings(view, plan);
+  }
+}

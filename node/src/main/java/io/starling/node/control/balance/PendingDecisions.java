@@ -1,0 +1,124 @@
+package io.starling.node.control.balance;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.storage.id.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The decisions that are being carried out, one for a segment. */
+final class PendingDecisions {
+  private final TreeMap<Integer, PendingDecision> bySegment = new TreeMap<>();
+
+  /** Segments that an operator wants on a node that does not stay just now. */
+  private final TreeSet<Integer> resting = new TreeSet<>();
+
+  Collection<PendingDecision> all() {
+    return Collections.unmodifiableCollection(bySegment.values());
+  }
+
+  boolean concern(int segment) {
+    return bySegment.containsKey(segment);
+  }
+
+  /** Whether an operator wants a segment elsewhere. */
+  boolean isOrdered(int segment) {
+    PendingDecision decision = bySegment.get(segment);
+    return decision != null && decision.isManual();
+  }
+
+  /** Whether a segment is on its way back to where it was. */
+  boolean isUndone(int segment) {
+    PendingDecision decision = bySegment.get(segment);
+    return decision != null
+        && decision.wanted() != null
+        && decision.wanted().kind() == MoveKind.UNDO;
+  }
+
+  /** Forgets what no operator wants. */
+  void keepOrders() {
+    bySegment.values().removeIf(decision -> !decision.isManual());
+  }
+
+  /** Takes the place of what was wished of the segment. */
+  void put(PendingDecision decision) {
+    bySegment.put(decision.move().segment(), decision);
+  }
+
+  /** Answers what was wished; null if nothing was. */
+  @Nullable PendingDecision remove(int segment) {
+    return bySegment.remove(segment);
+  }
+
+  /**
+   * Whether a copy is on its way to a node because this node has decided so; forgets it then. What
+   * an operator wants is tried again until it has taken too long.
+   */
+  boolean giveUp(int segment, NodeId target, long nowNanos) {
+    PendingDecision decision = bySegment.get(segment);
+    return decision != null
+        && decision.target().equals(target)
+        && !(decision.isManual() && nowNanos - decision.untilNanos() < 0)
+        && bySegment.remove(segment, decision);
+  }
+
+  /**
+   * Forgets what was wished for nodes that do not stay, and answers what has taken too long. What
+   * an operator wants rests until then: the node may only have been out of sight.
+   */
+  List<PendingDecision> tick(BalancerInput around, long nowNanos) {
+    bySegment
+        .values()
+        .removeIf(decision -> !decision.isManual() && !around.stays(decision.target()));
+    resting.clear();
+    bySegment.forEach(
+        (segment, decision) -> {
+          if (!around.stays(decision.target())) {
+            resting.add(segment);
+          }
+        });
+    List<PendingDecision> overdue =
+        bySegment.values().stream()
+            .filter(decision -> decision.isOverdue(around.arriving(), nowNanos))
+            .toList();
+    bySegment.values().removeAll(overdue);
+    return overdue;
+  }
+
+  /** Where a segment is, if nothing is wanted of it, be it by decision or because it is missing. */
+  Optional<Configuration> free(
+      int segment, BalancerInput around, SortedMap<Integer, MigrationRequest> structural) {
+    Configuration known = around.configurations().get(segment);
+    return known != null && isPresent(structural.get(segment), known) && !concern(segment)
+        ? Optional.of(known)
+        : Optional.empty();
+  }
+
+  /** What is wanted of this node's segments, decisions included. */
+  SortedMap<Integer, MigrationRequest> over(SortedMap<Integer, MigrationRequest> structural) {
+    TreeMap<Integer, MigrationRequest> all = new TreeMap<>(structural);
+    bySegment.forEach(
+        (segment, decision) -> {
+          MigrationRequest wanted = decision.wanted();
+          boolean possible = isPresent(structural.get(segment), decision.from());
+          if (wanted != null && possible && !resting.contains(segment)) {
+            all.put(segment, wanted);
+          }
+        });
+    return all;
+  }
+
+  /** Whether nothing is structurally wrong with a configuration. */
+  private static boolean isPresent(@Nullable MigrationRequest need, Configuration known) {
+    return need != null
+        && need.placement().members().equals(known.members())
+        && need.placement().primary().equals(known.primary());
+  }
+}

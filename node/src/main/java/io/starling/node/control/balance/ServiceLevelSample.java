@@ -1,0 +1,79 @@
+package io.starling.node.control.balance;
+
+import io.starling.gossip.status.LoadReport;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * What a node tells of how its clients are served, and of what its segments ask of it.
+ *
+ * @param p99Millis 0 if nobody asked anything
+ * @param lagMillis by how much its loops came too late
+ * @param refused commands a second
+ * @param cores that its segments take
+ */
+record ServiceLevelSample(double p99Millis, double lagMillis, double refused, double cores) {
+  static ServiceLevelSample of(LoadReport told) {
+    return new ServiceLevelSample(
+        told.p99Millis(), told.loopLagMillis(), told.turnedAwayPerSecond(), told.movable().cpu());
+  }
+
+  /** Moved towards a later one by a share of the difference, 0 to 1. */
+  ServiceLevelSample towards(ServiceLevelSample later, double share) {
+    return new ServiceLevelSample(
+        p99Millis > 0 && later.p99Millis > 0
+            ? towards(p99Millis, later.p99Millis, share)
+            : Math.max(p99Millis, later.p99Millis),
+        towards(lagMillis, later.lagMillis, share),
+        towards(refused, later.refused, share),
+        towards(cores, later.cores, share));
+  }
+
+  private static double towards(double from, double to, double share) {
+    return from + share * (to - from);
+  }
+
+  /** With so much more of what is bad as it has become more for others. */
+  ServiceLevelSample risenAs(ServiceLevelSample others, ServiceLevelSample othersLater) {
+    boolean wereAsked = others.p99Millis > 0;
+    return new ServiceLevelSample(
+        p99Millis + (wereAsked ? Math.max(0, othersLater.p99Millis - others.p99Millis) : 0),
+        lagMillis + Math.max(0, othersLater.lagMillis - others.lagMillis),
+        refused + Math.max(0, othersLater.refused - others.refused),
+        cores);
+  }
+
+  /** The median of each; of p99 that of the seconds in which somebody asked. */
+  static ServiceLevelSample median(List<ServiceLevelSample> samples) {
+    return new ServiceLevelSample(
+        median(
+            samples.stream().filter(felt -> felt.p99Millis > 0).toList(),
+            ServiceLevelSample::p99Millis),
+        median(samples, ServiceLevelSample::lagMillis),
+        median(samples, ServiceLevelSample::refused),
+        median(samples, ServiceLevelSample::cores));
+  }
+
+  private static double median(
+      List<ServiceLevelSample> samples, ToDoubleFunction<ServiceLevelSample> what) {
+    double[] sorted = samples.stream().mapToDouble(what).sorted().toArray();
+    return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 2];
+  }
+
+  /** How it was, and how it has become. */
+  String to(ServiceLevelSample after) {
+    return String.format(
+        Locale.ROOT,
+        "p99 %.1f then %.1f ms, loops %.0f then %.0f ms late, %.0f then %.0f refused a second,"
+            + " %.2f then %.2f cores",
+        p99Millis,
+        after.p99Millis,
+        lagMillis,
+        after.lagMillis,
+        refused,
+        after.refused,
+        cores,
+        after.cores);
+  }
+}

@@ -1,0 +1,20 @@
+package io.starling.node.control.forecast;
+
+import io.starling.forecast.calendar.KnownEvent;
+import io.starling.forecast.calendar.SeenEffect;
+import java.util.List;
+
+/** What is known beforehand of the load of segments, and has to be remembered for later years. */
+@FunctionalInterface
+public interface Announcements {
+  /** The events that change the load of a segment, past ones and others. */
+  List<KnownEvent> of(int segment);
+
+  /** Another number whenever something was announced or taken back. */
+  default long edition() {
+    return 0;
+  }
+
+  /** The segments of this node show what events of a kind did. */
+  default void seen(String kind, SeenEffect effect) {}
+}

@@ -1,0 +1,54 @@
+package io.starling.node.control.forecast;
+
+import io.starling.node.load.ExpectedDemand;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * How far a node looks ahead.
+ *
+ * @param distance of the moment that moves are decided for; zero for a node that only measures
+ * @param interval between two looks at a segment
+ */
+public record ForecasterSettings(Duration distance, Duration interval) {
+  /** For planners: six times as far, which is a shift, and 24 times, which is a day. */
+  private static final List<Integer> FURTHER = List.of(6, 24);
+
+  public ForecasterSettings {
+    if (distance.isNegative() || !interval.isPositive()) {
+      throw new IllegalArgumentException(distance + " ahead, every " + interval);
+    }
+  }
+
+  /** The moments that are looked at, the nearest first; none if nothing is foreseen. */
+  public List<Duration> distances() {
+    return distance.isZero()
+        ? List.of()
+        : List.of(
+            distance,
+            distance.multipliedBy(FURTHER.getFirst()),
+            distance.multipliedBy(FURTHER.getLast()));
+  }
+
+  /** The moments that moves are decided for. */
+  public List<Duration> decided() {
+    return distance.isZero() ? List.of() : List.of(distance);
+  }
+
+  /** In which a rhythm shows, if there is one. */
+  Duration day() {
+    return distance.multipliedBy(FURTHER.getLast());
+  }
+
+  List<ExpectedDemand> nothing() {
+    return Collections.nCopies(distances().size(), ExpectedDemand.STAYS);
+  }
+
+  /**
+   * Forecasts are tried on the last day before they are believed; the first of them is due in time.
+   */
+  long trialMillis() {
+    return day().plus(distance).toMillis();
+  }
+}

@@ -1,0 +1,205 @@
+package io.starling.node.control.forecast;
+
+import io.starling.forecast.calendar.SeenEffect;
+import io.starling.forecast.foresight.NodeCredit;
+import io.starling.forecast.history.LoadHistory;
+import io.starling.forecast.history.SegmentQuantity;
+import io.starling.forecast.interval.ErrorPool;
+import io.starling.forecast.network.SharedNetwork;
+import io.starling.node.control.health.SegmentRisks;
+import io.starling.node.history.LoadHistoryStore;
+import io.starling.node.load.Expectations;
+import io.starling.node.load.ExpectedDemand;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Foresees the segments of this node. It looks at all of them in a round, a few each second, since
+ * learning takes some milliseconds each; then their forecasts are judged together, and those are
+ * expected that hold. Segments that were never looked at do not wait for the next round, and none
+ * of them does when something is announced.
+ */
+public final class NodeForecaster implements Expectations {
+  /** Of one processor, or of a node that has less, for {@link #train}. */
+  public static final double TRAINING_SHARE = 0.02;
+
+  /**
+   * Of the time between two rounds, what a node lets pass first: when it starts, compiling code and
+   * taking copies leave nothing for the future.
+   */
+  private static final int SHARE_TO_START = 5;
+
+  /** Beyond what is needed to end a round in half the time between two. */
+  private static final int MORE = 3;
+
+  private final LoadHistoryStore book;
+  private final ForecasterSettings settings;
+  private final SegmentRisks risks;
+  private final Announcements announced;
+  private final List<Integer> moments;
+  private final NodeCredit credit;
+  private final ErrorPool pool = new ErrorPool();
+  private final SharedNetwork network = new SharedNetwork();
+  private final TreeMap<Integer, SegmentForecaster> segments = new TreeMap<>();
+  private final TreeSet<Integer> toLookAt = new TreeSet<>();
+  private boolean round;
+  private long reckonedWith;
+  private long roundBeganMillis;
+  private long firstRunMillis = Long.MAX_VALUE;
+
+  /**
+   * @param announced what is known beforehand of a segment, and what was
+   */
+  public NodeForecaster(
+      LoadHistoryStore book,
+      ForecasterSettings settings,
+      SegmentRisks risks,
+      Announcements announced) {
+    this.book = book;
+    this.settings = settings;
+    this.risks = risks;
+    this.announced = announced;
+    this.moments =
+        settings.distances().stream().map(distance -> (int) distance.toSeconds()).toList();
+    this.credit = new NodeCredit(settings.day());
+  }
+
+  /**
+   * Goes on looking; about once a second.
+   *
+   * @param led segments that this node is the primary of
+   */
+  public void run(long nowMillis, Supplier<SortedSet<Integer>> led) {
+    risks.retain(book.segments());
+    firstRunMillis = Math.min(firstRunMillis, nowMillis);
+    boolean starts = nowMillis - firstRunMillis < settings.interval().toMillis() / SHARE_TO_START;
+    if (moments.isEmpty() || starts) {
+      return;
+    }
+    segments.keySet().removeAll(book.takePastLearned()); // They are judged anew.
+    segments.keySet().retainAll(book.segments());
+    toLookAt.retainAll(book.segments());
+    if (toLookAt.isEmpty()) {
+      begin(nowMillis);
+    }
+    long count = MORE + 2_000L * book.segments().size() / settings.interval().toMillis();
+    List<Integer> next = toLookAt.stream().limit(count).toList();
+    next.forEach(segment -> look(segment, nowMillis));
+    next.forEach(toLookAt::remove);
+    if (!next.isEmpty() && toLookAt.isEmpty()) {
+      end(nowMillis, led.get());
+    }
+  }
+
+  private void begin(long nowMillis) {
+    toLookAt.addAll(book.segments());
+    long edition = announced.edition();
+    round =
+        edition != reckonedWith
+            || Math.abs(nowMillis - roundBeganMillis) >= settings.interval().toMillis();
+    reckonedWith = edition;
+    if (round) {
+      roundBeganMillis = nowMillis;
+    } else {
+      toLookAt.removeAll(segments.keySet());
+    }
+  }
+
+  private void look(int segment, long nowMillis) {
+    LoadHistory<SegmentQuantity> history = book.ofSegment(segment);
+    if (history != null && !history.isEmpty()) {
+      segments
+          .computeIfAbsent(segment, unused -> new SegmentForecaster(settings, pool, network))
+          .update(history, announced.of(segment), nowMillis);
+    }
+  }
+
+  private void end(long nowMillis, SortedSet<Integer> led) {
+    if (round) {
+      List<SegmentForecaster> own =
+          segments.entrySet().stream()
+              .filter(each -> led.contains(each.getKey()))
+              .map(Map.Entry::getValue)
+              .toList();
+      credit.update(nowMillis, own.stream().map(SegmentForecaster::foresight).toList());
+      tellOfEvents(own);
+    }
+    segments.values().forEach(SegmentForecaster::conclude);
+  }
+
+  /** What an event does to the segments together, each by its load. */
+  private void tellOfEvents(List<SegmentForecaster> own) {
+    TreeMap<String, SeenEffect> sums = new TreeMap<>();
+    TreeMap<String, Double> loads = new TreeMap<>();
+    for (SegmentForecaster segment : own) {
+      double load = segment.load();
+      segment
+          .seenEffects()
+          .forEach(
+              (kind, seen) -> {
+                loads.merge(kind, load, Double::sum);
+                SeenEffect weighed = new SeenEffect(load * seen.factor(), seen.untilMillis());
+                sums.merge(kind, weighed, NodeForecaster::sum);
+              });
+    }
+    sums.forEach(
+        (kind, sum) -> {
+          double load = loads.getOrDefault(kind, 0.0);
+          if (load > 0) {
+            announced.seen(kind, new SeenEffect(sum.factor() / load, sum.untilMillis()));
+          }
+        });
+  }
+
+  private static SeenEffect sum(SeenEffect one, SeenEffect other) {
+    return new SeenEffect(
+        one.factor() + other.factor(), Math.max(one.untilMillis(), other.untilMillis()));
+  }
+
+  /**
+   * Has the network of this node learn a little from the segments that were looked at last: a tenth
+   * of a millisecond of work that can wait.
+   *
+   * @return false if there is nothing to learn
+   */
+  public boolean train() {
+    return network.train();
+  }
+
+  /**
+   * How much the network counts in what is foreseen of a segment, of 1 for all models together, by
+   * how many seconds that is ahead; empty if the segment was not looked at yet.
+   */
+  public SortedMap<Integer, Double> networkShares(int segment) {
+    TreeMap<Integer, Double> shares = new TreeMap<>();
+    SegmentForecaster known = segments.get(segment);
+    if (known != null) {
+      List<Double> atMoments = known.networkShares();
+      for (int i = 0; i < atMoments.size(); i++) {
+        shares.put(moments.get(i), atMoments.get(i));
+      }
+    }
+    return shares;
+  }
+
+  @Override
+  public List<Integer> momentsSeconds() {
+    return moments;
+  }
+
+  @Override
+  public double risk(int segment) {
+    return risks.of(segment);
+  }
+
+  @Override
+  public List<ExpectedDemand> of(int segment) {
+    SegmentForecaster known = segments.get(segment);
+    return known == null ? settings.nothing() : known.expected();
+  }
+}

@@ -1,0 +1,196 @@
+package io.starling.node.control.forecast;
+
+import io.starling.forecast.Calibration;
+import io.starling.forecast.Expectation;
+import io.starling.forecast.LoadForecaster;
+import io.starling.forecast.calendar.KnownEvent;
+import io.starling.forecast.calendar.SeenEffect;
+import io.starling.forecast.foresight.Foresight;
+import io.starling.forecast.history.LoadHistory;
+import io.starling.forecast.history.SegmentQuantity;
+import io.starling.forecast.interval.ErrorPool;
+import io.starling.forecast.network.SharedNetwork;
+import io.starling.node.load.ExpectedDemand;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Foresees one segment. Each update learns anew from the history. The first one plays the last day
+ * through the forecasts, to see whether they deserve belief; later ones go on from there.
+ */
+final class SegmentForecaster {
+  private static final List<SegmentQuantity> COMMANDS =
+      List.of(SegmentQuantity.READS, SegmentQuantity.WRITES, SegmentQuantity.TURNED_AWAY);
+
+  private static final double LEVEL = 0.95;
+  private static final double MARGIN_MAX = 1_000;
+
+  private final ForecasterSettings settings;
+  private final Foresight foresight;
+  private final Calibration calibration;
+  private final SharedNetwork network;
+  private boolean judged;
+  private @Nullable Said said;
+  private List<ExpectedDemand> expected;
+
+  /**
+   * What the last look has shown.
+   *
+   * @param ahead at each of the moments, or when events make it worse before that
+   * @param announced what is expected at the nearest one if all stays as it is but for events;
+   *     empty if these change nothing either
+   * @param load as it is
+   * @param effects what past events did
+   * @param networkShares how much the node's network counts at each of the moments
+   */
+  private record Said(
+      List<Expectation> ahead,
+      OptionalDouble announced,
+      UsualDemand usual,
+      double load,
+      SortedMap<String, SeenEffect> effects,
+      List<Double> networkShares) {}
+
+  /**
+   * @param pool how wide intervals must be, learned by all segments together
+   * @param network that learns from all of them
+   */
+  SegmentForecaster(ForecasterSettings settings, ErrorPool pool, SharedNetwork network) {
+    this.settings = settings;
+    this.network = network;
+    this.calibration = new Calibration(pool);
+    this.foresight = new Foresight(List.of(settings.distance()));
+    this.expected = settings.nothing();
+  }
+
+  /** What is expected at each of the moments. */
+  List<ExpectedDemand> expected() {
+    return expected;
+  }
+
+  /**
+   * Looks at the history once more; nothing else is expected before {@link #conclude}.
+   *
+   * @param announced events, past ones and others
+   */
+  void update(LoadHistory<SegmentQuantity> history, List<KnownEvent> announced, long nowMillis) {
+    long judgedFromMillis = judged ? nowMillis : nowMillis - settings.trialMillis();
+    Course course = new Course(announced, judgedFromMillis);
+    history.replay(COMMANDS, course::observe);
+    LoadForecaster forecaster = course.forecaster;
+    if (forecaster == null) {
+      return;
+    }
+    judged = true;
+    forecaster.refit();
+    foresight.update(nowMillis, course.load, forecaster::ahead);
+    List<Expectation> ahead = new ArrayList<>();
+    Duration from = Duration.ZERO;
+    for (Duration distance : settings.distances()) {
+      ahead.add(forecaster.worst(from, distance));
+      from = distance;
+    }
+    double rise = forecaster.rise(settings.distance());
+    OptionalDouble changed =
+        rise == 1 ? OptionalDouble.empty() : OptionalDouble.of(rise * course.load);
+    List<Double> shares =
+        settings.distances().stream()
+            .map(distance -> forecaster.share(SharedNetwork.NAME, distance))
+            .toList();
+    said =
+        new Said(
+            ahead, changed, UsualDemand.of(history), course.load, forecaster.seenEffects(), shares);
+  }
+
+  /** The load at the last look. */
+  double load() {
+    return said == null ? 0 : said.load();
+  }
+
+  /** How much the node's network counted at the last look, at each of the moments. */
+  List<Double> networkShares() {
+    return said == null ? List.of() : said.networkShares();
+  }
+
+  /** What past events did to it, by kind. */
+  SortedMap<String, SeenEffect> seenEffects() {
+    return said == null ? Collections.emptySortedMap() : said.effects();
+  }
+
+  /** To be judged together with the others of the node; {@link #conclude} comes after that. */
+  Foresight foresight() {
+    return foresight;
+  }
+
+  /**
+   * From now on what was seen last is expected. Of the nearest moment forecasts tell as far as they
+   * deserve belief, and events in any case; of the others, which are for planners, forecasts do.
+   */
+  void conclude() {
+    Said last = said;
+    if (last == null) {
+      return;
+    }
+    List<ExpectedDemand> all = new ArrayList<>();
+    for (Expectation ahead : last.ahead()) {
+      boolean isBelieved = !all.isEmpty() || foresight.expected(0).isPresent();
+      OptionalDouble load = isBelieved ? OptionalDouble.of(ahead.mean()) : last.announced();
+      all.add(
+          load.isEmpty()
+              ? ExpectedDemand.STAYS
+              : new ExpectedDemand(last.usual().times(load.getAsDouble()), margin(ahead)));
+    }
+    expected = all;
+  }
+
+  /** Next to nothing may be any number of times as much. */
+  private static double margin(Expectation ahead) {
+    return ahead.mean() > 0 ? Math.min(MARGIN_MAX, ahead.upper() / ahead.mean() - 1) : 0;
+  }
+
+  /** A history as it happened, with forecasts made on the way. */
+  private final class Course {
+    /** Seconds differ too much to judge anybody by them. */
+    private static final double SMOOTHED_MILLIS_MAX = 60_000;
+
+    /**
+     * Of the distance; what is smoothed for longer is late by as much, and no forecast is right.
+     */
+    private static final double SMOOTHED_PART = 1 / 12.0;
+
+    private final double smoothedMillis =
+        Math.min(SMOOTHED_MILLIS_MAX, SMOOTHED_PART * settings.distance().toMillis());
+    private final List<KnownEvent> announced;
+    private @Nullable LoadForecaster forecaster;
+    private long judgeAtMillis;
+    private long lastMillis;
+    private double load;
+
+    Course(List<KnownEvent> announced, long judgeAtMillis) {
+      this.announced = announced;
+      this.judgeAtMillis = judgeAtMillis;
+    }
+
+    void observe(long atMillis, double perSecond) {
+      LoadForecaster known = forecaster;
+      if (known == null) {
+        known = new LoadForecaster(atMillis, LEVEL, settings.distance(), calibration);
+        known.expect(announced);
+        known.challenge(network);
+        forecaster = known;
+        load = perSecond;
+      } else if (atMillis >= judgeAtMillis) {
+        foresight.update(atMillis, load, known::ahead);
+        judgeAtMillis = atMillis + settings.distance().toMillis();
+      }
+      known.observe(atMillis, perSecond);
+      load += Math.min(1, (atMillis - lastMillis) / smoothedMillis) * (perSecond - load);
+      lastMillis = atMillis;
+    }
+  }
+}

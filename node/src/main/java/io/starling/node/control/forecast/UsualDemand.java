@@ -1,0 +1,47 @@
+package io.starling.node.control.forecast;
+
+import io.starling.forecast.history.LoadHistory;
+import io.starling.forecast.history.Resolution;
+import io.starling.forecast.history.SegmentQuantity;
+import io.starling.node.load.Demand;
+
+/**
+ * What a segment's commands are like: how many write, and how many bytes they bring and take. As in
+ * the last hour; the two days before count for little, and decide where there was nothing since.
+ */
+record UsualDemand(Demand ofOneCommand) {
+  private static final double WEIGHT_OF_THE_PAST = 0.01;
+  private static final int PAST_HOURS = 48;
+
+  /** Of a history that is not empty. */
+  static UsualDemand of(LoadHistory<SegmentQuantity> history) {
+    double reads = weighed(history, SegmentQuantity.READS);
+    double writes = weighed(history, SegmentQuantity.WRITES);
+    double turnedAway = weighed(history, SegmentQuantity.TURNED_AWAY);
+    double commands = reads + writes + turnedAway;
+    if (commands <= 0) {
+      return new UsualDemand(new Demand(1, 0, 0, 0, 0, 0, 0));
+    }
+    double bytesIn = weighed(history, SegmentQuantity.BYTES_IN);
+    double bytesOut = weighed(history, SegmentQuantity.BYTES_OUT);
+    double bytesWritten = writes > 0 ? bytesIn : 0;
+    return new UsualDemand(
+        new Demand(reads, writes, 0, turnedAway, bytesIn, bytesOut, bytesWritten)
+            .times(1 / commands));
+  }
+
+  private static double weighed(LoadHistory<SegmentQuantity> history, SegmentQuantity quantity) {
+    long last = history.lastCell(Resolution.HOUR);
+    double sum = 0;
+    for (long hour = last - PAST_HOURS; hour <= last; hour++) {
+      double weight = hour >= last - 1 ? 1 : WEIGHT_OF_THE_PAST;
+      sum += weight * history.amount(Resolution.HOUR, quantity, hour);
+    }
+    return sum;
+  }
+
+  /** So many such commands a second. */
+  Demand times(double commandsPerSecond) {
+    return ofOneCommand.times(commandsPerSecond);
+  }
+}

@@ -1,0 +1,312 @@
+package io.starling.node.control.migration;
+
+import io.starling.forecast.shed.Placement;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.migration.MigrationMessage.Ended;
+import io.starling.node.control.migration.MigrationMessage.Offer;
+import io.starling.node.control.migration.Move.Tries;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
+import io.starling.storage.id.NodeId;
+import java.util.Collection;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The moves of which this node is the source.
+ *
+ * <pre>
+ * (wanted) -> OFFERED: there is room for one more, and no newcomer has declined it lately
+ * OFFERED  -> MOVING:  every newcomer has granted room; the replica takes over
+ * OFFERED  -> over:    a newcomer has declined, or does not answer
+ * any      -> over:    the next epoch is decided, whatever it says; it is wanted no more;
+ *                      a newcomer is gone, or answers reads badly; it has stood still too long
+ * </pre>
+ *
+ * However it ends, the newcomers are told, and a grant of which they are not told runs out.
+ */
+final class OutboundMigrations {
+  /** So often a node is asked before it counts as a refusal that it does not take a copy. */
+  private static final int OFFERS = 5;
+
+  private final MigrationSettings settings;
+  private final BiConsumer<NodeId, MigrationMessage> output;
+  private final Consumer<MoveEvent> events;
+  private final TreeMap<Integer, Move> moves = new TreeMap<>();
+  private final TreeMap<Integer, Long> pausedUntilNanos = new TreeMap<>();
+
+  /** What came of the attempts to move a segment to other members than those of its epoch. */
+  private final TreeMap<Integer, Tries> tries = new TreeMap<>();
+
+  /** When something of a copy last arrived at a node. */
+  private final TreeMap<NodeId, Long> arrivals = new TreeMap<>();
+
+  private long nextNumber;
+  private boolean putOff;
+
+  /**
+   * @param firstNumber grows from one process of this node to the next
+   */
+  OutboundMigrations(
+      MigrationSettings settings,
+      long firstNumber,
+      BiConsumer<NodeId, MigrationMessage> output,
+      Consumer<MoveEvent> events) {
+    this.settings = settings;
+    this.nextNumber = firstNumber;
+    this.output = output;
+    this.events = events;
+  }
+
+  /**
+   * Where the replica should go now: where it is wanted once all newcomers have room, and until
+   * then where it is.
+   */
+  Placement<NodeId> towards(Configuration known, MigrationRequest wanted, long nowNanos) {
+    Move move = moves.get(known.segment());
+    if (move != null && !move.leads(known, wanted)) {
+      undo(move, "it is wanted elsewhere");
+      move = null;
+    }
+    List<NodeId> members = wanted.placement().members();
+    if (known.members().containsAll(members)) {
+      tries.remove(known.segment());
+      return wanted.placement();
+    }
+    if (move == null) {
+      move = beginIfThereIsRoom(known, wanted, nowNanos);
+    }
+    return move != null && move.isGranted()
+        ? move.placement()
+        : new Placement<>(known.primary(), known.members());
+  }
+
+  /** All segments are about to be asked for, with {@link #towards}. */
+  void beginRound() {
+    putOff = false;
+  }
+
+  /** Whether a segment of this round has to wait until the move of another is over. */
+  boolean hasPutOff() {
+    return putOff;
+  }
+
+  /** A segment is wanted nowhere else any more. */
+  void abandon(int segment) {
+    Move move = moves.get(segment);
+    if (move != null) {
+      undo(move, "it is wanted nowhere else any more");
+    }
+    tries.remove(segment);
+  }
+
+  private @Nullable Move beginIfThereIsRoom(
+      Configuration known, MigrationRequest wanted, long nowNanos) {
+    Long paused = pausedUntilNanos.get(known.segment());
+    boolean rests = paused != null && nowNanos - paused < 0;
+    if (rests) {
+      return null;
+    }
+    if (isFull(wanted.kind())) {
+      putOff = true;
+      return null;
+    }
+    pausedUntilNanos.remove(known.segment());
+    Move begun = new Move(known, wanted, nextNumber, tried(known.segment()), nowNanos);
+    nextNumber += begun.offers().size();
+    moves.put(known.segment(), begun);
+    offerIfDue(begun, nowNanos);
+    return begun;
+  }
+
+  private boolean isFull(MoveKind kind) {
+    int max = settings.outMax(kind);
+    return moves.size() >= max
+        && moves.values().stream().filter(move -> move.wanted().kind() == kind).count() >= max;
+  }
+
+  private Tries tried(int segment) {
+    return tries.getOrDefault(segment, Tries.NONE);
+  }
+
+  private void offerIfDue(Move move, long nowNanos) {
+    if (move.isOfferDue(nowNanos, settings.grantLife().toNanos() / 4)) {
+      Configuration from = move.from();
+      MigrationRequest wanted = move.wanted();
+      move.offers()
+          .forEach(
+              (node, number) ->
+                  output.accept(
+                      node,
+                      new Offer(
+                          number, from.segment(), from.epoch(), wanted.kind(), wanted.bytes())));
+    }
+  }
+
+  /** Takes note of how far the segments are that are on their way. */
+  void observe(SortedMap<Integer, MoveProgress> progress, long nowNanos) {
+    arrivals.values().removeIf(at -> nowNanos - at > settings.standstillMax().toNanos());
+    for (Move move : moves.values()) {
+      MoveProgress now = progress.get(move.from().segment());
+      if (now != null && move.advances(now.reached(), nowNanos)) {
+        move.offers().keySet().forEach(node -> arrivals.put(node, nowNanos));
+      }
+    }
+  }
+
+  /** The nodes at which something of a copy has arrived not too long ago. */
+  SortedSet<NodeId> arriving() {
+    return new TreeSet<>(arrivals.keySet());
+  }
+
+  /**
+   * Many moves are granted at a time and few stream: one that has not begun waits for others on
+   * their way to the same node, for as long as they come further.
+   */
+  private boolean standsStill(Move move, long nowNanos) {
+    boolean waits =
+        !move.hasBegun() && move.offers().keySet().stream().anyMatch(arrivals::containsKey);
+    return !waits && nowNanos - move.advancedAtNanos() > settings.standstillMax().toNanos();
+  }
+
+  /** Says offers again, and gives up what cannot come to anything. */
+  void tick(Predicate<NodeId> isThere, long nowNanos) {
+    for (Move move : List.copyOf(moves.values())) {
+      List<NodeId> gone = move.offers().keySet().stream().filter(isThere.negate()).toList();
+      if (!gone.isEmpty()) {
+        String why = "a target is gone, or leaves";
+        giveUp(move, why, nowNanos);
+        gone.forEach(node -> events.accept(new MoveEvent.Refused(move.view(), node, why)));
+      } else if (!move.isGranted()
+          && nowNanos - move.begunAtNanos() > settings.grantLife().toNanos()) {
+        List<NodeId> silent = move.silent();
+        String why = "a target does not answer";
+        giveUp(move, why, nowNanos);
+        silent.forEach(node -> refusedAgain(move, node, why));
+      } else if (standsStill(move, nowNanos)) {
+        String why = "it came no further";
+        giveUp(move, why, nowNanos);
+        move.offers()
+            .keySet()
+            .forEach(node -> events.accept(new MoveEvent.Refused(move.view(), node, why)));
+      } else {
+        offerIfDue(move, nowNanos);
+      }
+    }
+  }
+
+  /** A segment does not get to a node; no matter if that is not where it is on its way to. */
+  void lost(int segment, NodeId target, long nowNanos) {
+    Move move = moves.get(segment);
+    if (move != null && move.offers().containsKey(target)) {
+      String why = "more is written than the target takes";
+      giveUp(move, why, nowNanos);
+      events.accept(new MoveEvent.Refused(move.view(), target, why));
+    }
+  }
+
+  private void giveUp(Move move, String why, long nowNanos) {
+    undo(move, why);
+    boolean answersBadly = tried(move.from().segment()).answersBadly();
+    tries.put(move.from().segment(), new Tries(move.attempt(), why, answersBadly));
+    pausedUntilNanos.put(move.from().segment(), nowNanos + settings.declinedPause().toNanos());
+  }
+
+  private void undo(Move move, String why) {
+    end(move);
+    events.accept(
+        move.isGranted()
+            ? new MoveEvent.Undone(move.view(), why)
+            : new MoveEvent.TurnedAway(move.view(), why));
+  }
+
+  private void end(Move move) {
+    moves.remove(move.from().segment());
+    move.offers().forEach((node, number) -> output.accept(node, new Ended(number)));
+  }
+
+  /**
+   * This node is not the primary of a segment any more, or the segment is in another epoch. Answers
+   * whether that ends a move.
+   */
+  boolean adopted(Configuration now, long nowNanos) {
+    Move move = moves.get(now.segment());
+    tries.remove(now.segment());
+    if (move == null || move.from().equals(now)) {
+      return false;
+    }
+    if (now.members().containsAll(move.offers().keySet())) {
+      end(move);
+      events.accept(new MoveEvent.Arrived(move.view(), nowNanos - move.begunAtNanos()));
+    } else {
+      undo(move, "another epoch was decided");
+    }
+    return true;
+  }
+
+  /**
+   * A newcomer has room.
+   *
+   * @return the segment, if that was the last that it waited for
+   */
+  OptionalInt granted(NodeId by, long number) {
+    for (Move move : moves.values()) {
+      if (move.isOffer(by, number)) {
+        boolean before = move.isGranted();
+        move.granted(by);
+        if (!before && move.isGranted()) {
+          events.accept(new MoveEvent.Begun(move.view()));
+          return OptionalInt.of(move.from().segment());
+        }
+      }
+    }
+    return OptionalInt.empty();
+  }
+
+  /** A newcomer has no room: the move is over, and not tried again for a while. */
+  void declined(NodeId by, long number, DeclineReason reason, long nowNanos) {
+    for (Move move : List.copyOf(moves.values())) {
+      if (move.isOffer(by, number)) {
+        String why = by + " declined: " + reason.text();
+        giveUp(move, why, nowNanos);
+        if (move.wanted().kind() == MoveKind.BALANCE || reason == DeclineReason.NO_ROOM) {
+          refusedAgain(move, by, why);
+        }
+      }
+    }
+  }
+
+  private void refusedAgain(Move move, NodeId by, String why) {
+    if (move.attempt() % OFFERS == 0) {
+      events.accept(new MoveEvent.Refused(move.view(), by, why));
+    }
+  }
+
+  /**
+   * A newcomer answers reads badly: the move is over, and not tried again for a while.
+   *
+   * @return whether there was such a move
+   */
+  boolean rampFailed(RampFailed failed, long nowNanos) {
+    Move move = moves.get(failed.segment());
+    if (move == null || move.from().epoch() != failed.epoch()) {
+      return false;
+    }
+    giveUp(move, failed.why(), nowNanos);
+    tries.put(failed.segment(), new Tries(move.attempt(), failed.why(), /* answersBadly= */ true));
+    events.accept(new MoveEvent.Refused(move.view(), failed.newcomer(), failed.why()));
+    return true;
+  }
+
+  Collection<Move> moves() {
+    return moves.values();
+  }
+}

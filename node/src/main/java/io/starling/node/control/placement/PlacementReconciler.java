@@ -1,0 +1,250 @@
+package io.starling.node.control.placement;
+
+import io.starling.forecast.shed.Placement;
+import io.starling.forecast.shed.PlacementRule;
+import io.starling.forecast.shed.PlacementRule.Leavers;
+import io.starling.forecast.shed.Site;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.node.control.migration.MoveEvent.Refused;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where each segment should be, computed again and again from what this node knows. The primaries
+ * among the loops work towards it; that all nodes compute the same is not needed, only usual.
+ *
+ * <p>Thread rule: {@link #run} in one thread; {@link #leave} from any.
+ */
+public final class PlacementReconciler {
+  private static final Duration SETTLE = Duration.ofSeconds(1);
+
+  /** In which it gets round what a node says that was away. */
+  private static final Duration NEWS = Duration.ofSeconds(3);
+
+  /** Its multiples, less what is whole of them, lie evenly between 0 and 1, however many. */
+  private static final double GOLDEN = 0.6180339887498949;
+
+  private final NodeId self;
+  private final PlacementRule<NodeId> rule;
+  private final KnownConfigurations configurations;
+  private final Supplier<List<Member>> members;
+  private final Function<NodeId, NodeLifecycle> others;
+  private final Consumer<SortedMap<Integer, Placement<NodeId>>> aim;
+  private final Supplier<SortedMap<NodeId, Site>> sites;
+  private final Refusals refusals = new Refusals();
+  private final Presence presence;
+  private final Duration grace;
+  private final Duration evacuation;
+
+  /** When this node last did not ail. */
+  private long soundAtNanos;
+
+  /**
+   * Since when somebody is awaited to whom a node that is emptied by force could give its copies:
+   * that one restarts is no reason to go on with fewer.
+   */
+  private @Nullable Long awaitedSinceNanos;
+
+  private @Nullable Situation situation;
+  private SortedMap<Integer, Placement<NodeId>> desired = new TreeMap<>();
+  private volatile NodeLifecycle own = NodeLifecycle.STAYS;
+  private volatile SortedMap<NodeId, Duration> away =
+      Collections.unmodifiableSortedMap(new TreeMap<>());
+
+  /** All that the rule looks at: it is asked again only when something of it has changed. */
+  private record Situation(
+      SortedMap<Integer, List<NodeId>> present,
+      List<NodeId> live,
+      Leavers<NodeId> leavers,
+      SortedMap<NodeId, Site> sites,
+      SortedMap<Integer, List<NodeId>> refusals) {}
+
+  /**
+   * @param replicas members that a segment should have
+   * @param grace how long a member may be away before it is replaced
+   * @param evacuation in which this node gives up its primary roles if it ails: who takes them
+   *     grows into its load
+   * @param members who is in the cluster now
+   * @param others what the other nodes have said of it
+   * @param sites where nodes stand, and how large they are, as far as that is known
+   * @param aim told where segments should be
+   */
+  public PlacementReconciler(
+      NodeId self,
+      int replicas,
+      Duration grace,
+      Duration evacuation,
+      KnownConfigurations configurations,
+      Supplier<List<Member>> members,
+      Function<NodeId, NodeLifecycle> others,
+      Supplier<SortedMap<NodeId, Site>> sites,
+      Consumer<SortedMap<Integer, Placement<NodeId>>> aim) {
+    this.self = self;
+    this.rule = new PlacementRule<>(replicas, NodeId::low);
+    this.configurations = configurations;
+    this.members = members;
+    this.others = others;
+    this.sites = sites;
+    this.aim = aim;
+    this.grace = grace;
+    this.evacuation = evacuation;
+    this.presence = new Presence(SETTLE, grace);
+  }
+
+  /** From now on this node means to leave, or to stay after all. */
+  public void leave(NodeLifecycle how) {
+    own = how;
+  }
+
+  /** Whether this node means to stay. */
+  public NodeLifecycle own() {
+    return own;
+  }
+
+  /** Whether a node means to stay, as far as it has told. */
+  public NodeLifecycle leaveOf(NodeId node) {
+    return node.equals(self) ? own : others.apply(node);
+  }
+
+  /** Computes once and tells. */
+  public void run(long nowNanos) {
+    soundAtNanos = own == NodeLifecycle.AILS ? soundAtNanos : nowNanos;
+    SortedMap<Integer, List<NodeId>> present = configurations.members();
+    TreeSet<NodeId> placed = new TreeSet<>();
+    present.values().forEach(placed::addAll);
+    presence.observe(members.get(), placed, nowNanos);
+    List<NodeId> live =
+        presence.live(nowNanos).stream().filter(node -> !leaveOf(node).isLeaving()).toList();
+    Situation now =
+        new Situation(
+            present, live, leavers(placed, live, nowNanos), sites.get(), refusals.now(nowNanos));
+    if (!now.equals(situation)) {
+      desired = rule.desired(present, live, now.leavers, now.sites, now.refusals);
+      situation = now;
+    }
+    aim.accept(keepPrimaries(desired, live, nowNanos));
+    noteAway(nowNanos);
+  }
+
+  /** Something has become of a move that this node has begun; in the thread of runs. */
+  public void happened(MoveEvent event, long nowNanos) {
+    if (event instanceof Refused refused) {
+      MoveKind kind = refused.move().wanted().kind();
+      if (kind == MoveKind.FILL || kind == MoveKind.DRAIN) {
+        refusals.refused(refused.move().segment(), refused.by(), nowNanos);
+      }
+    }
+  }
+
+  private Leavers<NodeId> leavers(SortedSet<NodeId> placed, List<NodeId> live, long nowNanos) {
+    List<NodeId> gone = presence.gone(nowNanos);
+    Stream<NodeId> dead = placed.stream().filter(gone::contains);
+    Stream<NodeId> emptied =
+        placed.stream().filter(node -> !gone.contains(node) && leaveOf(node).drains());
+    // An order that was taken back meanwhile must cost no segment its copies.
+    List<NodeId> heard = presence.thereFor(NEWS, nowNanos);
+    List<NodeId> forced =
+        placed.stream()
+            .filter(node -> leaveOf(node) == NodeLifecycle.EVACUATES)
+            .filter(node -> heard.contains(node) || gone.contains(node))
+            .toList();
+    boolean othersMayReturn =
+        placed.stream()
+            .filter(node -> !live.contains(node) && !gone.contains(node))
+            .map(this::leaveOf)
+            .anyMatch(leave -> leave != NodeLifecycle.DRAINS && leave != NodeLifecycle.EVACUATES);
+    return new Leavers<>(
+        Stream.concat(dead, emptied).toList(),
+        isWorthWaiting(!forced.isEmpty() && othersMayReturn, nowNanos) ? List.of() : forced);
+  }
+
+  private boolean isWorthWaiting(boolean othersMayReturn, long nowNanos) {
+    Long since = awaitedSinceNanos;
+    if (!othersMayReturn) {
+      awaitedSinceNanos = null;
+      return false;
+    }
+    if (since == null) {
+      awaitedSinceNanos = nowNanos;
+      return true;
+    }
+    return nowNanos - since < grace.toNanos();
+  }
+
+  private void noteAway(long nowNanos) {
+    TreeMap<NodeId, Duration> now = new TreeMap<>();
+    presence.awayNanos(nowNanos).forEach((node, nanos) -> now.put(node, Duration.ofNanos(nanos)));
+    away = Collections.unmodifiableSortedMap(now);
+  }
+
+  /** Members of segments that are not there, and for how long; for any thread. */
+  public SortedMap<NodeId, Duration> away() {
+    return away;
+  }
+
+  /** Whoever is away will not come back: its copies are replaced now; in the thread of runs. */
+  public void forget(NodeId node, long nowNanos) {
+    presence.forget(node, nowNanos);
+  }
+
+  /**
+   * Who leads next if only the role is passed on, which takes no time; null if no other member is
+   * there.
+   */
+  private static @Nullable NodeId successor(
+      Configuration known, Placement<NodeId> placement, List<NodeId> live) {
+    List<NodeId> able = known.members().stream().filter(live::contains).toList();
+    return able.contains(placement.primary())
+        ? placement.primary()
+        : able.stream().findFirst().orElse(null);
+  }
+
+  /** Whether it is this segment's turn to leave a node that ails. */
+  private boolean isDue(int segment, long nowNanos) {
+    return nowNanos - soundAtNanos >= GOLDEN * segment % 1 * evacuation.toNanos();
+  }
+
+  /**
+   * Who leads and can go on leading stays: whom load should lead elsewhere is no question of it.
+   */
+  private SortedMap<Integer, Placement<NodeId>> keepPrimaries(
+      SortedMap<Integer, Placement<NodeId>> placements, List<NodeId> live, long nowNanos) {
+    TreeMap<Integer, Placement<NodeId>> kept = new TreeMap<>();
+    TreeMap<NodeId, NodeLifecycle> leaves = new TreeMap<>();
+    placements.forEach(
+        (segment, placement) -> {
+          Configuration known = configurations.of(segment);
+          if (known != null
+              && leaves.computeIfAbsent(known.primary(), this::leaveOf) == NodeLifecycle.AILS) {
+            boolean waits = known.primary().equals(self) && !isDue(segment, nowNanos);
+            NodeId successor = waits ? self : successor(known, placement, live);
+            if (successor != null) {
+              kept.put(segment, new Placement<>(successor, known.members()));
+              return;
+            }
+          }
+          boolean leads =
+              known != null
+                  && live.contains(known.primary())
+                  && placement.members().contains(known.primary());
+          NodeId primary = known != null && leads ? known.primary() : placement.primary();
+          kept.put(segment, new Placement<>(primary, placement.members()));
+        });
+    return kept;
+  }
+}

@@ -1,0 +1,225 @@
+package io.starling.node.controlloop;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.starling.forecast.calendar.KnownEvent;
+import io.starling.forecast.calendar.SeenEffect;
+import io.starling.gossip.transport.MessageKind;
+import io.starling.gossip.transport.PeerTransport;
+import io.starling.node.admin.AdminAction;
+import io.starling.node.admin.AdminAction.Outcome;
+import io.starling.node.admin.AdminAction.Outcome.Done;
+import io.starling.node.admin.AdminAction.Outcome.Refused;
+import io.starling.node.admin.ControlTurn;
+import io.starling.node.admin.EventsReport;
+import io.starling.node.admin.EventsReport.EventReport;
+import io.starling.node.control.forecast.Announcements;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.events.EventExchange;
+import io.starling.node.events.EventMessage.EventsTold;
+import io.starling.node.events.EventRegistry;
+import io.starling.node.events.PlannedEvent;
+import io.starling.node.events.Repetition;
+import io.starling.node.loop.DiskThread;
+import io.starling.node.wire.EventCodec;
+import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.metadata.MetadataStore;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The events that operators announce: kept with the metadata, and talked about with the other
+ * nodes.
+ *
+ * <p>Thread rule: the control thread.
+ */
+public final class EventService implements Announcements {
+  private static final Logger LOG = LoggerFactory.getLogger(EventService.class);
+  private static final int KIND = MessageKind.FIRST_FREE + 6;
+  private static final String RECORD = "events";
+  private static final int RUNS_TO_COMPARE = 5;
+  private static final long SYNC_SECONDS_MAX = 3;
+
+  private final NodeId self;
+  private final SegmentLayout layout;
+  private final MetadataStore metadata;
+  private final DiskThread diskThread;
+  private final EventRegistry book = new EventRegistry();
+  private final EventExchange exchange;
+  private final ExecutorService control;
+  private int runs;
+
+  /** Opens when the latest change is on disk. Read by the admin thread. */
+  private volatile CountDownLatch synced = new CountDownLatch(0);
+
+  public EventService(
+      NodeId self,
+      SegmentLayout layout,
+      DataDisk disk,
+      PeerTransport transport,
+      ExecutorService control) {
+    this.self = self;
+    this.layout = layout;
+    this.metadata = disk.metadata();
+    this.diskThread = disk.thread();
+    this.control = control;
+    this.exchange =
+        new EventExchange(
+            book,
+            (to, message) -> {
+              byte[] bytes = EventCodec.encode(message);
+              boolean unused = transport.send(to, KIND, (ByteBuf out) -> out.writeBytes(bytes));
+            });
+    byte[] record = metadata.get(RECORD);
+    if (record != null && EventCodec.decode(record) instanceof EventsTold kept) {
+      boolean unused = book.merge(kept.events(), System.currentTimeMillis());
+    }
+    transport.onMessage(
+        KIND,
+        (kind, from, payload) -> {
+          byte[] bytes = ByteBufUtil.getBytes(payload);
+          control.execute(() -> receive(from, bytes));
+        });
+  }
+
+  private void receive(NodeId from, byte[] bytes) {
+    try {
+      if (exchange.receive(from, EventCodec.decode(bytes), System.currentTimeMillis())) {
+        keep();
+      }
+    } catch (IllegalArgumentException malformed) {
+      LOG.warn("dropped a message of {}: {}", from, malformed.getMessage());
+    }
+  }
+
+  @Override
+  public List<KnownEvent> of(int segment) {
+    return book.of(layout.firstSlot(segment), layout.lastSlot(segment), System.currentTimeMillis());
+  }
+
+  /** What events did changes nothing that was announced. */
+  @Override
+  public long edition() {
+    return book.all().stream().mapToLong(PlannedEvent::changedAtMillis).sum();
+  }
+
+  @Override
+  public void seen(String kind, SeenEffect effect) {
+    if (book.noteSeen(kind, effect)) {
+      keep();
+    }
+  }
+
+  private void keep() {
+    long unused = metadata.put(RECORD, EventCodec.encode(new EventsTold(book.all())));
+    CountDownLatch latch = new CountDownLatch(1);
+    synced = latch;
+    diskThread.whenMetadataSynced(ImmediateEventExecutor.INSTANCE, () -> {}, latch::countDown);
+  }
+
+  /** Reports success only once the change is on disk. Waits in the admin thread. */
+  private AdminAction durably(AdminAction change) {
+    return parameters -> {
+      Outcome outcome = change.perform(parameters);
+      try {
+        return outcome instanceof Done && !synced.await(SYNC_SECONDS_MAX, TimeUnit.SECONDS)
+            ? new Refused("the change is in effect but not on disk yet; a crash may undo it")
+            : outcome;
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return new Refused("the node is stopping; the change may not be on disk");
+      }
+    };
+  }
+
+  /** Compares with another node now and then; once a second. */
+  public void run(List<NodeId> members) {
+    if (runs++ % RUNS_TO_COMPARE == 0) {
+      exchange.tick(members.stream().filter(member -> !member.equals(self)).toList());
+    }
+  }
+
+  /** What operators may tell and ask, by name. */
+  public SortedMap<String, AdminAction> actions() {
+    ControlTurn turn = new ControlTurn(control);
+    TreeMap<String, AdminAction> actions = new TreeMap<>();
+    actions.put("events", turn.of(parameters -> new Done(report().toJson())));
+    actions.put("event-add", durably(turn.of(this::add)));
+    actions.put("event-remove", durably(turn.of(this::remove)));
+    return actions;
+  }
+
+  private EventsReport report() {
+    return new EventsReport(
+        book.all().stream().filter(each -> !each.removed()).map(EventService::report).toList());
+  }
+
+  private static EventReport report(PlannedEvent planned) {
+    KnownEvent event = planned.event();
+    SeenEffect seen = planned.seen();
+    return new EventReport(
+        event.kind(),
+        event.fromMillis(),
+        event.toMillis(),
+        Double.isNaN(event.factor()) ? 0 : event.factor(),
+        seen == null ? 0 : seen.factor(),
+        planned.repetition().name().toLowerCase(Locale.ROOT),
+        planned.firstSlot(),
+        planned.lastSlot());
+  }
+
+  private Outcome add(Map<String, String> parameters) {
+    long now = System.currentTimeMillis();
+    if (book.isFull(now)) {
+      return new Refused(EventRegistry.EVENTS_MAX + " events are to come: remove one first");
+    }
+    PlannedEvent planned;
+    try {
+      String factor = parameters.get("factor");
+      planned =
+          new PlannedEvent(
+              new KnownEvent(
+                  parameters.getOrDefault("name", ""),
+                  Long.parseLong(parameters.getOrDefault("from", "")),
+                  Long.parseLong(parameters.getOrDefault("to", "")),
+                  factor == null ? KnownEvent.UNKNOWN : Double.parseDouble(factor)),
+              Repetition.valueOf(
+                  parameters.getOrDefault("repeat", "none").toUpperCase(Locale.ROOT)),
+              Integer.parseInt(parameters.getOrDefault("first-slot", "0")),
+              Integer.parseInt(
+                  parameters.getOrDefault("last-slot", Integer.toString(HashSlot.COUNT - 1))),
+              /* removed= */ false,
+              now,
+              /* seen= */ null);
+    } catch (IllegalArgumentException malformed) {
+      return new Refused(
+          "that is no event (name, from, to: milliseconds since 1970): " + malformed.getMessage());
+    }
+    if (!book.merge(List.of(planned), now)) {
+      return new Refused("it ended more than a year ago");
+    }
+    keep();
+    return new Done("all nodes will know it in a few seconds, and reckon with it in some minutes");
+  }
+
+  private Outcome remove(Map<String, String> parameters) {
+    String name = parameters.getOrDefault("name", "");
+    int removed = book.takeBack(name, System.currentTimeMillis());
+    if (removed == 0) {
+      return new Refused("no event of this name is to come: " + name);
+    }
+    keep();
+    return new Done(removed + " taken back");
+  }
+}

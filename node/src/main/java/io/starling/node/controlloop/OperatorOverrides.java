@@ -1,0 +1,71 @@
+package io.starling.node.controlloop;
+
+import io.netty.util.concurrent.EventExecutor;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.node.loop.DiskThread;
+import io.starling.storage.metadata.MetadataStore;
+import java.nio.charset.StandardCharsets;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What an operator has told this node, kept with the metadata: a restart does not change it. */
+public final class OperatorOverrides {
+  private static final Logger LOG = LoggerFactory.getLogger(OperatorOverrides.class);
+  private static final String LEAVE = "leave";
+  private static final String MOVES = "moves";
+  private static final String PAUSED = "PAUSED";
+  private static final String ALLOWED = "ALLOWED";
+
+  private final MetadataStore metadata;
+  private final DiskThread disk;
+  private final EventExecutor loop;
+
+  /**
+   * @param loop that says so when something is noted
+   */
+  public OperatorOverrides(MetadataStore metadata, DiskThread disk, EventExecutor loop) {
+    this.metadata = metadata;
+    this.disk = disk;
+    this.loop = loop;
+  }
+
+  /** Whether it is to be emptied; that it stays, of a node that was never told. */
+  public NodeLifecycle leave() {
+    String text = text(LEAVE);
+    for (NodeLifecycle leave : NodeLifecycle.values()) {
+      if (leave.drains() && leave.name().equals(text)) {
+        return leave;
+      }
+    }
+    return NodeLifecycle.STAYS;
+  }
+
+  /** From now on it is to be emptied, or stays. */
+  public void leave(NodeLifecycle how) {
+    note(LEAVE, how.name());
+  }
+
+  /** Whether it is to shed nothing of its own accord. */
+  public boolean pausesMoves() {
+    return text(MOVES).equals(PAUSED);
+  }
+
+  /** From now on it is to shed nothing of its own accord, or does so again. */
+  public void pauseMoves(boolean pause) {
+    note(MOVES, pause ? PAUSED : ALLOWED);
+  }
+
+  private String text(String record) {
+    byte[] known = metadata.get(record);
+    return known == null ? "" : new String(known, StandardCharsets.US_ASCII);
+  }
+
+  private void note(String record, String text) {
+    disk.whenMetadataSynced(
+        loop,
+        () -> {
+          long unused = metadata.put(record, text.getBytes(StandardCharsets.US_ASCII));
+        },
+        () -> LOG.info("{}: {} from now on, restarts included", record, text));
+  }
+}

@@ -1,0 +1,200 @@
+package io.starling.node.events;
+
+import io.starling.forecast.calendar.KnownEvent;
+import io.starling.forecast.calendar.SeenEffect;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that this node knows. Books that were merged with each other, in any order, are equal.
+ */
+public final class EventRegistry {
+  /** Events that are remembered, at most. */
+  public static final int EVENTS_MAX = 256;
+
+  /** What happened a year ago says what this year's will do. */
+  private static final Duration KEPT = Duration.ofDays(400);
+
+  /** The last word counts; of two words of the same moment, all nodes must choose the same. */
+  private static final Comparator<PlannedEvent> WORDS =
+      Comparator.comparingLong(PlannedEvent::changedAtMillis)
+          .thenComparing(PlannedEvent::removed)
+          .thenComparingLong(planned -> planned.event().toMillis())
+          .thenComparingDouble(planned -> planned.event().factor())
+          .thenComparing(PlannedEvent::repetition)
+          .thenComparingInt(PlannedEvent::firstSlot)
+          .thenComparingInt(PlannedEvent::lastSlot);
+
+  /** Of what nodes have seen, the latest counts, and of one event what was worst. */
+  private static final Comparator<SeenEffect> SIGHTS =
+      Comparator.comparingLong(SeenEffect::untilMillis).thenComparingDouble(SeenEffect::factor);
+
+  /** For so long before now and from now, events that come again are told one by one. */
+  private static final long TOLD_MILLIS = Duration.ofDays(56).toMillis();
+
+  private final TreeMap<Name, PlannedEvent> events = new TreeMap<>();
+
+  private record Name(long fromMillis, String kind) implements Comparable<Name> {
+    private static final Comparator<Name> ORDER =
+        Comparator.comparingLong(Name::fromMillis).thenComparing(Name::kind);
+
+    static Name of(PlannedEvent planned) {
+      return new Name(planned.event().fromMillis(), planned.event().kind());
+    }
+
+    @Override
+    public int compareTo(Name other) {
+      return ORDER.compare(this, other);
+    }
+  }
+
+  /**
+   * Takes what somebody knows; whether anything in it was new. Of too many events those go first
+   * that were taken back, then those that are over, and the earlier ones before others.
+   *
+   * @param nowMillis what ended long before is forgotten
+   */
+  public boolean merge(Collection<PlannedEvent> told, long nowMillis) {
+    events.values().removeIf(each -> isOld(each, nowMillis));
+    List<PlannedEvent> before = all();
+    for (PlannedEvent each : told) {
+      if (!isOld(each, nowMillis)) {
+        events.merge(Name.of(each), each, EventRegistry::joined);
+      }
+    }
+    while (events.size() > EVENTS_MAX) {
+      events.remove(leastNeeded(nowMillis));
+    }
+    return !before.equals(all());
+  }
+
+  private Name leastNeeded(long nowMillis) {
+    Comparator<Map.Entry<Name, PlannedEvent>> byNeed =
+        Comparator.comparing(each -> !each.getValue().removed());
+    return Collections.min(
+            events.entrySet(),
+            byNeed
+                .thenComparing(each -> !each.getValue().isOver(nowMillis))
+                .thenComparing(Map.Entry::getKey))
+        .getKey();
+  }
+
+  private static PlannedEvent joined(PlannedEvent one, PlannedEvent other) {
+    PlannedEvent word = WORDS.compare(one, other) >= 0 ? one : other;
+    return word.withSeen(latest(one.seen(), other.seen()));
+  }
+
+  private static @Nullable SeenEffect latest(@Nullable SeenEffect one, @Nullable SeenEffect other) {
+    if (one == null || other == null) {
+      return one == null ? other : one;
+    }
+    return SIGHTS.compare(one, other) >= 0 ? one : other;
+  }
+
+  private static boolean isOld(PlannedEvent planned, long nowMillis) {
+    long sinceMillis = planned.removed() ? planned.changedAtMillis() : planned.event().toMillis();
+    return (planned.removed() || planned.isOver(nowMillis))
+        && nowMillis - sinceMillis > KEPT.toMillis();
+  }
+
+  /** Whether so many are to come that there is no room for another one. */
+  public boolean isFull(long nowMillis) {
+    return events.values().stream()
+            .filter(each -> !each.removed() && !each.isOver(nowMillis))
+            .count()
+        >= EVENTS_MAX;
+  }
+
+  /** All that is known, what was taken back included, in the order of time. */
+  public List<PlannedEvent> all() {
+    return List.copyOf(events.values());
+  }
+
+  /** The events that change the load of some of these slots, with what is remembered of them. */
+  public List<KnownEvent> of(int firstSlot, int lastSlot, long nowMillis) {
+    TreeMap<String, SeenEffect> seen = new TreeMap<>();
+    for (PlannedEvent each : events.values()) {
+      SeenEffect effect = each.seen();
+      if (effect != null) {
+        seen.merge(each.event().kind(), effect, BinaryOperator.maxBy(SIGHTS));
+      }
+    }
+    return events.values().stream()
+        .filter(each -> !each.removed())
+        .filter(each -> each.firstSlot() <= lastSlot && each.lastSlot() >= firstSlot)
+        .flatMap(each -> each.between(nowMillis - TOLD_MILLIS, nowMillis + TOLD_MILLIS).stream())
+        .map(
+            event -> {
+              SeenEffect effect = seen.get(event.kind());
+              return effect == null ? event : event.remembering(effect.factor());
+            })
+        .toList();
+  }
+
+  /**
+   * Remembers what events of a kind did, for when no load tells of it any more; whether that was
+   * new. What was seen of the same ones before stays.
+   */
+  public boolean noteSeen(String kind, SeenEffect effect) {
+    List<PlannedEvent> before = all();
+    events.replaceAll(
+        (name, each) -> {
+          SeenEffect known = each.seen();
+          boolean isNew = known == null || known.untilMillis() < effect.untilMillis();
+          boolean isMeant =
+              name.kind().equals(kind)
+                  && name.fromMillis() < effect.untilMillis()
+                  && !each.event().isStrengthKnown();
+          return isMeant && isNew ? each.withSeen(effect) : each;
+        });
+    return !before.equals(all());
+  }
+
+  /** Takes back the events of a kind that are not over yet; answers how many there were. */
+  public int takeBack(String kind, long nowMillis) {
+    List<PlannedEvent> meant =
+        events.values().stream()
+            .filter(each -> !each.removed() && each.event().kind().equals(kind))
+            .filter(each -> !each.isOver(nowMillis))
+            .toList();
+    boolean unused =
+        merge(
+            meant.stream()
+                .map(each -> each.takenBack(Math.max(nowMillis, each.changedAtMillis() + 1)))
+                .toList(),
+            nowMillis);
+    return meant.size();
+  }
+
+  /** The same for books that are equal, and hardly ever for others. */
+  public long digest() {
+    CRC32C crc = new CRC32C();
+    for (PlannedEvent each : events.values()) {
+      KnownEvent event = each.event();
+      String text =
+          "%s %d %d %x %d %d %b %d %s %s"
+              .formatted(
+                  event.kind(),
+                  event.fromMillis(),
+                  event.toMillis(),
+                  Double.doubleToLongBits(event.factor()),
+                  each.firstSlot(),
+                  each.lastSlot(),
+                  each.removed(),
+                  each.changedAtMillis(),
+                  each.repetition(),
+                  each.seen());
+      crc.update(text.getBytes(StandardCharsets.UTF_8));
+    }
+    return crc.getValue();
+  }
+}

@@ -1,0 +1,233 @@
+package io.starling.node.forwarding;
+
+import io.starling.node.command.reply.Reply;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.routing.ForwardMessage.Forward;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.entry.Key;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays requests that would overload an event loop, a segment's replicas or a client's output
+ * buffer. A delayed request holds up the later ones of its connection and nobody else. The timeout
+ * of a local request starts when it is admitted; that of a forwarded one is extended by {@link
+ * OverloadTimeouts}.
+ *
+ * <p>The queue is bounded by the request windows of the client connections, here and on the nodes
+ * that forward: while requests wait, their clients are not read.
+ *
+ * <p>Belongs to its event loop.
+ */
+public final class AdmissionQueue {
+  /** Work for large requests in one turn of the loop: a few milliseconds. */
+  static final long TURN_BYTES = 1 << 20;
+
+  /**
+   * Work for large requests of local clients that is admitted and unanswered. After a failover or
+   * hand-over it is all evaluated at once, which must take far less than a lease.
+   */
+  static final long IN_FLIGHT_BYTES = 8L << 20;
+
+  /** What admitting a small delayed request takes from the turn. */
+  private static final long SMALL_REQUEST_BYTES = 2 << 10;
+
+  private static final int RECENT_EDITS_MAX = 4;
+
+  /** The rest of the event loop. */
+  public interface Loop {
+    RequestCost costOf(SegmentRequest request);
+
+    /** Whether the request has to wait for work that was admitted earlier. */
+    boolean isBacklogged(SegmentRequest request, RequestCost cost);
+
+    /** Whether so many requests of local clients are unanswered that more would be refused. */
+    boolean isCrowded();
+
+    /** A large request of a local client has succeeded. */
+    void largeRequestAnswered();
+
+    void serve(SegmentRequest request, ReplyReceiver receiver, Now now);
+
+    void serveForwarded(NodeId from, Forward forward, Now now);
+
+    /**
+     * Calls {@link #nextTurn} after sockets and timers were served.
+     *
+     * @param idle nothing could be admitted, so a short pause is due
+     */
+    void scheduleTurn(boolean idle);
+  }
+
+  /** A client connection; {@code node} is null for a local one. */
+  private record Source(@Nullable NodeId node, long connection) {}
+
+  /** A request that waits. */
+  private interface Delayed {
+    boolean tryAdmit(Now now);
+  }
+
+  private final Loop loop;
+  private final ArrayDeque<Key> recentEdits = new ArrayDeque<>();
+
+  /** In the order of their next chance. */
+  private final LinkedHashMap<Source, ArrayDeque<Delayed>> delayed = new LinkedHashMap<>();
+
+  private long turnBytes;
+  private long inFlightBytes;
+
+  private boolean turnScheduled;
+
+  /** Whether a delayed request waits for in-flight work to end: new ones must not pass it. */
+  private boolean inFlightContended;
+
+  public AdmissionQueue(Loop loop) {
+    this.loop = loop;
+  }
+
+  /** Takes a request of a client of this node. */
+  public void offer(SegmentRequest request, ReplyReceiver receiver, Now now) {
+    long connection =
+        request.connection() == SegmentRequest.UNORDERED
+            ? receiver.connection()
+            : request.connection();
+    if (isBehindOthers(null, connection) || !tryServe(request, receiver, now)) {
+      delay(null, connection, later -> tryServe(request, receiver, later));
+    }
+  }
+
+  /** Takes a request that another node forwarded. */
+  public void offer(NodeId from, Forward forward, Now now) {
+    long connection = forward.request().connection();
+    if (connection == SegmentRequest.UNORDERED) {
+      // Its connection is not known here: if it waited, a later write could pass it.
+      loop.serveForwarded(from, forward, now);
+    } else if (isBehindOthers(from, connection) || !tryServe(from, forward, now)) {
+      delay(from, connection, later -> tryServe(from, forward, later));
+    }
+  }
+
+  private boolean isBehindOthers(@Nullable NodeId node, long connection) {
+    return !delayed.isEmpty() && delayed.containsKey(new Source(node, connection));
+  }
+
+  private boolean tryServe(SegmentRequest request, ReplyReceiver receiver, Now now) {
+    RequestCost cost = costOf(request);
+    if (!hasRoom(request, cost) || loop.isCrowded()) {
+      return false;
+    }
+    if (!cost.isLarge()) {
+      loop.serve(request, receiver, now);
+      return true;
+    }
+    inFlightContended |= inFlightBytes >= IN_FLIGHT_BYTES;
+    if (inFlightContended || (cost.replyBytes() > 0 && !receiver.reserve(cost.replyBytes()))) {
+      return false;
+    }
+    spend(request, cost);
+    inFlightBytes += cost.workBytes();
+    loop.serve(
+        request,
+        reply -> {
+          inFlightBytes -= cost.workBytes();
+          if (!(reply instanceof Reply.Failure)) {
+            loop.largeRequestAnswered();
+          }
+          receiver.receive(reply);
+        },
+        now);
+    return true;
+  }
+
+  private boolean tryServe(NodeId from, Forward forward, Now now) {
+    RequestCost cost = costOf(forward.request());
+    if (!hasRoom(forward.request(), cost)) {
+      return false;
+    }
+    spend(forward.request(), cost);
+    loop.serveForwarded(from, forward, now);
+    return true;
+  }
+
+  private boolean hasRoom(SegmentRequest request, RequestCost cost) {
+    return (!cost.isLarge() || turnBytes < TURN_BYTES) && !loop.isBacklogged(request, cost);
+  }
+
+  private RequestCost costOf(SegmentRequest request) {
+    RequestCost cost = loop.costOf(request);
+    return cost.kind() == RequestCost.Kind.EDIT && recentEdits.contains(keyOf(request))
+        ? cost.repeated()
+        : cost;
+  }
+
+  private static Key keyOf(SegmentRequest request) {
+    return Key.of(request.arguments().get(1));
+  }
+
+  private void spend(SegmentRequest request, RequestCost cost) {
+    if (cost.kind() == RequestCost.Kind.EDIT) {
+      recentEdits.addLast(keyOf(request));
+      if (recentEdits.size() > RECENT_EDITS_MAX) {
+        recentEdits.removeFirst();
+      }
+    }
+    if (cost.isLarge()) {
+      turnBytes += cost.workBytes();
+      scheduleTurn();
+    }
+  }
+
+  private void delay(@Nullable NodeId node, long connection, Delayed waiting) {
+
+    delayed
+        .computeIfAbsent(new Source(node, connection), unused -> new ArrayDeque<>())
+        .add(waiting);
+    scheduleTurn();
+  }
+
+  private void scheduleTurn() {
+    if (!turnScheduled) {
+      turnScheduled = true;
+      loop.scheduleTurn(turnBytes == 0);
+    }
+  }
+
+  /** Renews the budget and admits delayed requests; a connection that was served goes last. */
+  public void nextTurn(Now now) {
+    turnScheduled = false;
+    turnBytes = 0;
+    inFlightContended = false;
+    try {
+      for (Source source : List.copyOf(delayed.keySet())) {
+        admitFrom(source, Objects.requireNonNull(delayed.get(source)), now);
+      }
+    } finally {
+      if (!delayed.isEmpty() || turnBytes > 0) {
+        scheduleTurn();
+      }
+    }
+  }
+
+  private void admitFrom(Source source, ArrayDeque<Delayed> requests, Now now) {
+    int before = requests.size();
+    while (!requests.isEmpty() && turnBytes < TURN_BYTES) {
+      // Removed first: a request that throws must not be evaluated again.
+      Delayed next = requests.removeFirst();
+      if (!next.tryAdmit(now)) {
+        requests.addFirst(next);
+        break;
+      }
+      turnBytes += SMALL_REQUEST_BYTES;
+    }
+    if (requests.isEmpty()) {
+      delayed.remove(source);
+    } else if (requests.size() < before) {
+      delayed.putLast(source, requests);
+    }
+  }
+}

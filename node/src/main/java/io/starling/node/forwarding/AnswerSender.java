@@ -1,0 +1,90 @@
+package io.starling.node.forwarding;
+
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.resp.ReplyWriter;
+import io.starling.node.routing.ForwardMessage;
+import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.ForwardMessage.AnswerPart;
+import io.starling.node.routing.ForwardMessage.NotServedHere;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Sends the answers to forwarded requests. A long list goes in several messages. Small messages
+ * always find room on the way to a node; where there is none for a large answer, a read is refused,
+ * so that it is asked for again, and reads of that node are refused unread until the next tick.
+ */
+final class AnswerSender {
+  /** As much as so many parts is not cut. */
+  private static final long WHOLE_PARTS = 3;
+
+  /** The way to the other nodes. */
+  @FunctionalInterface
+  interface Link {
+    /** Sends; false if it was certainly not sent. */
+    boolean send(NodeId to, ForwardMessage message);
+  }
+
+  private final Link link;
+  private final long partBytes;
+  private final SortedSet<NodeId> crowded = new TreeSet<>();
+
+  /**
+   * @param partBytes see {@link DispatcherSettings}
+   */
+  AnswerSender(Link link, long partBytes) {
+    this.link = link;
+    this.partBytes = partBytes;
+  }
+
+  /** Whether there was no room for a large answer to that node lately. */
+  boolean isCrowded(NodeId to) {
+    return !crowded.isEmpty() && crowded.contains(to);
+  }
+
+  /** Time has passed: there may be room again. */
+  void tick() {
+    crowded.clear();
+  }
+
+  /**
+   * Answers a request.
+   *
+   * @param mayHaveWritten then it must not be evaluated again
+   */
+  void answer(NodeId to, long id, Reply reply, boolean mayHaveWritten) {
+    if (sendInParts(to, id, reply)) {
+      return;
+    }
+    crowded.add(to);
+    Reply lost =
+        Reply.failure(
+            ErrorCode.UNKNOWN, "the write was applied, but there is no room for its reply");
+    boolean unused = link.send(to, mayHaveWritten ? new Answer(id, lost) : new NotServedHere(id));
+  }
+
+  private boolean sendInParts(NodeId to, long id, Reply reply) {
+    if (!(reply instanceof Reply.Array array)
+        || ReplyWriter.sizeOf(reply) <= WHOLE_PARTS * partBytes) {
+      return link.send(to, new Answer(id, reply));
+    }
+    List<Reply> part = new ArrayList<>();
+    long bytes = 0;
+    for (Reply item : array.items()) {
+      if (bytes > partBytes) {
+        if (!link.send(to, new AnswerPart(id, part, /* last= */ false))) {
+          return false;
+        }
+        part = new ArrayList<>();
+        bytes = 0;
+      }
+      part.add(item);
+      bytes += ReplyWriter.sizeOf(item);
+    }
+    return link.send(to, new AnswerPart(id, part, /* last= */ true));
+  }
+}

@@ -1,0 +1,88 @@
+package io.starling.node.forwarding;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.starling.node.command.argument.Integers;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.entry.Entry;
+import java.util.List;
+
+/**
+ * An estimate of what evaluating a request costs. It depends on the stored values: appending one
+ * byte to a large value copies and replicates all of it.
+ *
+ * @param workBytes bytes that are copied
+ * @param replyBytes size of the reply; 0 if it is small
+ */
+public record RequestCost(long workBytes, long replyBytes, Kind kind) {
+  /** How the request relates to a large stored value. */
+  public enum Kind {
+    /** It changes a small part of one. */
+    EDIT,
+    /** The same, right after another edit: both are probably replicated as one write. */
+    REPEATED_EDIT,
+    OTHER
+  }
+
+  /** Copying a value in memory costs about this fraction of storing and replicating it. */
+  private static final int COPY_DIVISOR = 16;
+
+  /** Below this the fixed cost dominates, and requests are limited by their number. */
+  public static final long LARGE_BYTES = 16 << 10;
+
+  static final RequestCost SMALL = new RequestCost(0, 0, Kind.OTHER);
+
+  /** The cost of one key lookup, in bytes. */
+  private static final int ARGUMENT_BYTES = 128;
+
+  /**
+   * @param storedBytes of the values that its keys hold
+   */
+  public static RequestCost of(SegmentRequest request, long storedBytes) {
+    List<byte[]> arguments = request.arguments();
+    String name = request.command() == null ? "" : request.command().name();
+    long own = arguments.size() == 4 && name.equals("setrange") ? offset(arguments.get(2)) : 0;
+    for (int i = 0; i < arguments.size(); i++) {
+      own += arguments.get(i).length + ARGUMENT_BYTES;
+    }
+    if (own + storedBytes < LARGE_BYTES) {
+      return SMALL;
+    }
+    boolean returnsValues =
+        switch (name) {
+          case "get", "mget", "getex", "getdel", "getset", "getrange", "substr" -> true;
+          case "set" -> arguments.stream().skip(3).anyMatch(RequestCost::isGetOption);
+          default -> false;
+        };
+    long work = returnsValues || request.mayWrite() ? Math.max(own, storedBytes) : own;
+    boolean edits =
+        (name.equals("append") || name.equals("setrange"))
+            && own <= storedBytes
+            && arguments.getLast().length < LARGE_BYTES;
+    return new RequestCost(
+        work,
+        returnsValues && storedBytes >= LARGE_BYTES ? storedBytes : 0,
+        edits ? Kind.EDIT : Kind.OTHER);
+  }
+
+  private static boolean isGetOption(byte[] option) {
+    return option.length == 3 && new String(option, US_ASCII).equalsIgnoreCase("get");
+  }
+
+  private static long offset(byte[] text) {
+    try {
+      return Math.clamp(Integers.parse(text), 0, Entry.VALUE_LENGTH_MAX);
+    } catch (RefusedException notANumber) {
+      return 0;
+    }
+  }
+
+  public boolean isLarge() {
+    return workBytes >= LARGE_BYTES;
+  }
+
+  RequestCost repeated() {
+    return new RequestCost(Math.max(LARGE_BYTES, workBytes / COPY_DIVISOR), 0, Kind.REPEATED_EDIT);
+  }
+}

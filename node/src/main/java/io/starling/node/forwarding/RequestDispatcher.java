@@ -1,0 +1,490 @@
+package io.starling.node.forwarding;
+
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.forwarding.Forwards.Forwarded;
+import io.starling.node.metrics.LoopCounter;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Evaluation.NotServed;
+import io.starling.node.replication.protocol.Evaluation.Reason;
+import io.starling.node.replication.protocol.Evaluation.Taken;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.routing.ForwardMessage;
+import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.ForwardMessage.AnswerPart;
+import io.starling.node.routing.ForwardMessage.Forward;
+import io.starling.node.routing.ForwardMessage.NotServedHere;
+import io.starling.node.routing.ForwardMessage.ReadElsewhere;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests of one loop: served here, forwarded to the primary, or kept until somebody serves
+ * their segment.
+ *
+ * <p>A request is forwarded once, and again only after an explicit refusal (ARCHITECTURE.md 3.4).
+ * What a refusal, a timeout or a lost peer means for the client is decided here and nowhere else:
+ *
+ * <ul>
+ *   <li>never evaluated, nobody serves within {@link DispatcherSettings#timeout}: CLUSTERDOWN,
+ *       certainly not applied;
+ *   <li>perhaps evaluated, no answer: UNKNOWN if it may write; a read is tried again.
+ * </ul>
+ *
+ * <p>The requests of one connection for one segment are evaluated in the order in which they came
+ * ({@link PipelineOrder}), with two exceptions: one that is answered UNKNOWN may be applied later,
+ * and a read on a detour may see what was written behind it.
+ *
+ * <p>A read may make one detour: the primary sends it on to another holder of a copy, which answers
+ * on the primary's word; or this node is one, and the segment so hot that it answers unasked. If
+ * that comes to nothing for whatever reason, a short wait included, the primary is asked to answer
+ * it itself.
+ */
+public final class RequestDispatcher {
+  /** Of the patience: a write is not forwarded with less time left for its answer. */
+  private static final int ANSWER_PART = 9;
+
+  /** The rest of the loop, as the desk needs it. */
+  public interface Context {
+    Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now);
+
+    /** Sends; false if it was certainly not sent. */
+    boolean send(NodeId to, ForwardMessage message);
+
+    NodeId self();
+
+    /** The primary of a segment, as far as this node knows; null if it knows nothing of it. */
+    @Nullable NodeId primaryOf(int segment);
+
+    /** Whether nothing was heard of a node for as long as a lease lasts. */
+    boolean isSilent(NodeId node);
+
+    /** A node has answered. With one that shares no segment with this, nothing else is said. */
+    void heard(NodeId node, Now now);
+
+    /** Tells a node that takes this one for the primary of a segment which one is. */
+    void tellWhoLeads(NodeId asker, int segment);
+
+    /** The primary has answered a request that was forwarded to it. */
+    void answeredElsewhere(SegmentRequest request, Now now);
+
+    /**
+     * Takes a read that is to be answered from the copy here, on the primary's word.
+     *
+     * @return false if it cannot be; the receiver then hears nothing
+     */
+    boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now);
+
+    /** Whether the reads of a segment are spread over all who hold a copy. */
+    boolean spreadsReads(int segment);
+
+    /** A request is turned away that nobody has evaluated. */
+    void turnedAway(SegmentRequest request);
+
+    /** Has {@link #tryAgain} called when this turn of the loop is over. */
+    void tryAgainSoon();
+  }
+
+  private final Context context;
+  private final DispatcherSettings settings;
+  private final int idStep;
+  private final LoopCounter forwards;
+
+  private final TakenRequests underWay = new TakenRequests();
+
+  /** Reads whose detour came to nothing. */
+  private final Deque<Attempt> returned = new ArrayDeque<>();
+
+  private final PipelineOrder order = new PipelineOrder();
+  private final Forwards forwarded;
+  private final RejectedPipelines refusedLines;
+  private final AnswerSender answers;
+  private final OverloadTimeouts timeouts;
+  private int awaitingWord;
+  private long nextId;
+  private long nextTurn;
+
+  /**
+   * @param firstId ids are {@code firstId + n * idStep}, so that a reply finds its loop
+   * @param forwards counts requests forwarded
+   */
+  public RequestDispatcher(
+      Context context,
+      DispatcherSettings settings,
+      long firstId,
+      int idStep,
+      LoopCounter forwards) {
+    this.context = context;
+    this.settings = settings;
+    this.nextId = firstId;
+    this.idStep = idStep;
+    this.forwards = forwards;
+    this.refusedLines = new RejectedPipelines(settings.longestWait().toNanos());
+    this.answers = new AnswerSender(context::send, settings.partBytes());
+    this.forwarded = new Forwards(order, settings, context::tryAgainSoon);
+    this.timeouts = new OverloadTimeouts(context, settings, forwarded, order, underWay);
+  }
+
+  /** Serves a request of a client of this node. */
+  public void serve(SegmentRequest request, ReplyReceiver receiver, Now now) {
+    long deadline = now.monotonicNanos() + settings.timeout().toNanos();
+    Attempt attempt = new Attempt(request, receiver, deadline, nextTurn++);
+    try {
+      takeUp(attempt, now);
+    } catch (RuntimeException bug) {
+      attempt.receive(Reply.failure(ErrorCode.UNKNOWN, "an internal error: see the node's log"));
+      throw bug;
+    }
+  }
+
+  /** Attempts it, unless it has to wait for others. */
+  private void takeUp(Attempt attempt, Now now) {
+    if (order.holds(attempt.request())) {
+      await(attempt, now);
+    } else {
+      attempt(attempt, now);
+    }
+  }
+
+  private void attempt(Attempt attempt, Now now) {
+    switch (context.submit(attempt.request(), attempt, now)) {
+      case Taken taken -> underWay.add(attempt);
+      case NotServed notServed -> takeElsewhere(attempt, notServed, now);
+    }
+  }
+
+  private void takeElsewhere(Attempt attempt, NotServed notServed, Now now) {
+    NodeId next = notServed.primary();
+    if (next == null || attempt.isLate(now.monotonicNanos())) {
+      await(attempt, now);
+    } else if (isTooLateToForward(attempt, now)) {
+      refuse(attempt);
+    } else if (notServed.reason() == Reason.RAMPING) {
+      startFollowerRead(attempt, next, now);
+    } else if (attempt.isFollowerRead()) {
+      readHere(attempt, now);
+    } else if (attempt.mayReadFromFollower()
+        && context.spreadsReads(attempt.request().segment())
+        && !forwarded.holdsWriteBefore(attempt.request())) {
+      startFollowerRead(attempt, context.self(), now);
+    } else if (!forward(attempt, next, attempt.deadlineNanos())) {
+      await(attempt, now);
+    }
+  }
+
+  /** Nobody would know what became of a write that is sent on without time for an answer. */
+  private boolean isTooLateToForward(Attempt attempt, Now now) {
+    long answerTime = settings.timeout().toNanos() / ANSWER_PART;
+    return attempt.isLate(now.monotonicNanos() + answerTime) && attempt.mayWrite();
+  }
+
+  private boolean forward(Attempt attempt, NodeId to, long lateAtNanos) {
+    long id = nextId;
+    nextId += idStep;
+    if (to.equals(context.self())
+        || forwarded.count() >= settings.waitingMax()
+        || !context.send(to, new Forward(id, attempt.request(), attempt.resumes()))) {
+      return false;
+    }
+    attempt.goOn(/* asFirst= */ false);
+    attempt.forgetItems();
+    long overtime = attempt.isFollowerRead() ? 0 : settings.overtime().toNanos();
+    forwarded.add(id, new Forwarded(attempt, to, lateAtNanos, overtime));
+    forwards.increment();
+    return true;
+  }
+
+  /** The primary wants a read answered by another node, or by this one. */
+  private void startFollowerRead(Attempt attempt, NodeId node, Now now) {
+    attempt.startFollowerRead();
+    long late = now.monotonicNanos() + settings.followerReadMax().toNanos();
+    if (node.equals(context.self())) {
+      readHere(attempt, now);
+    } else if (!forward(attempt, node, late)) {
+      attempt.endFollowerRead();
+      attempt(attempt, now);
+    }
+  }
+
+  private void readHere(Attempt attempt, Now now) {
+    if (!takes(attempt, () -> returned.addLast(attempt), now)) {
+      attempt.endFollowerRead();
+      attempt(attempt, now);
+    }
+  }
+
+  /** Has a read answered from the copy here; {@code inVain} is told if that comes to nothing. */
+  private boolean takes(Attempt attempt, Runnable inVain, Now now) {
+    ReadReceiver receiver =
+        new ReadReceiver() {
+          @Override
+          public void receive(Reply reply) {
+            awaitingWord--;
+            attempt.receive(reply);
+          }
+
+          @Override
+          public void notConfirmed() {
+            awaitingWord--;
+            inVain.run();
+          }
+        };
+    boolean taken =
+        awaitingWord < settings.waitingMax()
+            && context.readConfirmed(attempt.request(), receiver, now);
+    awaitingWord += taken ? 1 : 0;
+    return taken;
+  }
+
+  /** Takes to their primaries what came back from a detour; soon after each step of the shard. */
+  public void goOn(Now now) {
+    while (!returned.isEmpty()) {
+      Attempt attempt = returned.removeFirst();
+      attempt.endFollowerRead();
+      takeUp(attempt, now);
+    }
+  }
+
+  private void await(Attempt attempt, Now now) {
+    if (attempt.isLate(now.monotonicNanos())) {
+      refuse(attempt);
+    } else if (order.waiting().size() >= settings.waitingMax()) {
+      turnAway(attempt, Reply.failure(ErrorCode.BUSY, "too many requests wait for a primary"));
+    } else {
+      order.await(attempt);
+    }
+  }
+
+  /** Nobody has served it in its time. */
+  private void refuse(Attempt attempt) {
+    turnAway(
+        attempt,
+        Reply.failure(
+            ErrorCode.CLUSTERDOWN,
+            "no primary serves segment " + attempt.request().segment() + " at present"));
+  }
+
+  private void turnAway(Attempt attempt, Reply why) {
+    context.turnedAway(attempt.request());
+    attempt.receive(why);
+  }
+
+  /** A request that another node forwarded; it is served here or refused at once. */
+  public void serveForwarded(NodeId from, Forward message, Now now) {
+    ReplyReceiver sendBack =
+        reply -> answers.answer(from, message.id(), reply, message.request().mayWrite());
+    Attempt attempt =
+        new Attempt(
+            message.request(),
+            sendBack,
+            now.monotonicNanos() + settings.timeout().toNanos(),
+            nextTurn++);
+    if (refusedLines.include(from, message) || (answers.isCrowded(from) && !attempt.mayWrite())) {
+      refuseForwarded(from, message.id(), message.request(), now);
+      return;
+    }
+    switch (context.submit(message.request(), attempt, now)) {
+      case Taken taken -> underWay.add(attempt);
+      case NotServed notServed -> sendBack(from, message.id(), notServed, attempt, now);
+    }
+  }
+
+  private void sendBack(NodeId from, long id, NotServed notServed, Attempt attempt, Now now) {
+    NodeId elsewhere = notServed.primary();
+    if (notServed.reason() == Reason.RAMPING && elsewhere != null) {
+      boolean unused = context.send(from, new ReadElsewhere(id, elsewhere));
+      return;
+    }
+    Runnable refuse =
+        () -> {
+          boolean unused = context.send(from, new NotServedHere(id));
+        };
+    if (!attempt.isFollowerRead()) {
+      refuseForwarded(from, id, attempt.request(), now);
+    } else if (!takes(attempt, refuse, now)) {
+      refuse.run();
+    }
+  }
+
+  private void refuseForwarded(NodeId from, long id, SegmentRequest request, Now now) {
+    refusedLines.add(from, request, now.monotonicNanos());
+    tellIfAnotherLeads(from, request.segment());
+    boolean unused = context.send(from, new NotServedHere(id));
+  }
+
+  /** Goes before the refusal: or else it would come back, until the news has got around. */
+  private void tellIfAnotherLeads(NodeId asker, int segment) {
+    if (!context.self().equals(context.primaryOf(segment))) {
+      context.tellWhoLeads(asker, segment);
+    }
+  }
+
+  /** What came back for a request that was forwarded from here. */
+  public void answered(ForwardMessage message, Now now) {
+    if (message instanceof AnswerPart part && !part.last()) {
+      Forwarded asked = forwarded.find(part.id());
+      if (asked != null) {
+        asked.attempt().gather(part.items());
+      }
+      return;
+    }
+    if (message instanceof NotServedHere) {
+      doubtWhatFollows(message.id(), now);
+    }
+    Forwarded found = forwarded.remove(message.id());
+    if (found == null) {
+      return;
+    }
+    context.heard(found.to(), now);
+    switch (message) {
+      case Answer answer -> {
+        forwarded.answered(found);
+        if (!found.attempt().isFollowerRead()) {
+          context.answeredElsewhere(found.attempt().request(), now);
+        }
+        found.attempt().receive(answer.reply());
+      }
+      case NotServedHere refused -> refused(found.attempt(), found.to(), now);
+      case ReadElsewhere elsewhere -> startFollowerRead(found.attempt(), elsewhere.node(), now);
+      case Forward strayed -> {}
+      case AnswerPart last -> {
+        found.attempt().gather(last.items());
+        found.attempt().receiveGathered();
+      }
+    }
+  }
+
+  /** Once for all that were under way then: they are in doubt themselves. */
+  private void doubtWhatFollows(long refusedId, Now now) {
+    Forwarded refused = forwarded.find(refusedId);
+    if (refused == null || refused.attempt().line() != null) {
+      return;
+    }
+    SegmentRequest request = refused.attempt().request();
+    if (request.connection() != SegmentRequest.UNORDERED) {
+      forwarded.doubt(request.segment(), receiver -> true, now.monotonicNanos());
+    }
+  }
+
+  /** A segment has another primary. */
+  public void adopted(int segment, NodeId primary, Now now) {
+    forwarded.adopted(segment, primary, context::isSilent, now.monotonicNanos());
+  }
+
+  /** Who has been told of another primary meanwhile goes there at once. */
+  private void refused(Attempt attempt, NodeId by, Now now) {
+    NodeId primary = context.primaryOf(attempt.request().segment());
+    if (attempt.isFollowerRead()) {
+      attempt.endFollowerRead();
+      takeUp(attempt, now);
+    } else if (primary != null && !primary.equals(by)) {
+      attempt.goOn(/* asFirst= */ true);
+      takeUp(attempt, now);
+    } else {
+      await(attempt, now);
+    }
+  }
+
+  /** The connection from a peer broke: an answer that was under way is lost. */
+  public void disconnected(NodeId peer, Now now) {
+    giveUpForwarded(each -> each.to().equals(peer), now, "the connection to its primary broke");
+  }
+
+  private void giveUpForwarded(Predicate<Forwarded> which, Now now, String why) {
+    forwarded.removeAll(which).forEach(each -> unanswered(each, now, why));
+  }
+
+  private void unanswered(Forwarded lost, Now now, String why) {
+    Attempt attempt = lost.attempt();
+    if (attempt.mayWrite()) {
+      attempt.receive(
+          Reply.failure(ErrorCode.UNKNOWN, "the write may or may not be applied: " + why));
+    } else {
+      refused(attempt, lost.to(), now);
+    }
+  }
+
+  /**
+   * Tries again what waits for somebody to serve it. Where one request still has to wait, those
+   * behind it wait as well that ask the same of its segment: there may be thousands, and a loop
+   * that took up each of them at each tick would be late for the very things that they wait for.
+   */
+  public void tryAgain(Now now) {
+    order.tryAgain(now.monotonicNanos(), each -> attempt(each, now), this::refuse);
+  }
+
+  /** Lets time pass: tries again what waits, and gives up what is late. */
+  public void tick(Now now) {
+    timeouts.tick(now.monotonicNanos());
+    goOn(now);
+    endOldDoubts(now);
+    refusedLines.expire(now.monotonicNanos());
+    answers.tick();
+    tryAgain(now);
+    underWay.expire(now.monotonicNanos());
+    expireForwarded(now);
+  }
+
+  private void endOldDoubts(Now now) {
+    if (order.doubts()) {
+      giveUpForwarded(
+          each ->
+              forwarded.holdsUpOthers(each, now.monotonicNanos()) && context.isSilent(each.to()),
+          now,
+          "its primary has fallen silent");
+    }
+  }
+
+  /** Looks at all: one that waited for a primary first is late before those forwarded earlier. */
+  private void expireForwarded(Now now) {
+    giveUpForwarded(
+        each -> each.isInVain(context::isSilent, now.monotonicNanos()),
+        now,
+        "its primary did not answer in time");
+  }
+
+  /**
+   * Requests that wait here for an answer, by segment: those that nobody serves, and those that a
+   * copy here has taken. Counted when somebody asks, so that no request pays for it.
+   *
+   * @param segments how many of them, from 0
+   */
+  public int[] outstandingBySegment(int segments) {
+    int[] counts = new int[segments];
+    for (Collection<Attempt> some : List.of(order.waiting(), underWay.all())) {
+      for (Attempt attempt : some) {
+        int segment = attempt.request().segment();
+        if (segment < segments && !attempt.isAnswered()) {
+          counts[segment]++;
+        }
+      }
+    }
+    return counts;
+  }
+
+  public OverloadTimeouts timeouts() {
+    return timeouts;
+  }
+
+  /** Whether further requests of local clients would soon be answered BUSY. */
+  public boolean isCrowded() {
+    return order.waiting().size() + forwarded.count() >= settings.waitingMax();
+  }
+
+  /** Requests that have no reply yet. */
+  public int outstanding() {
+    return order.waiting().size()
+        + underWay.all().size()
+        + forwarded.count()
+        + returned.size()
+        + awaitingWord;
+  }
+}

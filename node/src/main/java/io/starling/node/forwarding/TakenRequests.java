@@ -1,0 +1,47 @@
+package io.starling.node.forwarding;
+
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+
+/** The requests that a primary here has evaluated, and whose replies wait for a majority. */
+final class TakenRequests {
+  private final Deque<Attempt> attempts = new ArrayDeque<>();
+
+  /** Keeps it, unless it was answered at once. */
+  void add(Attempt attempt) {
+    if (!attempt.isAnswered()) {
+      attempts.addLast(attempt);
+    }
+  }
+
+  /** Those that were answered since the last {@link #expire} are still among them. */
+  Collection<Attempt> all() {
+    return attempts;
+  }
+
+  /**
+   * Gives up what is late, and lets go of all that is answered: one that waits long must not keep
+   * others in memory.
+   */
+  void expire(long nowNanos) {
+    if (!attempts.isEmpty()) {
+      attempts.removeIf(Attempt::isAnswered);
+      attempts.stream()
+          .filter(each -> each.isLate(nowNanos))
+          .toList()
+          .forEach(TakenRequests::giveUp);
+    }
+  }
+
+  private static void giveUp(Attempt attempt) {
+    attempt.receive(
+        attempt.mayWrite()
+            ? Reply.failure(
+                ErrorCode.UNKNOWN,
+                "the write may or may not be applied: no majority has confirmed it in time")
+            : Reply.failure(ErrorCode.TRYAGAIN, "what was read was not confirmed in time"));
+  }
+}

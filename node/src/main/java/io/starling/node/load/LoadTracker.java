@@ -1,0 +1,195 @@
+package io.starling.node.load;
+
+import io.starling.gossip.status.LoadAhead;
+import io.starling.gossip.status.Resources;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Makes of what the loops and the machine tell, once a second, how busy this node is. What is
+ * published is for any thread; the rest belongs to one.
+ */
+public final class LoadTracker {
+  private static final int LAGS_MAX = 5;
+
+  private final TreeMap<Integer, SegmentSeries> series = new TreeMap<>();
+  private final TreeMap<Integer, LoopMeasure> lastByLoop = new TreeMap<>();
+  private final WorkCost cost = new WorkCost();
+  private final MachineSeries machine = new MachineSeries();
+  private final LatencyWindow latency = new LatencyWindow();
+  private final ArrayDeque<Long> lagNanos = new ArrayDeque<>();
+  private final SegmentObserver observer;
+  private final Expectations expectations;
+  private volatile NodeLoad load = NodeLoad.UNKNOWN;
+  private volatile double commandsPerSecond;
+  private volatile double unitSeconds;
+
+  /** A book that tells nobody of single measures, and expects that all stays as it is. */
+  public LoadTracker() {
+    this(observed -> {}, Expectations.NONE);
+  }
+
+  /**
+   * @param observer told of each segment between two measures, while {@link #take} runs
+   * @param expectations asked for each segment, likewise
+   */
+  public LoadTracker(SegmentObserver observer, Expectations expectations) {
+    this.observer = observer;
+    this.expectations = expectations;
+  }
+
+  /** How busy the node was when it was last measured; any thread. */
+  public NodeLoad load() {
+    return load;
+  }
+
+  /**
+   * Commands a second on the segments that this node leads, between the last two measures and not
+   * smoothed: at once 0 when clients have gone. Any thread.
+   */
+  public double commandsPerSecond() {
+    return commandsPerSecond;
+  }
+
+  /** Processor time of a read of a small value, as it was learned; any thread. */
+  public double unitSeconds() {
+    return unitSeconds;
+  }
+
+  /**
+   * Takes what there is to tell now.
+   *
+   * @param capacity of the node at present
+   * @param loops the last measure of each loop, in the order of the loops
+   * @param latencyCounts of all commands since the start, by bucket
+   */
+  public void take(
+      Resources capacity, MachineReading reading, List<LoopMeasure> loops, long[] latencyCounts) {
+    machine.take(reading);
+    latency.take(latencyCounts);
+    takeLoops(loops);
+    noteLag(loops);
+    SortedMap<Integer, SortedSet<Integer>> together = together(loops);
+    List<SegmentLoad> segments = new ArrayList<>();
+    List<AheadSum> sums = expectations.momentsSeconds().stream().map(at -> new AheadSum()).toList();
+    series.forEach(
+        (segment, each) -> {
+          SortedSet<Integer> others = together.getOrDefault(segment, Collections.emptySortedSet());
+          List<ExpectedDemand> expected = expectations.of(segment);
+          SegmentLoad load =
+              each.load(cost, List.copyOf(others), expected, expectations.risk(segment));
+          segments.add(load);
+          for (int i = 0; i < sums.size(); i++) {
+            sums.get(i).add(load.recent().here(), load.ahead().get(i).here(), expected.get(i));
+          }
+        });
+    load =
+        new NodeLoad(
+            capacity,
+            machine.used(),
+            movable(machine.used(), segments),
+            lagNanos.stream().mapToLong(Long::longValue).max().orElse(0) / 1e6,
+            latency.p99Millis(),
+            segments,
+            roundTrips(loops),
+            ahead(sums));
+  }
+
+  private List<LoadAhead> ahead(List<AheadSum> sums) {
+    List<LoadAhead> ahead = new ArrayList<>();
+    for (int i = 0; i < sums.size(); i++) {
+      ahead.add(sums.get(i).after(expectations.momentsSeconds().get(i)));
+    }
+    return ahead;
+  }
+
+  /** Each loop sees other clients. */
+  private static SortedMap<Integer, SortedSet<Integer>> together(List<LoopMeasure> loops) {
+    TreeMap<Integer, SortedSet<Integer>> together = new TreeMap<>();
+    for (LoopMeasure loop : loops) {
+      loop.coAccessed()
+          .forEach(
+              (segment, others) ->
+                  together.computeIfAbsent(segment, unused -> new TreeSet<>()).addAll(others));
+    }
+    return together;
+  }
+
+  private static Resources movable(Resources used, List<SegmentLoad> segments) {
+    double cores = 0;
+    double network = 0;
+    for (SegmentLoad segment : segments) {
+      cores += segment.recent().here().cpu();
+      network += segment.recent().here().network();
+    }
+    return new Resources(cores, used.memory(), used.disk(), network);
+  }
+
+  private void takeLoops(List<LoopMeasure> loops) {
+    double units = 0;
+    double commands = 0;
+    double nanos = 0;
+    double longest = 0;
+    TreeSet<Integer> held = new TreeSet<>();
+    for (int loop = 0; loop < loops.size(); loop++) {
+      LoopMeasure now = loops.get(loop);
+      LoopMeasure before = lastByLoop.put(loop, now);
+      double seconds = before == null ? 0 : (now.atNanos() - before.atNanos()) / 1e9;
+      for (SegmentMeasure measure : now.segments()) {
+        held.add(measure.segment());
+        Demand demand = take(measure, seconds, now.atMillis());
+        units += WorkCost.units(demand);
+        commands += measure.primary() ? demand.commands() : 0;
+      }
+      if (before != null && seconds > 0) {
+        nanos += (now.processorNanos() - before.processorNanos()) / seconds;
+        longest = Math.max(longest, seconds);
+      }
+    }
+    if (longest > 0) {
+      cost.learn(units, Math.max(0, nanos), longest);
+    }
+    commandsPerSecond = commands;
+    unitSeconds = cost.seconds(1);
+    series.keySet().retainAll(held);
+  }
+
+  private Demand take(SegmentMeasure measure, double seconds, long atMillis) {
+    SegmentSeries known = series.get(measure.segment());
+    if (known == null || !known.isContinuedBy(measure)) {
+      series.put(measure.segment(), new SegmentSeries(measure));
+      return Demand.NONE;
+    }
+    if (seconds <= 0) {
+      return Demand.NONE;
+    }
+    SegmentMeasure before = known.last();
+    Demand between = known.take(measure, seconds);
+    double worked = seconds * cost.seconds(WorkCost.units(between));
+    observer.observed(new ObservedSegment(before, measure, worked, seconds, atMillis));
+    return between;
+  }
+
+  private void noteLag(List<LoopMeasure> loops) {
+    if (lagNanos.size() == LAGS_MAX) {
+      lagNanos.removeFirst();
+    }
+    lagNanos.addLast(loops.stream().mapToLong(LoopMeasure::lateNanos).max().orElse(0));
+  }
+
+  /** Of what several loops see of a peer the shortest: it waited least for a busy loop. */
+  private static SortedMap<NodeId, Long> roundTrips(List<LoopMeasure> loops) {
+    TreeMap<NodeId, Long> shortest = new TreeMap<>();
+    loops.forEach(
+        loop ->
+            loop.roundTripNanos().forEach((peer, nanos) -> shortest.merge(peer, nanos, Math::min)));
+    return Collections.unmodifiableSortedMap(shortest);
+  }
+}

@@ -1,0 +1,63 @@
+package io.starling.node.platform;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Has the serial collector clear its old generation before that has grown to the limit of the heap,
+ * which is when it would by itself.
+ *
+ * <p>A value of some megabytes does not fit into the survivor space of a small young generation: if
+ * it is in use at one collection it is copied to the old one. A hundred of them would take all the
+ * heap from the machine, for good. After a full collection the young generation is sized anew, as
+ * half of the old one, so that from then on most of them die young. A node with small values never
+ * comes so far, and stays small.
+ */
+public final class OldGarbage {
+  /** The pool of that collector only: others size their heaps by themselves. */
+  private static final String POOL = "Tenured Gen";
+
+  /** Leaves a young generation whose survivor space holds the largest value. */
+  private static final long GARBAGE_BYTES_MIN = 192L << 20;
+
+  private static final Duration LOOK = Duration.ofSeconds(1);
+
+  /** One thread sees to the heap of all nodes of a process. */
+  private static final AtomicBoolean WATCHED = new AtomicBoolean();
+
+  private OldGarbage() {}
+
+  /** From now on, for as long as the process lives. */
+  public static void watch() {
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getName().equals(POOL) && !WATCHED.getAndSet(true)) {
+        Threads.daemon("starling-heap").newThread(() -> watch(pool)).start();
+      }
+    }
+  }
+
+  private static void watch(MemoryPoolMXBean pool) {
+    while (!Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(LOOK.toNanos());
+      MemoryUsage now = pool.getUsage();
+      if (isWorthAPause(now.getUsed(), pool.getCollectionUsage().getUsed(), now.getInit())) {
+        System.gc();
+      }
+    }
+  }
+
+  /**
+   * A pause is as long as what lives is large, so at least as much must have been added.
+   *
+   * @param used bytes of the old generation
+   * @param lived of those, after the last full collection
+   * @param initial its size at the start: so much the operator has granted in any case
+   */
+  static boolean isWorthAPause(long used, long lived, long initial) {
+    return used > initial && used - lived > Math.max(GARBAGE_BYTES_MIN, lived);
+  }
+}

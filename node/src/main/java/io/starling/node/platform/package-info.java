@@ -1,0 +1,8 @@
+/**
+ * Measurements and tuning of the operating system and the JVM. Facilities that a platform lacks are
+ * skipped.
+ */
+@NullMarked
+package io.starling.node.platform;
+
+import org.jspecify.annotations.NullMarked;

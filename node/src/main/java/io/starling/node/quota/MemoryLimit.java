@@ -1,0 +1,43 @@
+package io.starling.node.quota;
+
+import io.starling.storage.eviction.EvictionPolicy;
+
+/**
+ * How much the entries of a node may take, and what happens then.
+ *
+ * @param bytes of keys, values and overhead, tombstones not counted; 0 for no limit
+ * @param policy what is given up when the limit is reached
+ */
+public record MemoryLimit(long bytes, EvictionPolicy policy) {
+  /** As much as the disk holds. */
+  public static final MemoryLimit NONE = new MemoryLimit(0, EvictionPolicy.NOEVICTION);
+
+  public MemoryLimit {
+    if (bytes < 0) {
+      throw new IllegalArgumentException("a limit is not negative: " + bytes);
+    }
+  }
+
+  /**
+   * Whether room is made when the limit is reached, whatever the keys: so the memory of a cache is
+   * always full. With {@code volatile-ttl} writes are refused once all is gone that has a deadline.
+   */
+  public boolean evicts() {
+    return bytes > 0 && policy.watchesUse();
+  }
+
+  /** Whether writes that need memory are refused when the limit is reached. */
+  public boolean refuses() {
+    return bytes > 0 && policy == EvictionPolicy.NOEVICTION;
+  }
+
+  /** The same policy with another limit. */
+  public MemoryLimit withBytes(long otherBytes) {
+    return new MemoryLimit(otherBytes, policy);
+  }
+
+  /** The same limit with another policy. */
+  public MemoryLimit withPolicy(EvictionPolicy otherPolicy) {
+    return new MemoryLimit(bytes, otherPolicy);
+  }
+}

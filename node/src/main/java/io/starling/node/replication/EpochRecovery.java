@@ -1,0 +1,365 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.sync.SyncChannel;
+import io.starling.antientropy.sync.SyncMessage;
+import io.starling.antientropy.sync.SyncMode;
+import io.starling.antientropy.sync.SyncOutcome;
+import io.starling.antientropy.sync.SyncOutput;
+import io.starling.antientropy.sync.TargetSession;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.lease.HeldLease;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
+import io.starling.node.replication.protocol.ReplicaMessage.Gather;
+import io.starling.node.replication.protocol.ReplicaMessage.Sync;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
+import io.starling.storage.entry.Version;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A new primary before it serves: it gathers the copies of a majority and merges them into its own
+ * (ARCHITECTURE.md 3.3, steps 1 and 2).
+ *
+ * <pre>
+ * GATHERING -> PULLING:   a majority of unsuspected copies is known; or all members, if none exists,
+ *                         but for those whose loss an operator accepts. If every copy is lost,
+ *                         only after an operator has accepted that ({@link TotalLoss})
+ * PULLING   -> GATHERING: a while after a pull broke off, for it may be for want of room
+ * PULLING   -> led:       the own copy is the merge of them all
+ * </pre>
+ *
+ * Copies of the highest base are pulled first. After one of them the own copy counts as one of that
+ * base: what it held of earlier epochs and the other does not know was never acknowledged. If it is
+ * suspect and the others suffice, that goes for all that it held.
+ */
+final class EpochRecovery implements Role {
+  /** A member, what it said of its copy, and the base with which that counts. */
+  private record Held(NodeId member, CopySummary summary, long base) {}
+
+  private final Replica replica;
+  private final ReplicaContext context;
+  private final Configuration configuration;
+  private final HeldLease lease;
+  private final TreeMap<NodeId, CopySummary> summaries = new TreeMap<>();
+  private final Deque<Held> toPull = new ArrayDeque<>();
+  private boolean gathering = true;
+  private boolean brokenOff;
+  private boolean totalLossAccepted;
+
+  /** Whether the own copy is being marked, before a pull that undoes a flush. */
+  private boolean marking;
+
+  private long gatherAtNanos;
+  private long highestBase;
+  private long ownBase;
+  private @Nullable TargetSession pull;
+  private @Nullable NodeId pulledFrom;
+
+  EpochRecovery(Replica replica, ReplicaContext context) {
+    this.replica = replica;
+    this.context = context;
+    this.configuration = replica.configuration();
+    this.lease = new HeldLease(configuration.othersThan(context.self()), true);
+    this.gatherAtNanos = context.nanos();
+    context.wantLeases(replica);
+  }
+
+  /**
+   * The members whose lease it wants already, lest they take over while it merges. None if it finds
+   * no majority, or no room for the merge: another member may find them.
+   */
+  @Override
+  public List<NodeId> lendersToAsk() {
+    long timeout = 4 * context.settings().lease().grantedNanos();
+    boolean hopeless =
+        (gathering || brokenOff)
+            && !awaitsAcceptance()
+            && context.nanos() - replica.adoptedAtNanos() > timeout;
+    return hopeless || replica.isWedged() ? List.of() : configuration.othersThan(context.self());
+  }
+
+  /** It serves nothing yet, but what is lent now it need not ask for then. */
+  @Override
+  public void lentBy(NodeId member, long trustedUntilNanos) {
+    lease.grantedBy(member, trustedUntilNanos);
+  }
+
+  @Override
+  public void tick() {
+    if (replica.isWedged()) {
+      return;
+    }
+    if (brokenOff) {
+      gatherAgainIfDue();
+    } else if (gathering) {
+      askMembers();
+      mergeIfEnough();
+    } else {
+      TargetSession session = pull;
+      if (session != null) {
+        session.tick(context.nanos());
+      } else if (!marking) {
+        pullNext();
+      }
+    }
+  }
+
+  private void gatherAgainIfDue() {
+    if (context.nanos() - gatherAtNanos >= 0) {
+      replica.gatherAgain();
+    }
+  }
+
+  private void askMembers() {
+    if (context.nanos() - gatherAtNanos < 0) {
+      return;
+    }
+    gatherAtNanos = context.nanos() + context.settings().resendAfter().toNanos();
+    for (NodeId member : configuration.othersThan(context.self())) {
+      if (!summaries.containsKey(member)) {
+        context.output().send(member, new Gather(configuration));
+      }
+    }
+  }
+
+  @Override
+  public void receive(NodeId from, ReplicaMessage message) {
+    if (replica.isWedged()) {
+      return;
+    }
+    if (message instanceof CopySummary summary && configuration.hasMember(from)) {
+      if (gathering) {
+        summaries.put(from, summary);
+        mergeIfEnough();
+      }
+    } else if (message instanceof Sync step
+        && step.step() instanceof SyncMessage.ToTarget toTarget) {
+      TargetSession session = pull;
+      if (session != null) {
+        session.received(toTarget, context.nanos());
+      }
+    } else if (message instanceof VersionsWanted wanted) {
+      FollowerReadValidator.refuseAll(replica, context, from, wanted);
+    }
+  }
+
+  private void mergeIfEnough() {
+    long unsuspected =
+        summaries.values().stream().filter(summary -> !summary.suspect()).count()
+            + (isOwnSuspect() ? 0 : 1);
+    if (unsuspected >= configuration.majority()) {
+      merge(/* suspectsCount= */ false);
+    } else if (hasHeardAll() && !awaitsAcceptance()) {
+      if (!totalLossAccepted && lostCopies() >= configuration.majority()) {
+        context
+            .output()
+            .happened(
+                new ReplicaEvent.MostCopiesLost(configuration.segment(), configuration.epoch()));
+      }
+      merge(/* suspectsCount= */ true);
+    }
+  }
+
+  private boolean hasHeardAll() {
+    return configuration.othersThan(context.self()).stream().allMatch(this::isKnownOrLost);
+  }
+
+  private long lostCopies() {
+    return summaries.values().stream().filter(CopySummary::lost).count()
+        + (replica.marks().lost() ? 1 : 0);
+  }
+
+  /** Whether every copy is lost, so that opening would present the segment as empty. */
+  boolean awaitsAcceptance() {
+    return gathering && !totalLossAccepted && lostCopies() == summaries.size() + 1 && hasHeardAll();
+  }
+
+  /** See {@link TotalLoss#accept}. */
+  boolean acceptTotalLoss() {
+    boolean pending = awaitsAcceptance();
+    totalLossAccepted |= pending;
+    return pending;
+  }
+
+  private boolean isOwnSuspect() {
+    return replica.marks().suspect() || UndoneFlush.isHalfDone(replica);
+  }
+
+  private boolean isKnownOrLost(NodeId member) {
+    return summaries.containsKey(member)
+        || context.losses().isAccepted(member, configuration.segment());
+  }
+
+  /**
+   * Settles whose copies are merged. If no majority is beyond suspicion every member's copy counts:
+   * what was acknowledged is on at least one of them.
+   */
+  private void merge(boolean suspectsCount) {
+    gathering = false;
+    long restored = suspectsCount ? baseLostToDamage() : 0;
+    CopyMarks own = replica.marks();
+    ownBase =
+        isOwnSuspect() && !suspectsCount
+            ? SyncMode.Merge.NOTHING
+            : Math.max(own.base(), Math.min(own.formerBase(), restored));
+    List<Held> chosen =
+        summaries.entrySet().stream()
+            .map(entry -> held(entry.getKey(), entry.getValue(), restored))
+            .filter(held -> suspectsCount || !held.summary().suspect())
+            .sorted(Comparator.comparingLong(Held::base).reversed())
+            .toList();
+    highestBase = Math.max(0, ownBase);
+    for (Held held : chosen) {
+      highestBase = Math.max(highestBase, held.base());
+    }
+    toPull.addAll(chosen);
+    pullNext();
+  }
+
+  private static Held held(NodeId member, CopySummary summary, long restored) {
+    return new Held(
+        member, summary, Math.max(summary.base(), Math.min(summary.formerBase(), restored)));
+  }
+
+  /**
+   * The base that a majority had reached, if damage has taken it from all of them; otherwise 0.
+   * They count with it again, or a member that was away would have the highest base and bring back
+   * keys whose tombstones were purged without it ({@link TombstonePurge}).
+   */
+  private long baseLostToDamage() {
+    long reached =
+        Stream.concat(
+                Stream.of(replica.marks().formerBase()),
+                summaries.values().stream().map(CopySummary::formerBase))
+            .sorted(Comparator.reverseOrder())
+            .skip(configuration.majority() - 1L)
+            .findFirst()
+            .orElse(0L);
+    boolean survives =
+        replica.marks().base() >= reached
+            || summaries.values().stream().anyMatch(each -> each.base() >= reached);
+    return survives ? 0 : reached;
+  }
+
+  private void pullNext() {
+    while (!toPull.isEmpty() && isEqual(toPull.getFirst())) {
+      ownBase = Math.max(ownBase, toPull.removeFirst().base());
+    }
+    if (toPull.isEmpty()) {
+      leadIfSound();
+    } else if (context.permits().tryAcquire(toPull.getFirst().member())) {
+      pullMarked(toPull.removeFirst());
+    }
+  }
+
+  /** A copy of a higher base may undo a flush that nobody committed ({@link UndoneFlush}). */
+  private void pullMarked(Held held) {
+    Version floor = replica.ownCopy().floor();
+    boolean givesWay =
+        ownBase == SyncMode.Merge.NOTHING || (ownBase < highestBase && floor.epoch() < highestBase);
+    pulledFrom = held.member();
+    if (!givesWay || !floor.isAfter(held.summary().floor())) {
+      pull(held);
+      return;
+    }
+    marking = true;
+    UndoneFlush.begin(
+        replica,
+        () -> {
+          if (marking) {
+            marking = false;
+            pull(held);
+          }
+        });
+  }
+
+  /** What is known to be damaged is forgotten first, and merged once more. */
+  private void leadIfSound() {
+    if (!replica.repair().isNeeded()) {
+      replica.lead(lease);
+    }
+  }
+
+  private boolean isEqual(Held held) {
+    return held.summary().root() == replica.ownCopy().root();
+  }
+
+  private void pull(Held held) {
+    TargetSession session =
+        TargetSession.pull(
+            new SyncChannel(context.nextId(), context.settings().sync(), new Output(held)),
+            replica.ownCopy(),
+            new SyncMode.Merge(ownBase, held.base(), highestBase),
+            held.summary().root());
+    pull = session;
+    session.start(context.nanos());
+  }
+
+  private void finished(Held held, SyncOutcome outcome) {
+    pull = null;
+    releasePermit();
+    if (outcome instanceof SyncOutcome.Merged) {
+      ownBase = Math.max(ownBase, held.base());
+      pullNext();
+    } else {
+      brokenOff = true;
+      gatherAtNanos = context.nanos() + context.settings().resendAfter().toNanos();
+    }
+  }
+
+  private void releasePermit() {
+    NodeId member = pulledFrom;
+    if (member != null) {
+      pulledFrom = null;
+      context.permits().release(member);
+    }
+  }
+
+  @Override
+  public void copyChanged() {
+    replica.gatherAgain();
+  }
+
+  /** The connection to a node broke: what was under way with it is lost. */
+  @Override
+  public void disconnected(NodeId peer) {
+    TargetSession session = pull;
+    if (session != null && peer.equals(pulledFrom)) {
+      session.cancel();
+    }
+  }
+
+  @Override
+  public void end(String reason) {
+    releasePermit();
+    pull = null;
+    marking = false;
+  }
+
+  private final class Output implements SyncOutput {
+    private final Held held;
+
+    Output(Held held) {
+      this.held = held;
+    }
+
+    @Override
+    public void send(SyncMessage message) {
+      context.output().send(held.member(), replica.carry(message));
+    }
+
+    @Override
+    public void finished(SyncOutcome outcome) {
+      EpochRecovery.this.finished(held, outcome);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.starling.node.replication;
+
+/**
+ * The writes that a serving primary makes without being asked: it removes expired keys and purges
+ * tombstones, within the {@link CleanupBudget} of its loop.
+ */
+final class ExpiryAndTombstoneGc {
+  private final Replica replica;
+  private final ReplicaContext context;
+  private final Expiry expiry;
+  private final TombstonePurge purge;
+
+  ExpiryAndTombstoneGc(
+      Replica replica,
+      ReplicaContext context,
+      ProgressTracker recipients,
+      PendingWrites pending,
+      WriteStream stream,
+      Handover handover) {
+    this.replica = replica;
+    this.context = context;
+    this.expiry = new Expiry(replica, context, stream);
+    this.purge = new TombstonePurge(replica, context, recipients, pending, stream, handover);
+  }
+
+  /** See {@link TombstonePurge#handedOver}. */
+  void handedOver() {
+    purge.handedOver();
+  }
+
+  void tick() {
+    purge.tick();
+    CleanupBudget budget = context.cleanup();
+    while (expiry.isDue() && budget.admits(replica.segment(), context.nanos())) {
+      budget.spend(expiry.step());
+    }
+  }
+}

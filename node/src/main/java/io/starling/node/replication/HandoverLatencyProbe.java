@@ -1,0 +1,102 @@
+package io.starling.node.replication;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.storage.id.NodeId;
+import java.util.List;
+
+/**
+ * Finds a good moment for a seal. Nobody serves a segment from its seal until the next epoch is
+ * open, and that takes some answers of those who will hold it: as long as their loops are late, or
+ * that of this primary. So they are called before, and the seal comes when they have just answered
+ * soon. If they do not for a long while it comes nevertheless: a move comes to its end.
+ *
+ * <pre>
+ * RESTS  -> CALLED: a hand-over wants to seal
+ * CALLED -> RESTS:  not all have answered soon; it is tried again after a pause
+ * CALLED -> over:   all have, or it has been tried for too long
+ * </pre>
+ */
+final class HandoverLatencyProbe {
+  /** Of a lease: whoever needs longer for an answer is late. Leases are chosen for a network. */
+  private static final int SOON_PART = 32;
+
+  /** In leases, after which any moment is good. */
+  private static final int TIMEOUT = 5;
+
+  /** Pauses in a lease. */
+  private static final int PAUSE_PART = 6;
+
+  private final ReplicaContext context;
+  private final ReplicaReadinessCheck readinessCheck;
+  private boolean called;
+  private boolean tried;
+  private long calledAtNanos;
+  private long triedSinceNanos;
+  private long notBeforeNanos;
+
+  HandoverLatencyProbe(ReplicaContext context, Configuration configuration) {
+    this.context = context;
+    this.readinessCheck = new ReplicaReadinessCheck(context, configuration);
+    this.notBeforeNanos = context.nanos();
+  }
+
+  /** What was found is not true any more: the segment is to go elsewhere, or has been sealed. */
+  void forget() {
+    called = false;
+    tried = false;
+  }
+
+  /** Whether it is not too early to try again. */
+  boolean isDue() {
+    return called || context.nanos() - notBeforeNanos >= 0;
+  }
+
+  /** Whether answers are waited for. */
+  boolean isUnderWay() {
+    return called;
+  }
+
+  /** Whether all of these have answered a call that was made a moment ago, and no earlier. */
+  boolean hasJustHeard(List<NodeId> nodes) {
+    return called && !isLate() && readinessCheck.isComplete(nodes);
+  }
+
+  private boolean isLate() {
+    return context.nanos() - calledAtNanos > context.settings().lease().grantedNanos() / SOON_PART;
+  }
+
+  /** A node says that it holds its copy. */
+  void answered(NodeId from, PresenceTold told) {
+    readinessCheck.answered(from, told);
+  }
+
+  /**
+   * Whether now is a good moment. If not, {@link #isUnderWay} tells whether that may soon change.
+   *
+   * @param concerned who will hold the segment, or lead it
+   */
+  boolean isOver(List<NodeId> concerned) {
+    long now = context.nanos();
+    long lease = context.settings().lease().grantedNanos();
+    if (!tried) {
+      tried = true;
+      triedSinceNanos = now;
+    }
+    if (!called) {
+      called = true;
+      calledAtNanos = now;
+      readinessCheck.begin();
+    }
+    boolean late = isLate();
+    if ((!late && readinessCheck.isComplete(concerned))
+        || now - triedSinceNanos > TIMEOUT * lease) {
+      return true;
+    }
+    if (late) {
+      called = false;
+      notBeforeNanos = now + lease / PAUSE_PART;
+    }
+    return false;
+  }
+}

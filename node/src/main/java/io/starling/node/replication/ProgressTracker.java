@@ -1,0 +1,176 @@
+package io.starling.node.replication;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.replication.protocol.Shortage;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** All to whom a primary sends its writes: the other members, and learners. */
+final class ProgressTracker {
+  /** The bit of the primary itself in a set of holders. */
+  static final int SELF_SLOT = 0;
+
+  private final List<FollowerProgress> recipients = new ArrayList<>();
+  private final List<NodeId> otherMembers;
+  private final int majority;
+  private final long memberSlots;
+  private List<NodeId> next = List.of();
+  private int nextSlot = SELF_SLOT + 1;
+
+  ProgressTracker(Configuration configuration, NodeId self) {
+    this.majority = configuration.majority();
+    this.otherMembers = configuration.othersThan(self);
+    otherMembers.forEach(member -> recipients.add(new FollowerProgress(member, nextSlot++, false)));
+    this.memberSlots = slotsOf(recipient -> true) | 1L << SELF_SLOT;
+  }
+
+  List<FollowerProgress> all() {
+    return recipients;
+  }
+
+  List<NodeId> otherMembers() {
+    return otherMembers;
+  }
+
+  List<NodeId> learners() {
+    return nodesOf(FollowerProgress::isLearner);
+  }
+
+  private List<NodeId> nodesOf(Predicate<FollowerProgress> which) {
+    List<NodeId> nodes = new ArrayList<>(recipients.size());
+    for (FollowerProgress recipient : recipients) {
+      if (which.test(recipient)) {
+        nodes.add(recipient.node());
+      }
+    }
+    return List.copyOf(nodes);
+  }
+
+  @Nullable FollowerProgress find(NodeId node) {
+    for (FollowerProgress recipient : recipients) {
+      if (recipient.node().equals(node)) {
+        return recipient;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Adds a learner, unless the node is a recipient already. A slot is never used twice: pending
+   * writes remember who held them.
+   *
+   * @return whether it is a recipient now; false if no slot is left
+   */
+  boolean addLearner(NodeId node) {
+    if (find(node) != null) {
+      return true;
+    }
+    return nextSlot < Long.SIZE && recipients.add(new FollowerProgress(node, nextSlot++, true));
+  }
+
+  /** Lets go of the learners that are not among these nodes. */
+  List<FollowerProgress> retainLearners(List<NodeId> wanted) {
+    List<FollowerProgress> dropped = new ArrayList<>(recipients);
+    dropped.removeIf(recipient -> !recipient.isLearner() || wanted.contains(recipient.node()));
+    recipients.removeAll(dropped);
+    return dropped;
+  }
+
+  /** The slots of all members, the primary's included. */
+  long memberSlots() {
+    return memberSlots;
+  }
+
+  /** The slots of all for whom writes are kept, the primary's included. */
+  long trackedSlots() {
+    return slotsOf(FollowerProgress::isTracked) | 1L << SELF_SLOT;
+  }
+
+  /** Says who shall be a member next. */
+  void next(List<NodeId> members) {
+    next = members;
+  }
+
+  /** The same without learners that are to become nothing more. */
+  long awaitedSlots() {
+    return slotsOf(it -> it.isTracked() && (!it.isLearner() || next.contains(it.node())))
+        | 1L << SELF_SLOT;
+  }
+
+  private long slotsOf(Predicate<FollowerProgress> which) {
+    long slots = 0;
+    for (FollowerProgress recipient : recipients) {
+      if (which.test(recipient)) {
+        slots |= 1L << recipient.slot();
+      }
+    }
+    return slots;
+  }
+
+  /**
+   * Who takes over from a damaged primary, if without that a majority can be reached: one in sync,
+   * or else any. Its opening merges what they hold, and to a damaged copy none may ever be equal.
+   */
+  Optional<NodeId> successor(Predicate<NodeId> isReachable) {
+    List<NodeId> reachable = otherMembers.stream().filter(isReachable).toList();
+    return reachable.size() < majority
+        ? Optional.empty()
+        : Stream.concat(equalMembers().stream().filter(reachable::contains), reachable.stream())
+            .findFirst();
+  }
+
+  /** The members that equal the primary, but for itself. */
+  List<NodeId> equalMembers() {
+    return nodesOf(recipient -> !recipient.isLearner() && recipient.isInSync());
+  }
+
+  /** Members that equal the primary, itself counted. */
+  int membersInSync() {
+    int count = 1;
+    for (FollowerProgress recipient : recipients) {
+      if (!recipient.isLearner() && recipient.isInSync()) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  boolean allMembersInSync() {
+    return membersInSync() == otherMembers.size() + 1;
+  }
+
+  boolean allInSync() {
+    return recipients.stream().allMatch(FollowerProgress::isInSync);
+  }
+
+  /** Members that a majority can do without. */
+  int spareMembers() {
+    return otherMembers.size() + 1 - majority;
+  }
+
+  /** Members that refuse writes for want of this. */
+  int membersShortOf(Shortage what) {
+    int count = 0;
+    for (FollowerProgress recipient : recipients) {
+      if (!recipient.isLearner() && recipient.shortage() == what) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  /** Whether so many members refuse every write that no majority could be found. */
+  boolean tooManyDisksFull() {
+    return membersShortOf(Shortage.DISK) > spareMembers();
+  }
+
+  /** Whether so many members have no room for a value that no majority could be found. */
+  boolean tooManyFull() {
+    return membersShortOf(Shortage.DISK) + membersShortOf(Shortage.MEMORY) > spareMembers();
+  }
+}

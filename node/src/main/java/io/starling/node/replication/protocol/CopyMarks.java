@@ -1,0 +1,90 @@
+package io.starling.node.replication.protocol;
+
+import io.starling.storage.entry.Version;
+
+/**
+ * What a node durably knows of its own copy of a segment.
+ *
+ * @param base the last epoch in which the copy was made equal to an opened primary; 0 if never
+ *     (ARCHITECTURE.md 3.3)
+ * @param suspect whether data that this node acknowledged may be missing: the copy then counts in
+ *     no majority until it was made equal to an open primary (ARCHITECTURE.md 3.10)
+ * @param floor of the copy: everything at or below it is gone
+ * @param staged the epoch as whose member the copy is about to be proposed, and the term in which
+ *     its primary wants it
+ * @param undone the floor that the copy has given up on its way to being equal ({@link
+ *     io.starling.node.replication.UndoneFlush}); {@link Version#ZERO} if none
+ * @param lost whether the files of the copy were lost and it has not been refilled since; a lost
+ *     copy is also suspect
+ * @param formerBase the base that the copy had before it was found damaged; otherwise 0
+ */
+public record CopyMarks(
+    long base,
+    boolean suspect,
+    Version floor,
+    Staged staged,
+    Version undone,
+    boolean lost,
+    long formerBase) {
+  /**
+   * That a copy outside of the configuration may become part of it (ARCHITECTURE.md 3.8).
+   *
+   * @param epoch that would make it a member; 0: none
+   * @param term of the primary of the epoch before
+   */
+  public record Staged(long epoch, long term) {
+    /** Not staged. */
+    public static final Staged NEVER = new Staged(0, 0);
+  }
+
+  /** A copy that holds nothing yet. */
+  public static final CopyMarks EMPTY =
+      new CopyMarks(0, false, Version.ZERO, Staged.NEVER, Version.ZERO, false, 0);
+
+  /** A copy whose files are gone. */
+  public static final CopyMarks LOST = EMPTY.asLost();
+
+  public CopyMarks asLost() {
+    return new CopyMarks(base, true, floor, staged, undone, true, 0);
+  }
+
+  public CopyMarks equalTo(long epoch) {
+    return new CopyMarks(epoch, false, floor, staged, Version.ZERO, false, 0);
+  }
+
+  public CopyMarks withFloor(Version higher) {
+    return new CopyMarks(base, suspect, higher, staged, undone, lost, formerBase);
+  }
+
+  public CopyMarks stagedAs(Staged now) {
+    return new CopyMarks(base, suspect, floor, now, undone, lost, formerBase);
+  }
+
+  public CopyMarks undoing(Version flush) {
+    return new CopyMarks(
+        base, suspect, floor, staged, flush.isAfter(undone) ? flush : undone, lost, formerBase);
+  }
+
+  /** Whether the copy may become that of a member in this epoch. */
+  public boolean isStagedFor(long epoch) {
+    return staged.epoch() == epoch;
+  }
+
+  /** The term in which it was staged for an epoch; 0 if it was not. */
+  public long stagedTerm(long epoch) {
+    return isStagedFor(epoch) ? staged.term() : 0;
+  }
+
+  /** The same copy after something happened that may have lost acknowledged data. */
+  public CopyMarks asSuspect() {
+    return new CopyMarks(base, true, floor, staged, undone, lost, formerBase);
+  }
+
+  /**
+   * The same copy without some entries that were damaged. It is of no base any more: what it has
+   * forgotten others may still hold, though they were not equal to the last primary yet.
+   */
+  public CopyMarks asDamaged() {
+    return new CopyMarks(0, true, floor, staged, undone, lost, Math.max(base, formerBase));
+  }
+}

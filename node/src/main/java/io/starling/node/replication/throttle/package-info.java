@@ -1,0 +1,8 @@
+/**
+ * Limits on concurrent syncs, bulk copies and handovers, shared by the replicas of one event loop.
+ * A pure core.
+ */
+@NullMarked
+package io.starling.node.replication.throttle;
+
+import org.jspecify.annotations.NullMarked;

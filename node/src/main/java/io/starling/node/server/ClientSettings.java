@@ -1,0 +1,68 @@
+package io.starling.node.server;
+
+import io.netty.handler.ssl.SslContext;
+import io.starling.node.client.ClientListener;
+import io.starling.node.client.ClientPorts;
+import io.starling.node.client.PortMode;
+import io.starling.node.client.limits.ClientParameters;
+import io.starling.node.client.limits.ConnectionSettings;
+import io.starling.node.client.limits.Credentials;
+import io.starling.node.client.limits.DescriptorLimit;
+import io.starling.node.client.server.ConfigurationParameters;
+import io.starling.node.client.server.Parameter;
+import io.starling.node.client.server.ParameterTable;
+import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.quota.NodeQuota;
+import io.starling.node.settings.NetworkSettings;
+import io.starling.node.settings.NodeSettings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** How this node serves clients: what was set at the start, and what CONFIG SET made of it. */
+final class ClientSettings {
+  private final NodeSettings settings;
+  private final ClusterMetadata facts;
+  private final NodeQuota room;
+  private final AtomicReference<ConnectionSettings> connections;
+
+  ClientSettings(NodeSettings settings, ClusterMetadata facts, NodeQuota room) {
+    this.settings = settings;
+    this.facts = facts;
+    this.room = room;
+    String password = settings.security().password();
+    this.connections =
+        new AtomicReference<>(
+            ConnectionSettings.of(
+                DescriptorLimit.ofThisProcess().fit(settings.clients()),
+                password == null
+                    ? Credentials.OPEN
+                    : Credentials.ofPassword(password, settings.security().legacyPassword()),
+                /* protectedMode= */ true,
+                settings.cluster().levels()));
+  }
+
+  ConnectionSettings connections() {
+    return connections.get();
+  }
+
+  ConfigurationParameters parameters() {
+    List<Parameter> rows = new ArrayList<>(ClientParameters.of(connections));
+    rows.addAll(MemoryParameters.of(room));
+    rows.addAll(NodeParameters.of(settings, facts));
+    return new ParameterTable(rows);
+  }
+
+  void bind(ClientPorts ports, @Nullable SslContext tls) throws IOException {
+    NetworkSettings network = settings.network();
+    bind(ports, PortMode.PLAIN, network.port(), tls);
+    bind(ports, PortMode.CLUSTER, network.clusterPort(), tls);
+  }
+
+  private void bind(ClientPorts ports, PortMode mode, int port, @Nullable SslContext tls)
+      throws IOException {
+    int unused = ports.bind(new ClientListener(mode, settings.network().bind(), port, tls));
+  }
+}

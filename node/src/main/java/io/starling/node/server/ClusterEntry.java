@@ -1,0 +1,79 @@
+package io.starling.node.server;
+
+import io.netty.channel.IoEventLoopGroup;
+import io.starling.gossip.transport.NettyPeerTransport;
+import io.starling.gossip.transport.PeerAddress;
+import io.starling.gossip.transport.PeerIdentity;
+import io.starling.gossip.transport.PeerSettings;
+import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.settings.NodeSettings;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The result of founding, joining or rejoining a cluster at startup.
+ *
+ * @param incarnation the random id of this process
+ */
+record ClusterEntry(
+    ClusterMetadata facts,
+    NettyPeerTransport transport,
+    long incarnation,
+    Bootstrap founding,
+    KnownPeers knownPeers,
+    RemovalRegistry removed) {
+
+  /**
+   * Opens the peer port and blocks until this node belongs to a cluster.
+   *
+   * @param progress is told what this node waits for
+   */
+  static ClusterEntry enter(
+      NodeSettings settings,
+      DataDisk disk,
+      IoEventLoopGroup loops,
+      PeerSettings peers,
+      Consumer<String> progress)
+      throws StartRefusedException, IOException, InterruptedException {
+    SecureRandom random = new SecureRandom();
+    Bootstrap founding = new Bootstrap(disk.metadata());
+    List<PeerAddress> seeds = WireSettings.seeds(settings.network());
+    ClusterMetadata facts = founding.remembered(disk).orElse(null);
+    if (facts == null && seeds.isEmpty()) {
+      facts = founding.found(disk, settings.cluster(), random);
+    }
+    long incarnation = random.nextLong();
+    PeerIdentity identity =
+        new PeerIdentity(disk.nodeId(), incarnation, facts == null ? null : facts.id());
+    NettyPeerTransport transport = NettyPeerTransport.open(loops, identity, peers, random);
+    RemovalRegistry removed = RemovalRegistry.enforce(disk, transport, loops.next());
+    founding.listenTo(transport);
+    KnownPeers knownPeers = new KnownPeers(disk.metadata());
+    if (facts != null && knownPeers.areNone()) {
+      founding.refuseBesideAnother(transport, seeds, settings.data().directory());
+    }
+    if (facts == null && settings.network().bootstrapExpect() > 0) {
+      Optional<PeerAddress> member =
+          new ClusterBootstrap(disk.nodeId(), transport, disk.metadata(), settings.network())
+              .elect(progress);
+      if (member.isEmpty()) {
+        facts = founding.found(disk, settings.cluster(), random);
+        transport.founded(facts.id());
+      }
+      member.ifPresent(knownPeers::add);
+      seeds = Stream.concat(member.stream(), seeds.stream()).toList();
+    }
+    if (facts == null) {
+      progress.accept("waiting for a seed");
+      // The seed answers over a connection of its own, so the port must accept already.
+      transport.start();
+      facts = founding.join(transport, seeds);
+    }
+    return new ClusterEntry(facts, transport, incarnation, founding, knownPeers, removed);
+  }
+}

@@ -1,0 +1,49 @@
+package io.starling.node.server;
+
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.membership.Membership;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.controlloop.Leavers;
+import io.starling.storage.id.NodeId;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How a node stops without anybody noticing: it gives its primary roles away first.
+ *
+ * @param leaving whether another node means to leave, too
+ */
+record GracefulShutdown(
+    NodeId self,
+    PlacementReconciler reconciler,
+    Leavers leavers,
+    Membership membership,
+    KnownConfigurations configurations,
+    Predicate<NodeId> leaving) {
+  private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
+  private static final int LOOK_AGAIN_MILLIS = 20;
+
+  /** Returns when that is done, when there is nobody to take them, or when time is up. */
+  void run(long deadlineNanos) {
+    reconciler.leave(NodeLifecycle.STOPS);
+    leavers.announce();
+    try {
+      while (System.nanoTime() - deadlineNanos < 0
+          && membership.members().stream().map(Member::nodeId).anyMatch(this::mayTakeOver)
+          && configurations.primariesOf(self) > 0) {
+        TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    LOG.info("{} primaries left when stopping", configurations.primariesOf(self));
+  }
+
+  private boolean mayTakeOver(NodeId node) {
+    return !node.equals(self) && !leaving.test(node);
+  }
+}

@@ -1,0 +1,289 @@
+package io.starling.node.server;
+
+import io.netty.channel.EventLoop;
+import io.netty.channel.IoEventLoopGroup;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.membership.OwnHostName;
+import io.starling.gossip.membership.ScaleCubeMembership;
+import io.starling.gossip.transport.NettyPeerTransport;
+import io.starling.node.admin.AdminPorts;
+import io.starling.node.admin.AdminServer;
+import io.starling.node.client.ClientPorts;
+import io.starling.node.client.ServedNode;
+import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.disk.DataDisk.DiskContext;
+import io.starling.node.forwarding.DispatcherSettings;
+import io.starling.node.loop.LoopContext;
+import io.starling.node.loop.NodeClock;
+import io.starling.node.loop.NodeLoop;
+import io.starling.node.loop.NodeLoops;
+import io.starling.node.loop.Turn;
+import io.starling.node.loop.TurningLoops;
+import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.platform.Threads;
+import io.starling.node.quota.MemoryLimit;
+import io.starling.node.quota.NodeQuota;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.settings.NodeSettings;
+import io.starling.node.shard.Shard.LoopPlace;
+import io.starling.node.status.ClusterPicture;
+import io.starling.node.status.LiveClusterView;
+import io.starling.node.status.NodeFacts;
+import io.starling.node.status.NodeGauges;
+import io.starling.node.tls.NodeTls;
+import io.starling.storage.id.NodeId;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node that is running: all parts, wired. */
+public final class Node implements RunningNode {
+  private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+  private static final long TURN_MILLIS_MAX = 5_000;
+
+  private final SecureRandom random = new SecureRandom();
+  private final CountDownLatch stopped = new CountDownLatch(1);
+
+  private final TurningLoops turning = new TurningLoops();
+  private final NodeSettings settings;
+  private final IoEventLoopGroup eventLoops;
+  private final NodeMetrics metrics;
+  private final NodeQuota room;
+  private final DataDisk disk;
+  private final NettyPeerTransport transport;
+  private final ClusterMetadata facts;
+  private final KnownConfigurations configurations;
+  private final NodeLoops loops;
+  private final ScaleCubeMembership membership;
+  private final ControlPlane plane;
+  private final ClientPorts clients;
+  private final AdminServer admin;
+  private final NodeTls tls;
+  private volatile boolean failed;
+
+  private Node(NodeSettings given, EarlyAdminPort adminPort)
+      throws StartRefusedException, IOException, InterruptedException {
+    this.tls = new NodeTls(given.security(), !given.network().seeds().isEmpty(), Instant.now());
+    OwnHostName.requireResolvable();
+    this.room =
+        new NodeQuota(
+            given.process().loops(),
+            new MemoryLimit(given.memory().maxmemoryBytes(), given.memory().policy()));
+    new RemovalMarker(given.data().directory()).requireAbsent();
+    this.disk = openDisk(given);
+    this.eventLoops = Threads.loops(given.process());
+    this.metrics = new NodeMetrics(eventLoops);
+    this.admin = adminPort.require();
+    tls.watch();
+    admin.starting("looking for the cluster");
+    ClusterEntry entry =
+        ClusterEntry.enter(
+            given, disk, eventLoops, WireSettings.peers(given, tls), admin::starting);
+    admin.starting("opening segments");
+    this.transport = entry.transport();
+    this.facts = entry.facts();
+    this.settings = given.inClusterOf(facts.replicas(), facts.levels());
+    this.configurations = new KnownConfigurations(facts.layout().segmentCount(), System::nanoTime);
+    this.loops = makeLoops();
+    turning.are(loops);
+    Member self =
+        WireSettings.member(settings, disk.nodeId(), entry.incarnation(), transport.address());
+    this.membership =
+        new ScaleCubeMembership(
+            transport,
+            facts.id(),
+            self,
+            WireSettings.seeds(given.network()),
+            entry.knownPeers().addresses());
+    this.plane =
+        new ControlPlane(
+            new NodeParts(
+                settings,
+                facts,
+                disk,
+                room,
+                metrics,
+                eventLoops,
+                transport,
+                configurations,
+                loops,
+                membership,
+                entry.removed()),
+            self,
+            random,
+            this::giveUp);
+    ClusterPicture picture = plane.picture();
+    NodeFacts served = new NodeFacts(disk.nodeId(), picture, room, loops);
+    NodeGauges.register(metrics, picture, served);
+    plane.registerGauges();
+    metrics.gauges("tls.certificate.expiry.seconds", "port", tls::expirySeconds);
+    ClientSettings clientSettings = new ClientSettings(settings, facts, room);
+    this.clients =
+        new ClientPorts(
+            new ServedNode(
+                loops.router(),
+                new LiveClusterView(
+                    disk.nodeId(), facts, configurations, membership::members, loops),
+                served,
+                clientSettings.parameters(),
+                metrics,
+                settings.clusterPort()),
+            eventLoops,
+            clientSettings::connections,
+            new SplittableRandom(random.nextLong()));
+    admin.serve(new AdminPorts(picture, picture, metrics.registry(), plane.actions()));
+    begin(entry, clientSettings);
+  }
+
+  /**
+   * Starts a node; returns when its ports are open.
+   *
+   * @throws StartRefusedException if an operator must change something first
+   */
+  public static Node start(NodeSettings settings) throws StartRefusedException {
+    try (EarlyAdminPort adminPort = EarlyAdminPort.open(settings)) {
+      Node node = new Node(settings, adminPort);
+      adminPort.keepOpen();
+      return node;
+    } catch (IOException | RuntimeException e) {
+      throw StartFailures.refusal(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StartRefusedException("interrupted while starting");
+    }
+  }
+
+  private DataDisk openDisk(NodeSettings given) {
+    return DataDisk.open(
+        WireSettings.disk(given),
+        new NodeId(random.nextLong(), random.nextLong()),
+        new DiskContext(turning::foundDamaged, turning::await, this::diskFailed, room));
+  }
+
+  private NodeLoops makeLoops() {
+    LoopContext context =
+        new LoopContext(
+            NodeClock.system(),
+            transport,
+            disk,
+            room,
+            WireSettings.replicas(settings, facts.lease()),
+            DispatcherSettings.DEFAULT,
+            metrics,
+            new Listener());
+    List<NodeLoop> made = new ArrayList<>();
+    int count = settings.process().loops();
+    for (int loop = 0; loop < count; loop++) {
+      EventLoop eventLoop = eventLoops.next();
+      LoopPlace place = new LoopPlace(disk.nodeId(), loop, count, true);
+      made.add(new NodeLoop(eventLoop, context, place, new SplittableRandom(random.nextLong())));
+    }
+    return new NodeLoops(made);
+  }
+
+  /** Takes note of what the loops tell. */
+  private final class Listener implements LoopContext.TransitionListener {
+    @Override
+    public void happened(ReplicaEvent event) {
+      plane.happened(event);
+    }
+
+    @Override
+    public void failed(Throwable failure) {
+      if (failure instanceof InternalError) {
+        // So the JVM calls it when memory that is mapped to a file cannot be had.
+        disk.distrust();
+      }
+      giveUp("a loop has failed", failure);
+    }
+  }
+
+  private void begin(ClusterEntry entry, ClientSettings clientSettings) throws IOException {
+    disk.thread().start();
+    plane.open();
+    for (SegmentRecord record : disk.segmentRecords().values()) {
+      Configuration known = record.chain().known();
+      plane.recovered(known);
+      NodeLoop loop = loops.of(known.segment());
+      TurningLoops.inTurn(loop, () -> loop.add(record, disk.hasStore(known.segment())));
+    }
+    loops.all().forEach(loop -> TurningLoops.inTurn(loop, loop::start));
+    loops.listenTo(transport);
+    plane.listen();
+    transport.start();
+    membership
+        .start()
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                LOG.error("the membership did not start", failure);
+              }
+              entry.founding().welcome();
+            });
+    plane.start(entry.knownPeers(), this::stopAsRemoved);
+    clientSettings.bind(clients, tls.forClients().orElse(null));
+    LOG.info(
+        "node {} of cluster {} serves port {} and cluster port {}",
+        disk.nodeId(),
+        facts.id(),
+        settings.network().port(),
+        settings.network().clusterPort());
+  }
+
+  private void stopAsRemoved() {
+    new RemovalMarker(settings.data().directory()).write();
+    failed = true;
+    try {
+      stop(Duration.ZERO);
+    } finally {
+      stopped.countDown();
+    }
+  }
+
+  private void diskFailed(RuntimeException failure) {
+    giveUp("the disk has failed", failure);
+  }
+
+  /** Stops at once: the others go on without this node, and it is repaired at its next start. */
+  private void giveUp(String reason, Throwable failure) {
+    LOG.error("{}: this node stops", reason, failure);
+    failed = true;
+    stopped.countDown();
+    Runtime.getRuntime().halt(1);
+  }
+
+  @Override
+  public void stop(Duration limit) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    plane.handOver(deadline - limit.toNanos() / 3);
+    clients.drainWithin(Duration.ofNanos(deadline - System.nanoTime()));
+    plane.stop();
+    admin.close();
+    tls.close();
+    clients.close();
+    loops.all().forEach(loop -> Turn.in(loop::run, loop::stop).awaitAtMost(TURN_MILLIS_MAX));
+    membership.close();
+    transport.close();
+    disk.close();
+    eventLoops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
+    stopped.countDown();
+  }
+
+  @Override
+  public boolean awaitStopped() throws InterruptedException {
+    stopped.await();
+    return !failed;
+  }
+}

@@ -1,0 +1,339 @@
+package io.starling.node.status;
+
+import io.starling.forecast.shed.ZoneRule;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.MoveStatus;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.node.admin.AwayReport;
+import io.starling.node.admin.NodeHealth;
+import io.starling.node.admin.NodeReport;
+import io.starling.node.admin.Readiness;
+import io.starling.node.admin.SegmentReport;
+import io.starling.node.admin.SegmentState;
+import io.starling.node.admin.SegmentTotals;
+import io.starling.node.admin.StatusReport;
+import io.starling.node.admin.StatusSource;
+import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.controlloop.LastSeen;
+import io.starling.node.controlloop.LoadMonitor;
+import io.starling.node.loop.NodeLoop;
+import io.starling.node.loop.NodeLoops;
+import io.starling.node.recovery.SegmentList;
+import io.starling.node.settings.NodeSettings;
+import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * What this node tells operators and other nodes about itself and the cluster, from the snapshots
+ * of its loops. Safe in any thread.
+ */
+public final class ClusterPicture implements StatusSource, Readiness {
+  private static final Comparator<SegmentReport> BY_INDEX =
+      Comparator.comparingInt(SegmentReport::segment);
+
+  private static final int EXAMPLES_MAX = 5;
+
+  private final NodeId self;
+  private final ClusterMetadata facts;
+  private final NodeSettings settings;
+  private final NodeLoops loops;
+  private final KnownConfigurations configurations;
+  private final Supplier<List<Member>> members;
+  private final Supplier<List<NodeStatus>> statuses;
+  private final LoadMonitor load;
+  private final Supplier<SortedMap<NodeId, Duration>> away;
+  private final LastSeen lastSeen;
+  private final Supplier<List<MoveStatus>> moves;
+  private final Supplier<SortedSet<Integer>> lost;
+  private volatile boolean stopping;
+
+  /**
+   * @param moves of this node, all of them
+   * @param lost the segments that have lost all their copies
+   */
+  public ClusterPicture(
+      NodeId self,
+      ClusterMetadata facts,
+      NodeSettings settings,
+      NodeLoops loops,
+      KnownConfigurations configurations,
+      Supplier<List<Member>> members,
+      Supplier<List<NodeStatus>> statuses,
+      LoadMonitor load,
+      Supplier<SortedMap<NodeId, Duration>> away,
+      LastSeen lastSeen,
+      Supplier<List<MoveStatus>> moves,
+      Supplier<SortedSet<Integer>> lost) {
+    this.self = self;
+    this.facts = facts;
+    this.settings = settings;
+    this.loops = loops;
+    this.configurations = configurations;
+    this.members = members;
+    this.statuses = statuses;
+    this.load = load;
+    this.away = away;
+    this.lastSeen = lastSeen;
+    this.moves = moves;
+    this.lost = lost;
+  }
+
+  private List<SegmentSnapshot> segments() {
+    List<SegmentSnapshot> all = new ArrayList<>();
+    for (NodeLoop loop : loops.all()) {
+      all.addAll(loop.snapshot());
+    }
+    return all;
+  }
+
+  /** From now on this node is not ready: its ports are about to close. */
+  public void stopping() {
+    stopping = true;
+  }
+
+  @Override
+  public List<String> obstacles() {
+    return obstacles(segments(), present());
+  }
+
+  private List<String> obstacles(List<SegmentSnapshot> segments, NavigableSet<NodeId> present) {
+    List<String> obstacles = new ArrayList<>();
+    if (stopping) {
+      obstacles.add("this node is stopping");
+    }
+    SortedSet<Integer> withoutCopies = lost.get();
+    if (!withoutCopies.isEmpty()) {
+      obstacles.add(SegmentList.lost(withoutCopies));
+    }
+    int unknown = facts.layout().segmentCount() - segments.size();
+    if (unknown > 0) {
+      obstacles.add(unknown + " segments were not heard of yet");
+    }
+    add(
+        obstacles,
+        segments.stream().filter(segment -> !isServed(segment, present)).toList(),
+        "segments are not served by a primary that this node can reach");
+    add(
+        obstacles,
+        segments.stream()
+            .filter(segment -> !isServed(segment, present) && lacksMajority(segment, present))
+            .toList(),
+        "segments lack a majority (if it is gone for good, see `starling recover --help`)");
+    int elsewhere = unservedElsewhere(present);
+    if (elsewhere > 0) {
+      obstacles.add(elsewhere + " segments are not served yet, as their primaries say");
+    }
+    add(
+        obstacles,
+        segments.stream().filter(SegmentSnapshot::isUnverified).toList(),
+        "copies of this node were not yet made equal to their primaries");
+    return obstacles;
+  }
+
+  private static boolean lacksMajority(SegmentSnapshot segment, NavigableSet<NodeId> present) {
+    Configuration known = segment.configuration();
+    return known.members().stream().filter(present::contains).count() < known.majority();
+  }
+
+  /** Segments that other nodes lead, but do not serve. */
+  private int unservedElsewhere(NavigableSet<NodeId> present) {
+    return statuses.get().stream()
+        .filter(status -> !status.nodeId().equals(self) && present.contains(status.nodeId()))
+        .mapToInt(status -> status.report().holdings().unservedPrimaries())
+        .sum();
+  }
+
+  private static void add(List<String> obstacles, List<SegmentSnapshot> segments, String what) {
+    if (!segments.isEmpty()) {
+      String examples =
+          segments.stream()
+              .limit(EXAMPLES_MAX)
+              .map(segment -> String.valueOf(segment.configuration().segment()))
+              .collect(Collectors.joining(", "));
+      String more = segments.size() > EXAMPLES_MAX ? ", ..." : "";
+      obstacles.add(segments.size() + " " + what + ": " + examples + more);
+    }
+  }
+
+  private NavigableSet<NodeId> present() {
+    TreeSet<NodeId> present = new TreeSet<>();
+    members.get().forEach(member -> present.add(member.nodeId()));
+    return present;
+  }
+
+  private boolean isServed(SegmentSnapshot segment, NavigableSet<NodeId> present) {
+    NodeId primary = segment.configuration().primary();
+    return primary.equals(self)
+        ? segment.serving()
+        : present.contains(primary) && !lost.get().contains(segment.configuration().segment());
+  }
+
+  @Override
+  public StatusReport report(boolean withSegments) {
+    List<SegmentSnapshot> segments = segments();
+    NavigableSet<NodeId> present = present();
+    List<String> obstacles = obstacles(segments, present);
+    return new StatusReport(
+        version(),
+        facts.id().toString(),
+        self.toHex(),
+        obstacles.isEmpty(),
+        obstacles,
+        totals(segments, present),
+        members.get().stream().map(this::node).toList(),
+        away.get().entrySet().stream().map(each -> away(each.getKey(), each.getValue())).toList(),
+        withSegments
+            ? segments.stream().map(each -> segment(each, present)).sorted(BY_INDEX).toList()
+            : List.of());
+  }
+
+  /** Counts of segments, as this node sees them. */
+  SegmentTotals totals() {
+    return totals(segments(), present());
+  }
+
+  /** Segments that this node is the primary of. */
+  int primaries() {
+    return configurations.primariesOf(self);
+  }
+
+  /** Segments that this node is a member of. */
+  int copies() {
+    return configurations.copiesOf(self);
+  }
+
+  /** Entries in all copies here, those on their way in included. */
+  long keysOfCopies() {
+    return segments().stream().mapToLong(SegmentSnapshot::keys).sum();
+  }
+
+  /** Nodes that are there, this one included. */
+  int presentCount() {
+    return present().size();
+  }
+
+  private SegmentTotals totals(List<SegmentSnapshot> segments, NavigableSet<NodeId> present) {
+    int open = 0;
+    int underReplicated = 0;
+    int unverified = 0;
+    int crowded = 0;
+    TreeMap<NodeId, String> zones = new TreeMap<>();
+    members.get().forEach(member -> zones.put(member.nodeId(), member.zone()));
+    int zoneCount = new TreeSet<>(zones.values()).size();
+    for (SegmentSnapshot segment : segments) {
+      List<String> taken =
+          segment.configuration().members().stream()
+              .filter(zones::containsKey)
+              .map(zones::get)
+              .toList();
+      crowded += ZoneRule.isCrowded(taken, zoneCount) ? 1 : 0;
+      open += isServed(segment, present) ? 1 : 0;
+      unverified += segment.isUnverified() ? 1 : 0;
+      long live = segment.configuration().members().stream().filter(present::contains).count();
+      underReplicated += live < settings.cluster().replicas() ? 1 : 0;
+    }
+    int count = facts.layout().segmentCount();
+    return new SegmentTotals(count, open, count - open, underReplicated, unverified, crowded);
+  }
+
+  private AwayReport away(NodeId node, Duration since) {
+    NavigableSet<NodeId> present = present();
+    List<List<NodeId>> groups =
+        configurations.members().values().stream().filter(group -> group.contains(node)).toList();
+    long only =
+        groups.stream().filter(group -> group.stream().noneMatch(present::contains)).count();
+    return new AwayReport(
+        node.toHex(),
+        lastSeen.of(node).map(m -> m.address().host() + ":" + m.clientPort()).orElse(""),
+        since.toSeconds(),
+        groups.size(),
+        (int) only,
+        settings.balance().grace().toSeconds());
+  }
+
+  private static NodeHealth health(NodeLifecycle leave, int copies) {
+    return switch (leave) {
+      case STAYS -> NodeHealth.ALIVE;
+      case STOPS -> NodeHealth.LEAVING;
+      case AILS -> NodeHealth.AILING;
+      case DRAINS, EVACUATES -> copies == 0 ? NodeHealth.DRAINED : NodeHealth.DRAINING;
+    };
+  }
+
+  private NodeReport node(Member member) {
+    NodeId id = member.nodeId();
+    Optional<io.starling.gossip.status.NodeReport> told =
+        statuses.get().stream()
+            .filter(status -> status.nodeId().equals(id))
+            .map(NodeStatus::report)
+            .findFirst();
+    Holdings holdings = told.map(report -> report.holdings()).orElse(Holdings.NONE);
+    NodeLifecycle leave = told.map(report -> report.leave()).orElse(NodeLifecycle.STAYS);
+    int copies = configurations.copiesOf(id);
+    if (leave.drains()) {
+      // Only the node itself knows whether others can do without it.
+      copies = Math.max(copies, holdings.copies());
+    }
+    return new NodeReport(
+        id.toHex(),
+        member.address().host(),
+        member.clientPort(),
+        member.clusterPort(),
+        member.address().port(),
+        member.adminPort(),
+        member.zone(),
+        health(leave, copies),
+        configurations.primariesOf(id),
+        copies,
+        holdings.keys(),
+        holdings.usedBytes(),
+        told.map(report -> report.operationsPerSecond()).orElse(0f),
+        ReportedLoad.of(told, id.equals(self) ? Optional.of(moves.get()) : Optional.empty()));
+  }
+
+  private SegmentReport segment(SegmentSnapshot snapshot, NavigableSet<NodeId> present) {
+    Configuration configuration = snapshot.configuration();
+    int index = configuration.segment();
+    boolean opening = configuration.primary().equals(self) && !snapshot.open() && !snapshot.lost();
+    SegmentState state =
+        isServed(snapshot, present)
+            ? SegmentState.OPEN
+            : opening ? SegmentState.OPENING : SegmentState.CLOSED;
+    return new SegmentReport(
+        index,
+        facts.layout().firstSlot(index),
+        facts.layout().lastSlot(index),
+        configuration.epoch(),
+        configuration.primary().toHex(),
+        configuration.members().stream().map(NodeId::toHex).toList(),
+        snapshot.learners().stream().map(NodeId::toHex).toList(),
+        state);
+  }
+
+  /** The version of the software; "development" if it was not packaged. */
+  String version() {
+    String version = ClusterPicture.class.getPackage().getImplementationVersion();
+    return version == null ? "development" : version;
+  }
+
+  /** Commands on keys that this node's clients sent lately, a second. */
+  double operationsPerSecond() {
+    return load.operationsPerSecond();
+  }
+}

@@ -1,0 +1,47 @@
+package io.starling.node.cli.operate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.starling.node.admin.HotKeysReport;
+import io.starling.node.admin.HotKeysReport.HotKeyReport;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HotKeysCommandTest {
+  private static final HotKeysReport ONE =
+      new HotKeysReport(
+          "1".repeat(32),
+          List.of(
+              new HotKeyReport("user:1", 7, 900, 100, 1_000, 0.5),
+              new HotKeyReport("user:2", 8, 0, 100, 1_000, 0.01)));
+  private static final HotKeysReport TWO =
+      new HotKeysReport(
+          "2".repeat(32),
+          List.of(
+              new HotKeyReport("sale", 9, 12_000, 0, 10, 0.926),
+              new HotKeyReport("cart", 9, 400, 0, 200, 0.03)));
+
+  @Test
+  void showsTheHottestOfAllNodesFirst() {
+    assertEquals(
+        """
+        KEY     SEGMENT  NODE      READS/S  WRITES/S  SHARE  TREND
+        sale          9  22222222   12.0 k         0    93%  new
+        user:1        7  11111111      900       100    50%  steady
+        cart          9  22222222      400         0     3%  rising
+        """,
+        HotKeysCommand.text(List.of(ONE, TWO), 3));
+  }
+
+  @Test
+  void saysSoIfThereIsNone() {
+    assertEquals(
+        "No key is used more than a few times a second.\n", HotKeysCommand.text(List.of(), 3));
+  }
+
+  @Test
+  void isReadAsItWasWritten() throws IOException {
+    assertEquals(ONE, HotKeysReport.read(ONE.toJson()));
+  }
+}

@@ -1,0 +1,488 @@
+package io.starling.node.control.balance;
+
+import static io.starling.node.control.balance.World.id;
+import static io.starling.node.control.balance.World.ids;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.forecast.shed.Placement;
+import io.starling.forecast.shed.Policy;
+import io.starling.forecast.shed.Strategy;
+import io.starling.forecast.shed.View;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.TakeBack;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.control.migration.MoveView;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** What node 1 decides, second by second. */
+class BalancerDecisionsTest {
+  private final List<String> said = new ArrayList<>();
+  private final Balancer balancer =
+      new Balancer(
+          id(1),
+          SpreadSettings.of(3),
+          Policy.of(Strategy.AGGRESSIVE),
+          List.of(Duration.ofHours(1)),
+          (to, message) -> said.add(to.low() + ": " + message));
+  private long nowMillis = 1_000_000;
+
+  private void decide(World world) {
+    nowMillis += 1000;
+    balancer.decide(world.around(), world.structural(), nowMillis * 1_000_000, nowMillis);
+  }
+
+  private void decide(World world, int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      decide(world);
+    }
+  }
+
+  /** The segments that are to go elsewhere, and where. */
+  private SortedMap<Integer, MigrationRequest> pending(World world, MoveKind kind) {
+    TreeMap<Integer, MigrationRequest> pending = new TreeMap<>(balancer.wanted(world.structural()));
+    pending.values().removeIf(wanted -> wanted.kind() != kind);
+    return pending;
+  }
+
+  /** Carries out what is wanted of a segment. */
+  private Configuration comesTrue(World world, int segment, MigrationRequest wanted) {
+    Configuration former = world.configurations.get(segment);
+    Configuration now =
+        former.withMembers(wanted.placement().primary(), wanted.placement().members());
+    world.configurations.put(segment, now);
+    balancer.adopted(former, now, nowMillis * 1_000_000, nowMillis);
+    return now;
+  }
+
+  private static World three(int segments, double cores) {
+    World world = new World(3);
+    for (int segment = 0; segment < segments; segment++) {
+      world.place(segment, 1, cores, 1 + segment % 3, 1, 2, 3);
+    }
+    return world;
+  }
+
+  @Test
+  void aNewcomerIsFilledInOneDecision() {
+    World world = three(96, 0);
+    decide(world, 5);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+    world.nodes.add(id(4));
+    decide(world);
+    SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.SPREAD);
+    assertTrue(pending.size() >= 20, () -> "only " + pending.size());
+    pending.values().forEach(wanted -> assertTrue(wanted.placement().members().contains(id(4))));
+  }
+
+  @Test
+  void whatANodeTakesForItselfCountsAsWell() {
+    World world = three(48, 0.1);
+    world.backgroundCpu.put(id(1), 1.5);
+    decide(world, 100);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE), "it may only be starting");
+    decide(world, 30);
+    assertFalse(pending(world, MoveKind.BALANCE).isEmpty(), "node 1 is busier than the others");
+  }
+
+  /** The dearest that it would be to part a segment from others. */
+  private double costOfParting(World world, int segment) {
+    View<NodeId> view =
+        balancer.view(world.around(), nowMillis * 1_000_000, nowMillis).orElseThrow();
+    return balancer.explain(view, segment).stream()
+        .mapToDouble(explanation -> explanation.costs().coLocation())
+        .max()
+        .orElseThrow();
+  }
+
+  @Test
+  void partingSegmentsThatAreUsedTogetherCosts() {
+    World world = three(6, 0.5);
+    decide(world);
+    assertEquals(0, costOfParting(world, 0));
+    world.coAccessed.put(0, List.of(3));
+    assertTrue(costOfParting(world, 0) > 0, "segments 0 and 3 are both led by this node");
+    world.coAccessed.put(0, List.of(1));
+    assertEquals(0, costOfParting(world, 0), "segment 1 is led by another");
+  }
+
+  @Test
+  void nothingIsWeighedWhileANodeIsFilledAndFeltAfterwards() {
+    World world = three(96, 0);
+    for (int segment = 0; segment < 96; segment += 3) {
+      world.cores.put(segment, 0.1);
+    }
+    world.nodes.add(id(4));
+    decide(world);
+    SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.SPREAD);
+    assertFalse(pending.isEmpty());
+    pending.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+    decide(world, 30);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
+  }
+
+  @Test
+  void aWishForANodeThatIsGoneIsForgotten() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    decide(world);
+    assertFalse(pending(world, MoveKind.SPREAD).isEmpty());
+    world.nodes.remove(id(4));
+    decide(world);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+  }
+
+  @Test
+  void passesRolesOnBeforeALoadComesThatIsForeseen() {
+    World world = three(48, 0.05);
+    decide(world, 5);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
+    for (int segment = 0; segment < 48; segment += 3) {
+      world.coresAhead.put(segment, 0.25);
+    }
+    decide(world);
+    SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.BALANCE);
+    assertFalse(pending.isEmpty());
+    pending.forEach(
+        (segment, wanted) ->
+            assertEquals(
+                world.configurations.get(segment).members(), wanted.placement().members()));
+    String logged = balancer.log().entries().toString();
+    assertTrue(logged.contains("that is foreseen"), logged);
+  }
+
+  @Test
+  void comesToRestWhenWhatIsForeseenIsSpread() {
+    World world = three(48, 0.05);
+    for (int segment = 0; segment < 48; segment += 3) {
+      world.coresAhead.put(segment, 0.25);
+    }
+    int moves = 0;
+    for (int second = 0; second < 600; second++) {
+      decide(world);
+      SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.BALANCE);
+      pending.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+      assertTrue(second < 300 || pending.isEmpty(), "still moves in second " + second);
+      moves += pending.size();
+    }
+    assertTrue(moves > 0 && moves <= 16, moves + " moves");
+  }
+
+  /** Node 1 leads everything that is asked for, and passes roles. */
+  private static World skewed() {
+    World world = three(48, 0.02);
+    for (int segment = 0; segment < 48; segment += 3) {
+      world.cores.put(segment, 0.18);
+    }
+    world.nodes.forEach(node -> world.p99Millis.put(node, 2.0));
+    world.nodes.forEach(node -> world.lagMillis.put(node, 1.0));
+    return world;
+  }
+
+  /** All nodes of a cache are full: that makes none busier than the others, nor hides who is. */
+  @Test
+  void aNodeOfAFullCacheShedsWhatKeepsItBusy() {
+    World world = skewed();
+    world.memoryUsed = 1e9;
+    world.evicts = true;
+    assertEquals(0, firstShed(world) % 3, "node 1 leads it");
+  }
+
+  private int firstShed(World world) {
+    for (int second = 0; second < 200 && pending(world, MoveKind.BALANCE).isEmpty(); second++) {
+      decide(world);
+    }
+    return pending(world, MoveKind.BALANCE).firstKey();
+  }
+
+  @Test
+  void aRoleIsForNobodyWhoseCopyIsBehind() {
+    World world = skewed();
+    world.behind.addAll(ids(2, 3));
+    decide(world, 60);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
+    world.behind.clear();
+    assertEquals(0, firstShed(world) % 3, "node 1 leads it");
+  }
+
+  @Test
+  void aMoveThatHurtsGoesBackAndIsNotTriedAgain() {
+    World world = skewed();
+    int segment = firstShed(world);
+    MigrationRequest wanted = pending(world, MoveKind.BALANCE).get(segment);
+    Configuration former = world.configurations.get(segment);
+    Configuration now = comesTrue(world, segment, wanted);
+    world.lagMillis.put(now.primary(), 400.0);
+    decide(world, 30);
+    String back = now.primary().low() + ": " + new TakeBack(segment, now.epoch());
+    int asked = Collections.frequency(said, back);
+    assertTrue(asked > 1, "a message may be lost: " + said);
+    Configuration undone = now.withMembers(former.primary(), former.members());
+    world.configurations.put(segment, undone);
+    balancer.adopted(now, undone, nowMillis * 1_000_000, nowMillis);
+    int before = said.size();
+    decide(world, 240);
+    pending(world, MoveKind.BALANCE)
+        .values()
+        .forEach(again -> assertFalse(again.placement().primary().equals(now.primary())));
+    assertTrue(said.size() - before < 100);
+    assertEquals(asked, Collections.frequency(said, back), "it is in a later epoch");
+  }
+
+  @Test
+  void aPauseOfTheTargetIsNoReasonToGoBack() {
+    World world = skewed();
+    int segment = firstShed(world);
+    Configuration now = comesTrue(world, segment, pending(world, MoveKind.BALANCE).get(segment));
+    decide(world, 7);
+    world.lagMillis.put(now.primary(), 400.0);
+    decide(world, 5);
+    world.lagMillis.put(now.primary(), 1.0);
+    decide(world, 30);
+    assertFalse(said.contains(now.primary().low() + ": " + new TakeBack(segment, now.epoch())));
+  }
+
+  @Test
+  void anOrderRestsWhileItsTargetIsOutOfSight() {
+    World world = three(3, 0);
+    Configuration known = world.configurations.get(0);
+    balancer.order(
+        known, new Placement<>(id(2), ids(1, 2, 3)), 1000, nowMillis * 1_000_000, nowMillis);
+    decide(world);
+    assertEquals(1, pending(world, MoveKind.MANUAL).size());
+    world.nodes.remove(id(2));
+    decide(world);
+    assertEquals(0, pending(world, MoveKind.MANUAL).size());
+    world.nodes.add(id(2));
+    decide(world);
+    assertEquals(1, pending(world, MoveKind.MANUAL).size());
+    world.nodes.remove(id(2));
+    decide(world, (int) Duration.ofMinutes(15).toSeconds());
+    world.nodes.add(id(2));
+    decide(world);
+    assertEquals(0, pending(world, MoveKind.MANUAL).size(), "it has taken too long");
+  }
+
+  @Test
+  void whoIsAskedToTakeBackGoesWhereTheSegmentWas() {
+    World world = three(3, 0);
+    Configuration former = new Configuration(7, 4, id(2), ids(2, 3, 4));
+    Configuration now = new Configuration(7, 5, id(1), ids(1, 2, 3));
+    world.nodes.add(id(4));
+    world.configurations.put(7, now);
+    balancer.adopted(former, now, 0, 0);
+    balancer.takeBack(new TakeBack(7, 5), world.around(), 0, 0);
+    MigrationRequest back = pending(world, MoveKind.UNDO).get(7);
+    assertEquals(id(2), back.placement().primary());
+    assertEquals(ids(2, 3, 4), back.placement().members());
+    long decided = balancer.log().added();
+    balancer.takeBack(new TakeBack(7, 5), world.around(), 0, 0);
+    assertEquals(decided, balancer.log().added(), "it is on its way");
+    balancer.order(now, new Placement<>(id(3), ids(1, 2, 3)), 1000, 0, 0);
+    balancer.takeBack(new TakeBack(7, 5), world.around(), 0, 0);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.UNDO), "an order comes first");
+  }
+
+  @Test
+  void aLateWordTakesNothingBack() {
+    World world = three(3, 0);
+    Configuration former = new Configuration(7, 4, id(2), ids(1, 2, 3));
+    Configuration now = new Configuration(7, 5, id(1), ids(1, 2, 3));
+    world.configurations.put(7, now);
+    balancer.adopted(former, now, 0, 0);
+    balancer.takeBack(new TakeBack(7, 4), world.around(), 0, 0);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.UNDO));
+  }
+
+  @Test
+  void whatATargetIsNoGoodForIsWantedThereNoMore() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    decide(world);
+    int segment = pending(world, MoveKind.SPREAD).firstKey();
+    MigrationRequest wanted = pending(world, MoveKind.SPREAD).get(segment);
+    Configuration known = world.configurations.get(segment);
+    MoveView move = new MoveView(known, wanted, ids(4), true, 1, "");
+    balancer.happened(new MoveEvent.Refused(move, id(4), "it is slow"), 0, nowMillis);
+    assertFalse(pending(world, MoveKind.SPREAD).containsKey(segment));
+    decide(world);
+    assertFalse(pending(world, MoveKind.SPREAD).containsKey(segment), "at the next look either");
+  }
+
+  @Test
+  void rolesSpreadWhenEverySegmentHasItsMembers() {
+    World world = new World(3);
+    for (int segment = 0; segment < 30; segment++) {
+      world.place(segment, 2, 0, 1, 1, 2, 3);
+    }
+    world.place(30, 1, 0, 1, 1);
+    decide(world);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+    world.place(30, 2, 0, 1, 1, 2, 3);
+    decide(world);
+    assertEquals(20, pending(world, MoveKind.SPREAD).size());
+  }
+
+  /** Three hours for a copy are no reason to give it up, nor for those that wait for it. */
+  @Test
+  void aCopyThatIsOnItsWayIsWishedForAsLongAsItTakes() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    decide(world);
+    int wished = pending(world, MoveKind.SPREAD).size();
+    world.arriving.add(id(4));
+    decide(world, (int) Duration.ofMinutes(20).toSeconds());
+    assertEquals(wished, pending(world, MoveKind.SPREAD).size());
+    world.arriving.clear();
+    decide(world);
+    assertTrue(balancer.log().entries().toString().contains("it took too long"));
+  }
+
+  @Test
+  void aNewcomerGetsCopiesFirstAndRolesAsItIsWarm() {
+    World world = three(96, 0);
+    world.operationsPerSecond = 1000;
+    decide(world, 20);
+    world.nodes.add(id(4));
+    decide(world);
+    SortedMap<Integer, MigrationRequest> copies = pending(world, MoveKind.SPREAD);
+    assertTrue(copies.size() >= 20, () -> "only " + copies.size());
+    copies.forEach(
+        (segment, wanted) -> {
+          assertEquals(id(1), wanted.placement().primary());
+          comesTrue(world, segment, wanted);
+        });
+    decide(world, 8);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD), "it is cold");
+    int roles = 0;
+    for (int second = 0; second < 30; second++) {
+      decide(world);
+      SortedMap<Integer, MigrationRequest> now = pending(world, MoveKind.SPREAD);
+      assertTrue(now.size() <= 4, now.size() + " roles at once");
+      now.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+      roles += now.size();
+    }
+    assertEquals(8, roles, "its fair share of those that node 1 leads");
+  }
+
+  /** Nodes 1 and 2 share a zone, and node 4 has one of its own. */
+  @Test
+  void copiesThatShareAZoneArePartedOneByOneThoughTheyHaveJustMoved() {
+    World world = new World(4);
+    world.nodes.forEach(node -> world.zones.put(node, "zone" + node.low()));
+    world.zones.put(id(2), "zone1");
+    for (int segment = 0; segment < 40; segment++) {
+      if (segment % 4 == 0) {
+        world.place(segment, 1, 0.01, 1, 1, 2, 3);
+      } else {
+        world.place(segment, 1, 0.01, 1 + segment % 4, 2, 3, 4);
+      }
+    }
+    int parted = 0;
+    world.configurations.keySet().forEach(each -> balancer.moved(new Moved(each, 1), nowMillis));
+    for (int second = 0; second < 60; second++) {
+      decide(world);
+      SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.SPREAD);
+      assertTrue(pending.size() <= 1, () -> "at once: " + pending);
+      pending.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+      parted += pending.size();
+    }
+    assertEquals(10, parted);
+    world
+        .configurations
+        .values()
+        .forEach(known -> assertFalse(known.members().containsAll(ids(1, 2))));
+  }
+
+  @Test
+  void whatAnOperatorOrdersGoesBackOnceIfItHurts() {
+    World world = three(3, 0);
+    world.nodes.add(id(4));
+    world.p99Millis.put(id(4), 2.0);
+    balancer.pause(true, nowMillis);
+    decide(world, 5);
+    assertTrue(goesBackAfterAnOrder(world, 0));
+    assertFalse(goesBackAfterAnOrder(world, 0), "who orders it again means it");
+  }
+
+  private boolean goesBackAfterAnOrder(World world, int segment) {
+    Configuration former = world.configurations.get(segment);
+    balancer.order(
+        former, new Placement<>(id(4), ids(2, 3, 4)), 1000, nowMillis * 1_000_000, nowMillis);
+    Configuration now = comesTrue(world, segment, balancer.wanted(world.structural()).get(segment));
+    int before = said.size();
+    world.lagMillis.put(id(4), 400.0);
+    decide(world, 30);
+    world.lagMillis.put(id(4), 0.0);
+    world.configurations.put(segment, former);
+    decide(world, 30);
+    return said.subList(before, said.size()).contains("4: " + new TakeBack(segment, now.epoch()));
+  }
+
+  @Test
+  void theLogHasTheTermsOfTheRule() {
+    World world = skewed();
+    int segment = firstShed(world);
+    DecisionLog.Entry entry =
+        balancer.log().entries().stream()
+            .filter(each -> each.segment() == segment)
+            .findFirst()
+            .orElseThrow();
+    assertTrue(
+        entry.terms().matches("source .*, target .*, gain .*, cost .*, bar .*"), entry::terms);
+  }
+
+  @Test
+  void saysWhyThePlanOfTheRuleIsNotCarriedOut() {
+    World world = three(96, 0);
+    decide(world);
+    assertEquals("", balancer.standstill(nowMillis * 1_000_000));
+    world.nodes.add(id(4));
+    decide(world);
+    assertTrue(balancer.standstill(nowMillis * 1_000_000).startsWith("a node is filled first"));
+    balancer.pause(true, nowMillis);
+    assertEquals("moves are paused", balancer.standstill(nowMillis * 1_000_000));
+  }
+
+  @Test
+  void pausedItEndsWhatItHasBegun() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    decide(world);
+    assertFalse(pending(world, MoveKind.SPREAD).isEmpty());
+    balancer.pause(true, nowMillis);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+  }
+
+  /** Each segment has one copy: on two nodes they would depend on both. */
+  @Test
+  void partsNothingBetweenFewerNodesThanThereAreToBeCopies() {
+    World world = new World(2);
+    for (int segment = 0; segment < 48; segment++) {
+      world.place(segment, 1, 0.08, 1, 1);
+    }
+    decide(world, 60);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
+    assertTrue(balancer.standstill(nowMillis * 1_000_000).contains("fewer nodes"));
+  }
+
+  @Test
+  void pausedItFillsNobody() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    balancer.pause(true, nowMillis);
+    decide(world, (int) Duration.ofMinutes(1).toSeconds());
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+  }
+}

@@ -1,0 +1,209 @@
+package io.starling.node.control.balance;
+
+import io.starling.forecast.shed.Placement;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.Endpoints;
+import io.starling.gossip.status.HealthReport;
+import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.LoadAhead;
+import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.MovesReport;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeReport;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.gossip.status.Reserve;
+import io.starling.gossip.status.Resources;
+import io.starling.gossip.status.Stamp;
+import io.starling.gossip.status.Utilisation;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.load.Demand;
+import io.starling.node.load.KeyShares;
+import io.starling.node.load.NodeLoad;
+import io.starling.node.load.SegmentLoad;
+import io.starling.node.load.SegmentUse;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A cluster as node 1 sees it: nodes of four cores, and segments that ask for so many each. */
+final class World {
+  private static final Resources CAPACITY = new Resources(4, 1e9, 1e12, 1e9);
+
+  final TreeMap<Integer, Configuration> configurations = new TreeMap<>();
+  final TreeMap<Integer, Double> cores = new TreeMap<>();
+
+  /** What a segment will ask for in an hour, where that is foreseen. */
+  final TreeMap<Integer, Double> coresAhead = new TreeMap<>();
+
+  final TreeMap<Integer, List<Integer>> coAccessed = new TreeMap<>();
+  final TreeMap<NodeId, Double> lagMillis = new TreeMap<>();
+  final TreeMap<NodeId, NodeLifecycle> leaves = new TreeMap<>();
+  final TreeMap<NodeId, Double> p99Millis = new TreeMap<>();
+  final List<NodeId> nodes = new ArrayList<>();
+
+  /** Cores that nodes take beside their segments. */
+  final TreeMap<NodeId, Double> backgroundCpu = new TreeMap<>();
+
+  /** Where each node stands; in a zone of its own if nothing is said. */
+  final TreeMap<NodeId, String> zones = new TreeMap<>();
+
+  final TreeSet<NodeId> arriving = new TreeSet<>();
+
+  /** Nodes of which no copy equals that of its primary. */
+  final TreeSet<NodeId> behind = new TreeSet<>();
+
+  /** Bytes that the entries of each node take beside its copies; a node has room for a billion. */
+  double memoryUsed;
+
+  /** Whether nodes make room by themselves. */
+  boolean evicts;
+
+  /** Commands a second of each node. */
+  float operationsPerSecond;
+
+  private long version = 1;
+
+  World(int count) {
+    for (int i = 1; i <= count; i++) {
+      nodes.add(id(i));
+    }
+  }
+
+  static NodeId id(int low) {
+    return new NodeId(0, low);
+  }
+
+  static List<NodeId> ids(int... low) {
+    return Arrays.stream(low).mapToObj(World::id).toList();
+  }
+
+  void place(int segment, long epoch, double ofCores, int primary, int... members) {
+    configurations.put(segment, new Configuration(segment, epoch, id(primary), ids(members)));
+    cores.put(segment, ofCores);
+  }
+
+  /** Where everything is, as the placement rule would leave it. */
+  SortedMap<Integer, MigrationRequest> structural() {
+    TreeMap<Integer, MigrationRequest> all = new TreeMap<>();
+    configurations.forEach(
+        (segment, known) ->
+            all.put(
+                segment,
+                new MigrationRequest(
+                    new Placement<>(known.primary(), known.members()), MoveKind.FILL, 1000)));
+    return all;
+  }
+
+  /** As it is now; each time with news of every node. */
+  BalancerInput around() {
+    version++;
+    NodeId self = id(1);
+    return new BalancerInput(
+        self,
+        nodes.stream()
+            .map(node -> new Peer(node, zones.getOrDefault(node, "zone" + node.low()), true))
+            .toList(),
+        nodes.stream().map(this::status).toList(),
+        own(self),
+        configurations,
+        equalMembers(),
+        !evicts,
+        arriving);
+  }
+
+  private SortedMap<Integer, List<NodeId>> equalMembers() {
+    TreeMap<Integer, List<NodeId>> equal = new TreeMap<>();
+    configurations.forEach(
+        (segment, known) ->
+            equal.put(
+                segment,
+                known.othersThan(known.primary()).stream()
+                    .filter(node -> !behind.contains(node))
+                    .toList()));
+    return equal;
+  }
+
+  private double used(NodeId node) {
+    return configurations.values().stream()
+        .filter(known -> known.primary().equals(node))
+        .mapToDouble(known -> cores.getOrDefault(known.segment(), 0.0))
+        .sum();
+  }
+
+  private double usedInAnHour(NodeId node) {
+    return configurations.values().stream()
+        .filter(known -> known.primary().equals(node))
+        .mapToDouble(known -> ahead(known.segment()))
+        .sum();
+  }
+
+  private double ahead(int segment) {
+    return coresAhead.getOrDefault(segment, cores.getOrDefault(segment, 0.0));
+  }
+
+  private NodeStatus status(NodeId node) {
+    long copies = configurations.values().stream().filter(it -> it.hasMember(node)).count();
+    long roles = configurations.values().stream().filter(it -> it.primary().equals(node)).count();
+    double bytes = 1000.0 * copies;
+    Resources movable = new Resources(used(node), memoryUsed + bytes, bytes, 0);
+    Resources used =
+        new Resources(
+            used(node) + backgroundCpu.getOrDefault(node, 0.0), memoryUsed + bytes, bytes, 0);
+    float more = (float) (usedInAnHour(node) - used(node));
+    return new NodeStatus(
+        node,
+        new Stamp(1, version),
+        new NodeReport(
+            new Endpoints("host", 1, 2, 3, 4, "zone" + node.low()),
+            Utilisation.IDLE,
+            operationsPerSecond,
+            new Holdings(copies * 1000, copies, (int) roles, (int) copies, 0, 0),
+            leaves.getOrDefault(node, NodeLifecycle.STAYS),
+            new LoadReport(
+                CAPACITY,
+                used,
+                movable,
+                lagMillis.getOrDefault(node, 0.0).floatValue(),
+                p99Millis.getOrDefault(node, 0.0).floatValue(),
+                List.of(new LoadAhead(3600, more, 0, more, 0))),
+            new Reserve(1_000_000, 0),
+            MovesReport.NONE,
+            HealthReport.SOUND,
+            List.of()));
+  }
+
+  private NodeLoad own(NodeId self) {
+    List<SegmentLoad> segments = new ArrayList<>();
+    configurations.forEach(
+        (segment, known) -> {
+          if (known.hasMember(self)) {
+            boolean leads = known.primary().equals(self);
+            Resources nothing = new Resources(0, 1000, 1000, 0);
+            Resources all = new Resources(cores.getOrDefault(segment, 0.0), 1000, 1000, 0);
+            SegmentUse use = new SegmentUse(Demand.NONE, leads ? all : nothing, nothing);
+            List<Integer> together = coAccessed.getOrDefault(segment, List.of());
+            Resources then = new Resources(ahead(segment), 1000, 1000, 0);
+            SegmentUse ahead = new SegmentUse(Demand.NONE, leads ? then : nothing, nothing);
+            segments.add(
+                new SegmentLoad(
+                    segment,
+                    leads,
+                    1,
+                    1000,
+                    KeyShares.NONE,
+                    0,
+                    together,
+                    use,
+                    use,
+                    List.of(ahead)));
+          }
+        });
+    return new NodeLoad(
+        CAPACITY, Resources.NONE, Resources.NONE, 0, 0, segments, new TreeMap<>(), List.of());
+  }
+}

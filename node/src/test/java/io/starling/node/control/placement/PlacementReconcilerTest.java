@@ -1,0 +1,255 @@
+package io.starling.node.control.placement;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.forecast.shed.Placement;
+import io.starling.forecast.shed.Site;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.transport.PeerAddress;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.control.migration.MoveView;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PlacementReconcilerTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final int SEGMENTS = 16;
+  private static final Duration EVACUATION = Duration.ofSeconds(10);
+  private static final int REPLICAS = 3;
+
+  private final KnownConfigurations configurations = new KnownConfigurations(SEGMENTS, () -> 0);
+  private final List<Member> members = new ArrayList<>();
+  private final TreeMap<NodeId, NodeLifecycle> leaves = new TreeMap<>();
+  private final TreeMap<NodeId, Site> sites = new TreeMap<>();
+  private SortedMap<Integer, Placement<NodeId>> aim = new TreeMap<>();
+  private final PlacementReconciler reconciler =
+      new PlacementReconciler(
+          id(1),
+          REPLICAS,
+          Duration.ofSeconds(60),
+          EVACUATION,
+          configurations,
+          () -> members,
+          node -> leaves.getOrDefault(node, NodeLifecycle.STAYS),
+          () -> sites,
+          desired -> aim = desired);
+
+  private static NodeId id(int number) {
+    return new NodeId(number, number * 0x9e3779b97f4a7c15L);
+  }
+
+  private void join(int number, String zone) {
+    members.add(
+        new Member(id(number), 1, new PeerAddress("localhost", 7946), 6379, 7379, 9379, zone));
+    sites.put(id(number), new Site(zone, 1, true));
+  }
+
+  private void die(int number) {
+    members.removeIf(member -> member.nodeId().equals(id(number)));
+  }
+
+  private void allOn(int... numbers) {
+    List<NodeId> group =
+        IntStream.of(numbers).mapToObj(PlacementReconcilerTest::id).sorted().toList();
+    for (int segment = 0; segment < SEGMENTS; segment++) {
+      configurations.learned(new Configuration(segment, 1, group.get(0), group));
+    }
+  }
+
+  private void run(long seconds) {
+    reconciler.run(seconds * SECOND);
+  }
+
+  @Test
+  void aZoneThatIsLostIsReplacedFromTheOthersFirstWithOneCopyInEach() {
+    join(1, "north");
+    join(2, "north");
+    join(3, "south");
+    join(4, "south");
+    join(5, "east");
+    join(6, "west");
+    allOn(1, 3, 5);
+    run(0);
+    die(5);
+    run(1);
+    run(30);
+    assertTrue(aim.values().stream().allMatch(p -> p.members().contains(id(5))));
+    run(61);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(3), id(6)), p.members()));
+    assertEquals(60, reconciler.away().get(id(5)).toSeconds());
+  }
+
+  private long ledHere() {
+    return aim.values().stream().filter(placement -> placement.primary().equals(id(1))).count();
+  }
+
+  /** Those who take them grow into it. */
+  @Test
+  void aNodeThatAilsGivesItsRolesAwayStepByStep() {
+    IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    run(1);
+    assertEquals(SEGMENTS, ledHere());
+    reconciler.leave(NodeLifecycle.AILS);
+    run(6);
+    assertEquals(SEGMENTS / 2.0, (double) ledHere(), 1);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(2), id(3)), p.members()));
+    run(11);
+    assertEquals(0, ledHere());
+    reconciler.leave(NodeLifecycle.STAYS);
+    run(12);
+    assertEquals(SEGMENTS, ledHere(), "nothing was carried out, and it is well again");
+  }
+
+  @Test
+  void aNodeThatIsToStopGivesAllAwayAtOnce() {
+    IntStream.rangeClosed(1, 3).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    run(1);
+    assertEquals(SEGMENTS, ledHere());
+    reconciler.leave(NodeLifecycle.STOPS);
+    run(2);
+    assertEquals(0, ledHere());
+  }
+
+  @Test
+  void anOperatorNeedNotWait() {
+    IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    die(3);
+    run(1);
+    reconciler.forget(id(3), 2 * SECOND);
+    run(2);
+    aim.values().forEach(p -> assertEquals(List.of(id(1), id(2), id(4)), p.members()));
+    join(3, "zone");
+    run(3);
+    run(5);
+    aim.values().forEach(p -> assertTrue(p.members().contains(id(3))));
+    assertTrue(reconciler.away().isEmpty());
+  }
+
+  private void refused(int segment, int by, long second) {
+    MoveView move =
+        new MoveView(
+            configurations.of(segment),
+            new MigrationRequest(aim.get(segment), MoveKind.FILL, 1),
+            List.of(id(by)),
+            /* granted= */ false,
+            5,
+            "");
+    reconciler.happened(new MoveEvent.Refused(move, id(by), "no room"), second * SECOND);
+  }
+
+  private long at(int number) {
+    return aim.values().stream().filter(p -> p.members().contains(id(number))).count();
+  }
+
+  @Test
+  void whoRefusesACopyIsPassedOverForItAndAskedAgainLater() {
+    IntStream.rangeClosed(1, 5).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    die(3);
+    run(1);
+    run(62);
+    long before = at(4);
+    int segment =
+        aim.entrySet().stream()
+            .filter(each -> each.getValue().members().contains(id(4)))
+            .findFirst()
+            .orElseThrow()
+            .getKey();
+    refused(segment, 4, 62);
+    run(63);
+    assertEquals(List.of(id(1), id(2), id(5)), aim.get(segment).members());
+    assertEquals(before - 1, at(4), "the others stay on their way");
+    run(123);
+    assertEquals(before, at(4));
+    refused(segment, 4, 124);
+    run(242);
+    assertEquals(before - 1, at(4));
+  }
+
+  @Test
+  void whoRefusesIsAskedAllTheSameIfThereIsNoOther() {
+    IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    die(3);
+    run(1);
+    run(62);
+    refused(0, 4, 62);
+    run(63);
+    assertEquals(SEGMENTS, at(4));
+  }
+
+  @Test
+  void onlyByForceASegmentGetsFewerMembers() {
+    IntStream.rangeClosed(1, 3).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    leaves.put(id(3), NodeLifecycle.DRAINS);
+    run(2);
+    aim.values().forEach(p -> assertEquals(3, p.members().size()));
+    leaves.put(id(3), NodeLifecycle.EVACUATES);
+    run(3);
+    aim.values().forEach(p -> assertEquals(1, p.members().size()));
+    aim.values().forEach(p -> assertTrue(!p.members().contains(id(3))));
+    leaves.put(id(2), NodeLifecycle.EVACUATES);
+    leaves.put(id(1), NodeLifecycle.EVACUATES);
+    reconciler.leave(NodeLifecycle.EVACUATES);
+    run(4);
+    assertTrue(aim.isEmpty());
+  }
+
+  @Test
+  void aNodeThatRestartsIsNoReasonToGoOnWithFewerMembers() {
+    IntStream.rangeClosed(1, 4).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    configurations.learned(new Configuration(0, 2, id(1), List.of(id(1), id(2), id(4))));
+    run(0);
+    run(2);
+    leaves.put(id(4), NodeLifecycle.STOPS);
+    leaves.put(id(3), NodeLifecycle.EVACUATES);
+    for (int second = 3; second < 62; second++) {
+      run(second);
+      aim.values().forEach(p -> assertEquals(3, p.members().size()));
+    }
+    run(63);
+    assertEquals(1, aim.get(1).members().size());
+  }
+
+  /** Seed 629856: the order had been taken back, and the only copy that was left was damaged. */
+  @Test
+  void whatANodeSaidBeforeItWasAwayIsNoReasonToGoOnWithFewerMembers() {
+    IntStream.rangeClosed(1, 3).forEach(number -> join(number, "zone"));
+    allOn(1, 2, 3);
+    run(0);
+    die(3);
+    leaves.put(id(3), NodeLifecycle.EVACUATES);
+    run(10);
+    assertEquals(3, aim.get(0).members().size());
+
+    join(3, "zone");
+    run(11);
+    run(13);
+    assertEquals(3, aim.get(0).members().size());
+
+    run(14);
+    assertEquals(1, aim.get(0).members().size(), "it still says so");
+  }
+}

@@ -1,0 +1,104 @@
+package io.starling.node.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.disk.DiskSettings;
+import io.starling.node.disk.TestDisk;
+import io.starling.node.settings.NodeSettings;
+import io.starling.node.settings.Setting;
+import io.starling.node.settings.SettingSources;
+import io.starling.node.settings.SettingsFile;
+import io.starling.storage.id.NodeId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How a cluster is founded. */
+final class BootstrapTest {
+  private static final int SEGMENTS = 4;
+
+  @TempDir private Path directory;
+
+  @Test
+  void aFoundingThatIsCutShortIsFinishedOrWasNone() throws IOException {
+    byte[] whole = metadataOfAFounding();
+    int finished = 0;
+    for (int length = 0; length <= whole.length; length += 24) {
+      Path cut = directory.resolve("cut-" + length);
+      Files.createDirectories(cut.resolve("metadata"));
+      Files.write(cut.resolve("metadata/metadata"), Arrays.copyOf(whole, length));
+      try (DataDisk disk = open(cut)) {
+        Optional<ClusterMetadata> facts = new Bootstrap(disk.metadata()).remembered(disk);
+        int segments = disk.segmentRecords().size();
+        assertEquals(facts.isPresent() ? SEGMENTS : 0, segments, "cut at " + length);
+        finished += facts.isPresent() ? 1 : 0;
+      }
+    }
+    assertTrue(finished > 0);
+  }
+
+  @Test
+  void whoDoesNotGetAPortFoundsNothing() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String port = Integer.toString(taken.getLocalPort());
+      StartRefusedException refused =
+          assertThrows(
+              StartRefusedException.class,
+              () -> RealNode.found(directory.resolve("first"), Map.of(Setting.PORT, port)));
+      assertTrue(String.valueOf(refused.getMessage()).contains(port + ", the --port"));
+    }
+    Path left = Files.createDirectories(directory.resolve("left/metadata"));
+    Files.copy(directory.resolve("first/metadata/metadata"), left.resolve("metadata"));
+    try (DataDisk disk = open(directory.resolve("left"))) {
+      assertEquals(Optional.empty(), new Bootstrap(disk.metadata()).remembered(disk));
+    }
+  }
+
+  @Test
+  void whoIsAloneBesideTheClusterOfItsSeedIsToldWhatToDo() throws Exception {
+    Map<Setting, String> alone = Map.of(Setting.REPLICAS, "1");
+    Path stray = directory.resolve("stray");
+    RealNode.found(stray, alone).close();
+    RealNode.found(stray, Map.of(Setting.SEED, "127.0.0.1:1")).close();
+    try (RealNode real = RealNode.found(directory.resolve("real"), alone)) {
+      StartRefusedException refused =
+          assertThrows(StartRefusedException.class, () -> real.join(stray, Map.of()));
+      String text = String.valueOf(refused.getMessage());
+      assertTrue(text.contains("To join that one, remove " + stray), text);
+    }
+  }
+
+  private byte[] metadataOfAFounding() throws IOException {
+    NodeSettings settings =
+        NodeSettings.from(
+            SettingSources.of(
+                Map.of(
+                    Setting.DATA, directory.toString(),
+                    Setting.SEGMENTS, Integer.toString(SEGMENTS)),
+                Map.of(),
+                SettingsFile.empty()));
+    Path path = directory.resolve("founded");
+    try (DataDisk disk = open(path)) {
+      ClusterMetadata facts =
+          new Bootstrap(disk.metadata()).found(disk, settings.cluster(), new SecureRandom());
+      assertEquals(SEGMENTS, facts.layout().segmentCount());
+      return Files.readAllBytes(path.resolve("metadata/metadata"));
+    }
+  }
+
+  private static DataDisk open(Path path) {
+    return TestDisk.open(DiskSettings.of(path, false, 0), new NodeId(1, 1));
+  }
+}

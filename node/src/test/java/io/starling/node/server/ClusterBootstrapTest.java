@@ -1,0 +1,98 @@
+package io.starling.node.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.starling.node.admin.StatusReport;
+import io.starling.node.settings.Setting;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/** Whole nodes with identical settings. */
+@Timeout(120)
+class ClusterBootstrapTest {
+  private final List<Integer> peerPorts = Stream.generate(RealNode::freePort).limit(3).toList();
+  private final List<Integer> adminPorts = Stream.generate(RealNode::freePort).limit(3).toList();
+  private final ExecutorService starters = Executors.newCachedThreadPool();
+  private final List<RealNode> started = new CopyOnWriteArrayList<>();
+
+  @TempDir private Path data;
+
+  @AfterEach
+  void stop() {
+    var unused = starters.shutdownNow();
+    starters.close();
+    started.parallelStream().forEach(RealNode::close);
+  }
+
+  @Test
+  void waitForAllSeedsThenFormOneClusterThatAWipedNodeRejoins() throws Exception {
+    Future<RealNode> first = start(0, "a");
+    Future<RealNode> second = start(1, "b");
+    String waiting =
+        "503 the node is starting: waiting to form a cluster: no reply from seeds [127.0.0.1:"
+            + peerPorts.get(2)
+            + "]";
+    RealNode.await(
+        "the wait for a seed", () -> get("/readyz"), answer -> answer.startsWith(waiting));
+    assertEquals("200 alive", get("/healthz"));
+
+    RealNode third = start(2, "c").get();
+    for (RealNode node : List.of(first.get(), second.get(), third)) {
+      node.awaitReady(3);
+    }
+    try (Jedis client = third.client()) {
+      assertEquals("OK", client.set("k", "v"));
+    }
+
+    first.get().stop();
+    RealNode wiped = start(0, "empty").get();
+    wiped.await(StatusReport::ready);
+    try (Jedis client = wiped.client()) {
+      assertEquals("v", client.get("k"));
+    }
+  }
+
+  private Future<RealNode> start(int index, String directory) {
+    Map<Setting, String> flags =
+        Map.of(
+            Setting.BOOTSTRAP_EXPECT,
+            "2",
+            Setting.SEED,
+            peerPorts.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")),
+            Setting.PEER_PORT,
+            peerPorts.get(index).toString(),
+            Setting.ADMIN_PORT,
+            adminPorts.get(index).toString());
+    return starters.submit(
+        () -> {
+          RealNode node = RealNode.found(data.resolve(directory), flags);
+          started.add(node);
+          return node;
+        });
+  }
+
+  private String get(String path) throws IOException, InterruptedException {
+    try (HttpClient http = HttpClient.newHttpClient()) {
+      URI uri = URI.create("http://127.0.0.1:" + adminPorts.getFirst() + path);
+      var response = http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+      return response.statusCode() + " " + response.body().strip();
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package io.starling.node.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.node.admin.StatusReport;
+import io.starling.node.settings.Setting;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.ScanParams;
+import redis.clients.jedis.resps.ScanResult;
+
+/** What only whole nodes can show. */
+class NodeTest {
+  private static final ScanParams FEW = new ScanParams().count(10);
+
+  @TempDir private Path data;
+
+  @Test
+  void whoJoinsTakesTheDefaultsOfTheClusterUnlessToldOtherwise() throws Exception {
+    Map<Setting, String> founded =
+        Map.of(Setting.REPLICAS, "1", Setting.WRITE_LEVEL, "all", Setting.READ_LEVEL, "one");
+    try (RealNode first = RealNode.found(data.resolve("1"), founded);
+        RealNode second = first.join(data.resolve("2"), Map.of(Setting.READ_LEVEL, "primary"));
+        Jedis client = second.client()) {
+      assertEquals(
+          Map.of("replicas", "1", "write-level", "all", "read-level", "primary"),
+          client.configGet("replicas", "write-level", "read-level"));
+    }
+  }
+
+  /** All other tests run on the best that the machine offers. */
+  @Test
+  void aNodeWithoutIoUringWorksWithOneThatMayHaveIt() throws Exception {
+    String value = "0123456789".repeat(100_000);
+    try (RealNode first = RealNode.found(data.resolve("1"), Map.of(Setting.IO_URING, "never"));
+        RealNode second = first.join(data.resolve("2"), Map.of());
+        Jedis direct = first.client();
+        Jedis forwarded = second.client()) {
+      second.await(StatusReport::ready);
+      forwarded.set("key", value);
+      assertEquals(value, direct.get("key"));
+      assertEquals(value, forwarded.get("key"));
+    }
+  }
+
+  @Test
+  void aNodeIsNotReadyWhileItStops() throws Exception {
+    try (RealNode node = RealNode.found(data, Map.of());
+        Jedis lingering = node.client()) {
+      node.await(StatusReport::ready);
+      assertEquals("PONG", lingering.ping());
+      Thread stopping = Thread.ofPlatform().start(node::stop);
+      node.awaitPage("/readyz", page -> page.contains("this node is stopping"));
+      stopping.join();
+    }
+  }
+
+  @Test
+  void aScanGoesOnAtOtherPrimariesAndMissesNoKey() throws Exception {
+    Map<Setting, String> atOnce = Map.of(Setting.WARM_UP, "0s");
+    try (RealNode first = RealNode.found(data.resolve("1"), Map.of(Setting.SEGMENTS, "1"));
+        RealNode second = first.join(data.resolve("2"), atOnce);
+        RealNode third = first.join(data.resolve("3"), atOnce)) {
+      String primary = third.awaitReady(3).segments().getFirst().primary();
+      RealNode leading = isOf(first, primary) ? first : isOf(second, primary) ? second : third;
+      RealNode asked = leading == third ? second : third;
+      try (Jedis client = asked.client()) {
+        Set<String> unseen = fill(client, 500);
+        ScanResult<String> page = client.scan(ScanParams.SCAN_POINTER_START, FEW);
+        page.getResult().forEach(unseen::remove);
+        assertNotEquals(ScanParams.SCAN_POINTER_START, page.getCursor());
+        leading.close();
+        asked.await(now -> now.ready() && !now.segments().getFirst().primary().equals(primary));
+        for (int steps = 0; !page.isCompleteIteration(); steps++) {
+          assertTrue(steps < 10_000, "it does not end");
+          page = client.scan(page.getCursor(), FEW);
+          page.getResult().forEach(unseen::remove);
+        }
+        assertEquals(Set.of(), unseen);
+      }
+    }
+  }
+
+  private static boolean isOf(RealNode node, String id) throws InterruptedException {
+    return node.await(any -> true).nodeId().equals(id);
+  }
+
+  private static Set<String> fill(Jedis client, int count) {
+    Set<String> keys = new TreeSet<>();
+    for (int i = 0; i < count; i++) {
+      keys.add("key-" + i);
+      assertEquals("OK", client.set("key-" + i, "v"));
+    }
+    return keys;
+  }
+}

@@ -1,0 +1,352 @@
+package io.starling.storage.chronicle;
+
+import io.starling.storage.mapfile.EntryFinder;
+import io.starling.storage.mapfile.Findings;
+import io.starling.storage.mapfile.SliceCursor;
+import io.starling.storage.mapfile.StoredValue;
+import io.starling.storage.segment.StoreFullException;
+import io.starling.storage.segment.StoreUnavailableException;
+import java.nio.file.Path;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import net.openhft.chronicle.map.ChronicleMap;
+import net.openhft.chronicle.map.MapEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bytes to bytes in a Chronicle map that moves into a larger file as it fills, and into a smaller
+ * one after it has been emptied.
+ *
+ * <p>Copying a large table at once would stall its event loop. Its {@link Resize} therefore starts
+ * before it is full, and advances with each put and each call of {@link #maintain}. Only if a slice
+ * overflows first is the rest copied at once.
+ */
+final class ChronicleTable {
+  private static final int GROWTH_ATTEMPTS_MAX = 8;
+
+  /** A table with fewer slices and fewer bytes is copied at once, in a few milliseconds. */
+  private static final int GRADUAL_SLICES_MIN = 4;
+
+  private static final long GRADUAL_BYTES_MIN = 4 << 20;
+
+  /** Growth starts at this fill, just above that of {@link TableShape#holding}. */
+  private static final double ENTRIES_GROW_AT = 0.82;
+
+  /** One write puts hundreds of parts, so each may pay for less copying. */
+  private static final double PARTS_GROW_AT = 0.68;
+
+  /** The work of one call of {@link #maintain}: one or two milliseconds. */
+  private static final long MAINTENANCE_WORK = 1 << 20;
+
+  /** Shrinking frees space, so it may use the disk reserve except for this much. */
+  private static final long SHRINK_RESERVE_BYTES = 32 << 20;
+
+  private final TableFiles files;
+  private final DiskSpace space;
+  private final TableFile file;
+  private FixedTable table;
+  private @Nullable Resize resize;
+  private ShrinkPolicy shrinking;
+  private boolean growsGradually;
+
+  private ChronicleTable(TableFiles files, DiskSpace space, FixedTable table, boolean presized) {
+    this.shrinking = new ShrinkPolicy(presized);
+    this.files = files;
+    this.space = space;
+    this.file = new TableFile(files.directory(), table.path());
+    this.table = table;
+    this.growsGradually = isLarge(table);
+  }
+
+  /**
+   * Makes an empty table.
+   *
+   * @throws StoreFullException if there is no room for its file
+   */
+  static ChronicleTable create(TableFiles files, DiskSpace space, TableShape shape) {
+    return Unnamed.create(files, space, shape).named();
+  }
+
+  /** An empty table whose file has no name yet: after a stop nothing is left of it. */
+  record Unnamed(TableFiles files, DiskSpace space, FixedTable table) {
+    /**
+     * Makes one. In any thread.
+     *
+     * @throws StoreFullException if there is no room for its file
+     */
+    static Unnamed create(TableFiles files, DiskSpace space, TableShape shape) {
+      return new Unnamed(files, space, FixedTable.create(files, space, shape));
+    }
+
+    /** The table, found from now on by whoever opens the directory. */
+    ChronicleTable named() {
+      table.publish();
+      return new ChronicleTable(files, space, table, /* presized= */ true);
+    }
+
+    void discard() {
+      table.discard();
+    }
+  }
+
+  /** Takes over a map whose file was audited. */
+  static ChronicleTable open(
+      TableFiles files,
+      DiskSpace space,
+      Path path,
+      ChronicleMap<byte[], byte[]> map,
+      Findings findings) {
+    return new ChronicleTable(
+        files, space, FixedTable.open(path, map, findings), /* presized= */ false);
+  }
+
+  /** Looks at every entry once and forgets those that are not wanted. */
+  void retain(Predicate<MapEntry<byte[], byte[]>> wanted) {
+    cancelResize();
+    table.retain(wanted);
+  }
+
+  /** What looks keys up, until the table changes. */
+  EntryFinder finder() {
+    return table.finder();
+  }
+
+  /** The entry of a key, until the table changes; null if there is none. */
+  @Nullable StoredValue find(byte[] key, long keyHash) {
+    return table.find(key, keyHash);
+  }
+
+  /**
+   * Replaces what the key maps to.
+   *
+   * @param keyHash XXH64 of the key
+   * @throws StoreFullException if it does not fit and the disk has no room for a larger file; the
+   *     key then maps to what it did
+   */
+  void put(byte[] key, long keyHash, HeapBytes value) {
+    putLookedUp(key, keyHash, value, table.find(key, keyHash) != null);
+  }
+
+  /**
+   * As {@link #put} when nothing has happened since {@link #find} was asked for the key.
+   *
+   * @param found what it has said
+   */
+  void putLookedUp(byte[] key, long keyHash, HeapBytes value, boolean found) {
+    file.markDirty();
+    if (!table.putLookedUp(key, keyHash, value, found)) {
+      putInLarger(key, keyHash, value);
+    } else if (resize != null) {
+      follow(resize, key, keyHash, value);
+    } else if (growsGradually && table.fill() > growAt()) {
+      startGrowth(table.shape().chunks(key.length, value.size()));
+    }
+    shrinking.observe(table);
+  }
+
+  /**
+   * Prepares for puts of this many bytes in all, so that a small table grows once, not many times.
+   *
+   * @throws StoreFullException if the disk has no room for a larger file
+   */
+  void reserve(int bytes) {
+    TableShape shape = table.shape();
+    if (resize == null && table.takenBytes() + bytes > shape.capacityBytes()) {
+      growAtOnce(Math.ceilDiv(bytes, shape.chunkSize()), 1);
+    }
+  }
+
+  /** Does one bounded step of a resize, or starts to shrink. Returns whether there was work. */
+  boolean maintain(long nowNanos) {
+    if (resize != null) {
+      advance(resize, MAINTENANCE_WORK);
+      return true;
+    }
+    if (shrinking.isWindowOver(nowNanos)) {
+      growsGradually = isLarge(table);
+      shrinking
+          .endWindow(table, nowNanos)
+          .ifPresent(shape -> startResize(shape, this::hasRoomToShrink));
+    }
+    return resize != null;
+  }
+
+  private boolean hasRoomToShrink(long bytes) {
+    return space.hasRoomFor(bytes)
+        || DiskSpace.of(files.directory(), SHRINK_RESERVE_BYTES).hasRoomFor(bytes);
+  }
+
+  private void putInLarger(byte[] key, long keyHash, HeapBytes value) {
+    if (resize != null && finished(resize) && table.put(key, keyHash, value)) {
+      return;
+    }
+    int wantedChunks = table.shape().chunks(key.length, value.size());
+    for (int attempt = 1; attempt <= GROWTH_ATTEMPTS_MAX; attempt++) {
+      growAtOnce(wantedChunks, attempt);
+      if (table.put(key, keyHash, value)) {
+        return;
+      }
+    }
+    throw new StoreUnavailableException(
+        "an entry of " + value.size() + " bytes fits nowhere in " + file);
+  }
+
+  private void growAtOnce(int wantedChunks, int firstAttempt) {
+    long chunks = table.chunkCount() + wantedChunks;
+    for (int attempt = firstAttempt; attempt <= GROWTH_ATTEMPTS_MAX; attempt++) {
+      TableShape larger =
+          table
+              .shape()
+              .grownFor(files.segment(), table.entryCount(), chunks, wantedChunks, attempt);
+      if (finished(startResize(larger, space))) {
+        return;
+      }
+    }
+    throw new StoreUnavailableException("no larger shape was found for " + file);
+  }
+
+  private double growAt() {
+    return table.shape().holdsParts() ? PARTS_GROW_AT : ENTRIES_GROW_AT;
+  }
+
+  /** Starts to grow into the shape that the table would get if it were full. */
+  private void startGrowth(int largestChunks) {
+    long entries = (long) (table.entryCount() / growAt());
+    long chunks = (long) (table.chunkCount() / growAt());
+    startResize(table.shape().grownFor(files.segment(), entries, chunks, largestChunks, 1), space);
+  }
+
+  private Resize startResize(TableShape shape, DiskSpace room) {
+    resize = new Resize(table, PendingTable.start(files, room, shape));
+    return resize;
+  }
+
+  /** Copies what is left and moves. False if it does not fit: then nothing has changed. */
+  private boolean finished(Resize running) {
+    try {
+      boolean fits = running.finish();
+      if (fits) {
+        moveInto(running.target().get());
+      }
+      return fits;
+    } finally {
+      cancelResize();
+    }
+  }
+
+  private void follow(Resize running, byte[] key, long keyHash, HeapBytes value) {
+    if (running.put(key, keyHash, value)) {
+      advance(running, running.workFor(key.length + value.size()));
+    } else {
+      postponeResize();
+    }
+  }
+
+  private void advance(Resize running, long work) {
+    try {
+      if (!running.advance(work)) {
+        shrinking.didNotFit();
+        postponeResize();
+      } else if (running.isComplete()) {
+        moveInto(running.target().get());
+      }
+    } catch (StoreFullException noFile) {
+      postponeResize();
+    }
+  }
+
+  /**
+   * The next attempt comes when the table is full, or with the next window of the shrink policy.
+   */
+  private void postponeResize() {
+    cancelResize();
+    growsGradually = false;
+  }
+
+  private void cancelResize() {
+    if (resize != null) {
+      resize.target().discard();
+      resize = null;
+    }
+  }
+
+  private void moveInto(FixedTable target) {
+    resize = null;
+    target.publish();
+    files.background().execute(table::close);
+    table = target;
+    file.moveTo(target.path(), files.background());
+    growsGradually = isLarge(target);
+    shrinking = new ShrinkPolicy(/* presized= */ false);
+  }
+
+  private static boolean isLarge(FixedTable table) {
+    return table.shape().slices() >= GRADUAL_SLICES_MIN
+        || table.shape().capacityBytes() >= GRADUAL_BYTES_MIN;
+  }
+
+  /** Forgets the key. Nothing happens if it is not there. */
+  void remove(byte[] key) {
+    file.markDirty();
+    table.remove(key);
+    if (resize != null) {
+      resize.remove(key);
+    }
+  }
+
+  /** Forgets everything, in a small new file if there is room for one. */
+  void clear(TableShape initial) {
+    file.markDirty();
+    cancelResize();
+    if (table.shape().equals(initial)) {
+      // It is small: to empty it takes less than to make a file.
+      table.clear();
+      return;
+    }
+    try {
+      // The reserve is not asked for: emptying a table is how a full disk becomes less full.
+      moveInto(FixedTable.create(files, anything -> true, initial));
+    } catch (StoreFullException full) {
+      // Where nothing was written yet there may be no room: only what is there is touched.
+      table.retain(entry -> false);
+    }
+  }
+
+  long entryCount() {
+    return table.entryCount();
+  }
+
+  /** Bytes that the entries take. */
+  long takenBytes() {
+    return table.takenBytes();
+  }
+
+  int slices() {
+    return table.shape().slices();
+  }
+
+  /** Before the first entry of a slice; good until the table changes. */
+  SliceCursor cursor(int slice) {
+    return table.cursor(slice);
+  }
+
+  TableFile file() {
+    return file;
+  }
+
+  void sync() {
+    file.sync();
+  }
+
+  void close() {
+    cancelResize();
+    file.close();
+    table.close();
+  }
+
+  void drop(Executor deleter) {
+    cancelResize();
+    deleter.execute(table::close);
+    file.drop(deleter);
+  }
+}

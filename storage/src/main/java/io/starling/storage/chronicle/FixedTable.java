@@ -1,0 +1,250 @@
+package io.starling.storage.chronicle;
+
+import io.starling.storage.mapfile.EntryFinder;
+import io.starling.storage.mapfile.Findings;
+import io.starling.storage.mapfile.SliceCursor;
+import io.starling.storage.mapfile.StoredValue;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+import net.openhft.chronicle.map.ChronicleMap;
+import net.openhft.chronicle.map.ExternalMapQueryContext;
+import net.openhft.chronicle.map.MapEntry;
+import net.openhft.chronicle.map.MapSegmentContext;
+import net.openhft.chronicle.map.VanillaChronicleMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bytes to bytes in one Chronicle map, which has room for so much and no more.
+ *
+ * <p>An entry that needs more room than the one before is never replaced in place: Chronicle Map
+ * frees the old room first, and when there is no new room, the map is left with a key that points
+ * nowhere. Here the old entry is removed, the new one inserted, and the old one put back if that
+ * failed. A process that is killed in between finds the new one in its journal.
+ *
+ * <p>The room of an entry that is gone holds zeros, so that entries can be told from what is left
+ * of others without the index of the file.
+ */
+final class FixedTable {
+  private final Path path;
+  private final ChronicleMap<byte[], byte[]> map;
+  private final EntryFinder finder;
+  private final TableShape shape;
+  private final HeapBytes keyData = new HeapBytes();
+  private final HeapBytes restored = new HeapBytes();
+  private long entries;
+  private long chunks;
+
+  private FixedTable(Path path, ChronicleMap<byte[], byte[]> map, TableShape shape) {
+    this.path = path;
+    this.map = map;
+    this.finder = EntryFinder.of((VanillaChronicleMap<?, ?, ?>) map);
+    this.shape = shape;
+  }
+
+  /**
+   * Makes an empty one whose file has no name yet: after a stop nothing is left of it. In any
+   * thread.
+   *
+   * @throws StoreFullException if there is no room for its file
+   */
+  static FixedTable create(TableFiles files, DiskSpace space, TableShape shape) {
+    Path path = files.next();
+    return new FixedTable(path, MapFile.create(path, shape, space, files), shape);
+  }
+
+  /** Takes over a map whose file was audited. */
+  static FixedTable open(Path path, ChronicleMap<byte[], byte[]> map, Findings findings) {
+    FixedTable table = new FixedTable(path, map, MapFile.shapeOf(map));
+    table.entries = findings.entries();
+    table.chunks = findings.chunks();
+    return table;
+  }
+
+  /** From now on whoever opens the directory finds its file. */
+  void publish() {
+    MapFile.publish(path, map);
+  }
+
+  /** Gives up one that was not published. */
+  void discard() {
+    MapFile.discard(path, map);
+  }
+
+  void close() {
+    map.close();
+  }
+
+  /** Where its file is, or will be. */
+  Path path() {
+    return path;
+  }
+
+  TableShape shape() {
+    return shape;
+  }
+
+  long entryCount() {
+    return entries;
+  }
+
+  /** Chunks that the entries take. */
+  long chunkCount() {
+    return chunks;
+  }
+
+  EntryFinder finder() {
+    return finder;
+  }
+
+  /** The entry of a key, until the table changes; null if there is none. */
+  @Nullable StoredValue find(byte[] key, long keyHash) {
+    return finder.find(key, keyHash) ? finder : null;
+  }
+
+  /**
+   * Replaces what the key maps to. False if there is no room; the key then maps to what it did.
+   *
+   * @param keyHash XXH64 of the key
+   */
+  boolean put(byte[] key, long keyHash, HeapBytes value) {
+    return putLookedUp(key, keyHash, value, finder.find(key, keyHash));
+  }
+
+  /**
+   * As {@link #put} when nothing has happened since {@link #find} was asked for the key.
+   *
+   * @param found what it has said
+   */
+  boolean putLookedUp(byte[] key, long keyHash, HeapBytes value, boolean found) {
+    return (found ? finder.overwrite(value) : added(key, keyHash, value))
+        || putWherever(keyData.set(key), value);
+  }
+
+  private boolean added(byte[] key, long keyHash, HeapBytes value) {
+    if (!finder.add(key, keyHash, value)) {
+      return false;
+    }
+    count(key.length, value.size());
+    return true;
+  }
+
+  private boolean putWherever(HeapBytes key, HeapBytes value) {
+    byte[] old;
+    try (ExternalMapQueryContext<byte[], byte[], ?> query = map.queryContext(key)) {
+      query.updateLock().lock();
+      MapEntry<byte[], byte[]> entry = query.entry();
+      if (entry == null) {
+        return inserted(query, key, value);
+      }
+      long oldSize = entry.value().size();
+      int growth = shape.chunks(key.size(), value.size()) - shape.chunks(key.size(), oldSize);
+      EntryCapacity room = EntryCapacity.of(entry, shape);
+      if (growth <= 0) {
+        entry.doReplaceValue(value);
+        room.zeroBehind(shape.chunks(key.size(), value.size()));
+        chunks += growth;
+        return true;
+      }
+      old = entry.value().get();
+      entry.doRemove();
+      room.zero();
+      discount(key.size(), oldSize);
+    }
+    if (inserted(key, value)) {
+      return true;
+    }
+    if (!inserted(key, restored.set(old))) {
+      throw new IllegalStateException("what was just removed does not fit any more in " + path);
+    }
+    return false;
+  }
+
+  private boolean inserted(HeapBytes key, HeapBytes value) {
+    if (!MapFile.inserted(map, key, value)) {
+      return false;
+    }
+    count(key.size(), value.size());
+    return true;
+  }
+
+  private boolean inserted(
+      ExternalMapQueryContext<byte[], byte[], ?> query, HeapBytes key, HeapBytes value) {
+    if (!MapFile.inserted(query, value)) {
+      return false;
+    }
+    count(key.size(), value.size());
+    return true;
+  }
+
+  /** Forgets the key. Nothing happens if it is not there. */
+  void remove(byte[] key) {
+    try (ExternalMapQueryContext<byte[], byte[], ?> query = map.queryContext(keyData.set(key))) {
+      query.updateLock().lock();
+      MapEntry<byte[], byte[]> entry = query.entry();
+      if (entry != null) {
+        discount(key.length, entry.value().size());
+        remove(entry);
+      }
+    }
+  }
+
+  private void remove(MapEntry<byte[], byte[]> entry) {
+    EntryCapacity room = EntryCapacity.of(entry, shape);
+    entry.doRemove();
+    room.zero();
+  }
+
+  /** Forgets everything; follows nothing that the file says. */
+  void clear() {
+    finder.clear();
+    entries = 0;
+    chunks = 0;
+  }
+
+  /** Looks at every entry once and forgets those that are not wanted. */
+  void retain(Predicate<MapEntry<byte[], byte[]>> wanted) {
+    entries = 0;
+    chunks = 0;
+    for (int slice = 0; slice < shape.slices(); slice++) {
+      try (MapSegmentContext<byte[], byte[], ?> context = map.segmentContext(slice)) {
+        context.forEachSegmentEntryWhile(entry -> keptOrRemoved(entry, wanted.test(entry)));
+      }
+    }
+  }
+
+  private boolean keptOrRemoved(MapEntry<byte[], byte[]> entry, boolean kept) {
+    if (kept) {
+      count(entry.key().size(), entry.value().size());
+    } else {
+      remove(entry);
+    }
+    return true;
+  }
+
+  /** Before the first entry of a slice; good until the table changes. */
+  SliceCursor cursor(int slice) {
+    return SliceCursor.of((VanillaChronicleMap<?, ?, ?>) map, slice);
+  }
+
+  /** Bytes that the entries take. */
+  long takenBytes() {
+    return chunks * shape.chunkSize();
+  }
+
+  /** The used fraction of the entry slots or of the chunks, whichever is higher. */
+  double fill() {
+    return Math.max(
+            (double) entries / shape.entriesPerSlice(), (double) chunks / shape.chunksPerSlice())
+        / shape.slices();
+  }
+
+  private void count(long keySize, long valueSize) {
+    entries++;
+    chunks += shape.chunks(keySize, valueSize);
+  }
+
+  private void discount(long keySize, long valueSize) {
+    entries--;
+    chunks -= shape.chunks(keySize, valueSize);
+  }
+}
