@@ -63,7 +63,6 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <nullaway.version>0.14.3</nullaway.version>
 
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-enforcer-plugin.version>3.6.2</maven-enforcer-plugin.version>
@@ -361,11 +360,6 @@
           </configuration>
         </plugin>
         <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>exec-maven-plugin</artifactId>
-          <version>${exec-maven-plugin.version}</version>
-        </plugin>
-        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>${spotless.version}</version>
@@ -373,7 +367,6 @@
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
-                <include>src/build/*.java</include>
               </includes>
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
