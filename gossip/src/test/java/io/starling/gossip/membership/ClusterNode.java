@@ -14,32 +14,42 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A transport with a membership on a loopback port, and what they heard. */
 final class ClusterNode implements AutoCloseable {
-  private static final ClusterId CLUSTER = new ClusterId(7, 7);
+  /** Gives each cluster its own id, so that concurrent tests cannot join each other. */
+  private static final AtomicLong NEXT_CLUSTER = new AtomicLong(1);
+
   private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
   final NodeId id;
   final NettyPeerTransport transport;
   final ScaleCubeMembership membership;
+  private final ClusterId cluster;
   private final BlockingQueue<MembershipEvent> events = new LinkedBlockingQueue<>();
   private final BlockingQueue<byte[]> news = new LinkedBlockingQueue<>();
 
   private ClusterNode(
-      IoEventLoopGroup loops, NodeId id, long incarnation, int port, List<PeerAddress> seeds)
+      IoEventLoopGroup loops,
+      ClusterId cluster,
+      NodeId id,
+      long incarnation,
+      int port,
+      List<PeerAddress> seeds)
       throws Exception {
     this.id = id;
+    this.cluster = cluster;
     PeerAddress bind = new PeerAddress("127.0.0.1", port);
     this.transport =
         NettyPeerTransport.open(
             loops,
-            new PeerIdentity(id, incarnation, CLUSTER),
+            new PeerIdentity(id, incarnation, cluster),
             PeerSettings.of(bind, "127.0.0.1", SharedSecret.of("secret")),
             new SecureRandom());
     Member self = new Member(id, incarnation, transport.address(), 6379, 7379, 9379, "a");
-    this.membership = new ScaleCubeMembership(transport, CLUSTER, self, seeds);
+    this.membership = new ScaleCubeMembership(transport, cluster, self, seeds);
     membership.addListener(
         new MembershipListener() {
           @Override
@@ -59,7 +69,9 @@ final class ClusterNode implements AutoCloseable {
   static ClusterNode open(IoEventLoopGroup loops, long id, ClusterNode... seeds) throws Exception {
     List<PeerAddress> addresses =
         List.of(seeds).stream().map(seed -> seed.transport.address()).toList();
-    return new ClusterNode(loops, new NodeId(id << 32, id), id, 0, addresses);
+    ClusterId cluster =
+        seeds.length == 0 ? new ClusterId(7, NEXT_CLUSTER.getAndIncrement()) : seeds[0].cluster;
+    return new ClusterNode(loops, cluster, new NodeId(id << 32, id), id, 0, addresses);
   }
 
   /** Another process on this node's port, once this one is gone. */
@@ -67,6 +79,7 @@ final class ClusterNode implements AutoCloseable {
       throws Exception {
     return new ClusterNode(
         loops,
+        cluster,
         successorId,
         transport.address().port(),
         transport.address().port(),

@@ -35,7 +35,9 @@ final class BootstrapTest {
   void aFoundingThatIsCutShortIsFinishedOrWasNone() throws IOException {
     byte[] whole = metadataOfAFounding();
     int finished = 0;
-    for (int length = 0; length <= whole.length; length += 24) {
+    // The file ends in 64 KiB of preallocated zeros, where all cuts are alike.
+    int denseUntil = lengthWithoutPadding(whole) + 256;
+    for (int length = 0; length <= whole.length; length += length < denseUntil ? 24 : 4096) {
       Path cut = directory.resolve("cut-" + length);
       Files.createDirectories(cut.resolve("metadata"));
       Files.write(cut.resolve("metadata/metadata"), Arrays.copyOf(whole, length));
@@ -96,6 +98,14 @@ final class BootstrapTest {
       assertEquals(SEGMENTS, facts.layout().segmentCount());
       return Files.readAllBytes(path.resolve("metadata/metadata"));
     }
+  }
+
+  private static int lengthWithoutPadding(byte[] file) {
+    int length = file.length;
+    while (length > 0 && file[length - 1] == 0) {
+      length--;
+    }
+    return length;
   }
 
   private static DataDisk open(Path path) {

@@ -26,10 +26,12 @@ import redis.clients.jedis.Jedis;
 
 /** A whole node in this process, with real ports, disk and clocks. */
 public final class RealNode implements AutoCloseable {
-  /** Below the ports that Linux gives to outgoing connections. */
-  private static final int LOWEST_PORT = 11_000;
+  private static final int PORTS = 2_500;
 
-  private static final int PORTS = 20_000;
+  /** Each test JVM has its own range, below the ports that Linux gives to outgoing connections. */
+  private static final int LOWEST_PORT =
+      11_000 + Integer.getInteger("starling.test.fork", 0) % 8 * PORTS;
+
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** Leaves the processors to the nodes between two looks. */

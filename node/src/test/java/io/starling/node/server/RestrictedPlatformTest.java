@@ -10,7 +10,6 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,14 +90,9 @@ final class RestrictedPlatformTest {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Starling.class.getName()));
     command.addAll(
         List.of("node", "--loops=1", "--segments=512", "--data=" + directory.resolve("data")));
-    List<ServerSocket> reserved = new ArrayList<>();
     for (String flag : List.of("--admin-port=", "--peer-port=", "--cluster-port=", "--port=")) {
-      reserved.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      port = reserved.getLast().getLocalPort();
+      port = RealNode.freePort();
       command.add(flag + port);
-    }
-    for (ServerSocket socket : reserved) {
-      socket.close();
     }
     node =
         new ProcessBuilder(command)
