@@ -29,6 +29,11 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
+# Added to the stock wrapper: run Maven on the JDK that ./starling uses, if there is one.
+. "$(dirname "$0")/.mvn/find-jdk.sh"
+find_jdk
+[ "$jdk_feature" -lt "$java_min" ] || export JAVA_HOME="$jdk"
+
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 

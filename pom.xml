@@ -34,6 +34,7 @@
 
     <archunit.version>1.5.0</archunit.version>
     <chronicle-map.version>2026.1</chronicle-map.version>
+    <commonmark.version>0.28.0</commonmark.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -72,12 +73,11 @@
     <protobuf-maven-plugin.version>5.1.8</protobuf-maven-plugin.version>
     <spotless.version>3.11.0</spotless.version>
 
-    <errorprone.excluded>-XepExcludedPaths:.*/target/generated-(test-)?sources/.*</errorprone.excluded>
     <!-- Matters of taste that this code answers otherwise: records of bytes, nested names, Javadoc of one @return. -->
     <errorprone.records>-Xep:ArrayRecordComponent:OFF -Xep:AvoidCommonTypeNames:OFF</errorprone.records>
     <errorprone.taste>-Xep:MissingSummary:OFF -Xep:RefactorSwitch:OFF -Xep:FutureReturnValueIgnored:OFF</errorprone.taste>
     <errorprone.checks>${errorprone.records} ${errorprone.taste}</errorprone.checks>
-    <errorprone.arguments>-Xplugin:ErrorProne ${errorprone.excluded} ${errorprone.checks}</errorprone.arguments>
+    <errorprone.arguments>-Xplugin:ErrorProne ${errorprone.checks}</errorprone.arguments>
     <nullaway.scope>-XepOpt:NullAway:AnnotatedPackages=io.starling</nullaway.scope>
     <nullaway.mode>-XepOpt:NullAway:JSpecifyMode=true</nullaway.mode>
     <nullaway.arguments>-Xep:NullAway:ERROR ${nullaway.scope} ${nullaway.mode}</nullaway.arguments>
@@ -94,6 +94,14 @@
       -Dchronicle.announcer.disable=true
       -Dchronicle.analytics.disable=true
       -Xmx1g</starling.test.jvm>
+    <!-- Test JVMs are short-lived and share the processors: the optimizing compiler costs more than it saves. -->
+    <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</starling.test.tuning>
+    <starling.test.forks>2</starling.test.forks>
+    <starling.test.junit>
+      jqwik.database = target/jqwik-database
+      jqwik.reporting.onlyfailures = true
+    </starling.test.junit>
+    <integration.tests>${maven.multiModuleProjectDirectory}/.mvn/integration-tests.txt</integration.tests>
   </properties>
 
   <dependencyManagement>
@@ -263,6 +271,11 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.commonmark</groupId>
+        <artifactId>commonmark</artifactId>
+        <version>${commonmark.version}</version>
+      </dependency>
+      <dependency>
         <groupId>redis.clients</groupId>
         <artifactId>jedis</artifactId>
         <version>${jedis.version}</version>
@@ -305,27 +318,13 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${maven-compiler-plugin.version}</version>
           <configuration>
-            <!-- Error Prone reads the compiler's internals, which only a JVM of our own can open. -->
-            <fork>true</fork>
             <compilerArgs>
               <arg>-Xlint:all,-classfile,-path,-processing,-serial,-this-escape</arg>
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <compilerArgument>${errorprone.arguments} ${nullaway.arguments}</compilerArgument>
-            <testCompilerArgument>${errorprone.arguments} -Xep:NullAway:OFF</testCompilerArgument>
             <annotationProcessorPaths>
               <path>
                 <groupId>com.google.errorprone</groupId>
@@ -339,25 +338,154 @@
               </path>
             </annotationProcessorPaths>
           </configuration>
+          <!--
+            Error Prone and NullAway take several times as long as javac, so they run after the unit tests.
+            These passes stop before code generation: they are never up to date, so no earlier build can skip them.
+            Both use testCompile, because the compile goal would replace the module's artifact with its empty output.
+          -->
+          <executions>
+            <execution>
+              <id>analyze-main</id>
+              <goals>
+                <goal>testCompile</goal>
+              </goals>
+              <phase>prepare-package</phase>
+              <configuration>
+                <compileSourceRoots>
+                  <root>${project.build.sourceDirectory}</root>
+                </compileSourceRoots>
+                <outputDirectory>${project.build.directory}/analysis/main</outputDirectory>
+                <compilerArgs combine.children="append">
+                  <arg>--should-stop=ifNoError=FLOW</arg>
+                  <arg>${errorprone.arguments} ${nullaway.arguments}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+            <execution>
+              <id>analyze-test</id>
+              <goals>
+                <goal>testCompile</goal>
+              </goals>
+              <phase>prepare-package</phase>
+              <configuration>
+                <compileSourceRoots>
+                  <root>${project.build.testSourceDirectory}</root>
+                </compileSourceRoots>
+                <outputDirectory>${project.build.directory}/analysis/test</outputDirectory>
+                <compilerArgs combine.children="append">
+                  <arg>--should-stop=ifNoError=FLOW</arg>
+                  <arg>${errorprone.arguments} -Xep:NullAway:OFF</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>${maven-shade-plugin.version}</version>
+          <executions>
+            <execution>
+              <goals>
+                <goal>shade</goal>
+              </goals>
+              <phase>package</phase>
+              <configuration>
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <transformers>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
+                    <projectName>Starling</projectName>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                    <resource>META-INF/io.netty.versions.properties</resource>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                    <resource>META-INF/LICENSE</resource>
+                    <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                    <mainClass>io.starling.node.cli.Starling</mainClass>
+                    <manifestEntries>
+                      <Implementation-Title>Starling</Implementation-Title>
+                      <Implementation-Version>${project.version}</Implementation-Version>
+                      <Multi-Release>true</Multi-Release>
+                      <!-- Chronicle Map and jnr-ffi; the tests say the same in starling.test.jvm. -->
+                      <Add-Opens>java.base/java.lang java.base/java.lang.reflect java.base/java.util java.base/sun.nio.ch</Add-Opens>
+                      <Add-Exports>java.base/jdk.internal.ref jdk.compiler/com.sun.tools.javac.file</Add-Exports>
+                      <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    </manifestEntries>
+                  </transformer>
+                </transformers>
+                <filters>
+                  <filter>
+                    <artifact>*:*</artifact>
+                    <excludes>
+                      <exclude>META-INF/*.SF</exclude>
+                      <exclude>META-INF/*.RSA</exclude>
+                      <exclude>META-INF/*.DSA</exclude>
+                      <exclude>META-INF/MANIFEST.MF</exclude>
+                      <exclude>META-INF/INDEX.LIST</exclude>
+                      <exclude>META-INF/maven/**</exclude>
+                      <exclude>META-INF/native-image/**</exclude>
+                      <exclude>META-INF/proguard/**</exclude>
+                      <exclude>META-INF/versions/*/OSGI-INF/**</exclude>
+                      <exclude>META-INF/versions/*/module-info.class</exclude>
+                      <exclude>module-info.class</exclude>
+                      <exclude>net/openhft/chronicle/hash/package-info.class</exclude>
+                      <!-- Platforms a node does not run on. -->
+                      <exclude>jni/*-AIX/**</exclude>
+                      <exclude>jni/*BSD/**</exclude>
+                      <exclude>jni/*-SunOS/**</exclude>
+                      <exclude>jni/*-Windows/**</exclude>
+                      <exclude>jnr/constants/platform/aix/**</exclude>
+                      <exclude>jnr/constants/platform/*bsd/**</exclude>
+                      <exclude>jnr/constants/platform/solaris/**</exclude>
+                      <exclude>jnr/constants/platform/windows/**</exclude>
+                      <exclude>net/jpountz/util/windows/**</exclude>
+                      <exclude>io/lettuce/core/**/coroutines/**</exclude>
+                    </excludes>
+                  </filter>
+                </filters>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
-            <argLine>${starling.test.jvm}</argLine>
+            <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
+            <forkCount>${starling.test.forks}</forkCount>
+            <excludesFile>${integration.tests}</excludesFile>
             <properties>
-              <configurationParameters>
-                jqwik.database = target/jqwik-database
-                jqwik.reporting.onlyfailures = true
-              </configurationParameters>
+              <configurationParameters>${starling.test.junit}</configurationParameters>
             </properties>
           </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-failsafe-plugin</artifactId>
+          <version>${maven-surefire-plugin.version}</version>
+          <configuration>
+            <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
+            <forkCount>${starling.test.forks}</forkCount>
+            <includesFile>${integration.tests}</includesFile>
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+            <properties>
+              <configurationParameters>${starling.test.junit}</configurationParameters>
+            </properties>
+          </configuration>
+          <executions>
+            <execution>
+              <goals>
+                <goal>integration-test</goal>
+                <goal>verify</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -382,32 +510,51 @@
             <signaturesFiles>
               <signaturesFile>${maven.multiModuleProjectDirectory}/.mvn/forbidden-in-cores.txt</signaturesFile>
             </signaturesFiles>
+            <!-- Every class is checked unless it is excluded here, so a new or moved core cannot drop out. -->
             <includes>
-              <include>io/starling/antientropy/copy/**/*.class</include>
-              <include>io/starling/antientropy/merkle/**/*.class</include>
-              <include>io/starling/antientropy/sync/**/*.class</include>
-              <include>io/starling/chaos/simulation/**/*.class</include>
-              <include>io/starling/forecast/**/*.class</include>
-              <include>io/starling/gossip/agreement/**/*.class</include>
-              <include>io/starling/gossip/assignment/**/*.class</include>
-              <include>io/starling/gossip/bootstrap/**/*.class</include>
-              <include>io/starling/gossip/status/**/*.class</include>
-              <include>io/starling/node/balance/**/*.class</include>
-              <include>io/starling/node/command/**/*.class</include>
-              <include>io/starling/node/events/**/*.class</include>
-              <include>io/starling/node/foresight/**/*.class</include>
-              <include>io/starling/node/health/**/*.class</include>
-              <include>io/starling/node/lease/**/*.class</include>
-              <include>io/starling/node/load/**/*.class</include>
-              <include>io/starling/node/migration/**/*.class</include>
-              <include>io/starling/node/progress/**/*.class</include>
-              <include>io/starling/node/recovery/**/*.class</include>
-              <include>io/starling/node/replication/**/*.class</include>
-              <include>io/starling/node/room/**/*.class</include>
-              <include>io/starling/node/routing/**/*.class</include>
-              <include>io/starling/node/shard/**/*.class</include>
-              <include>io/starling/node/sketch/**/*.class</include>
+              <include>io/starling/**/*.class</include>
             </includes>
+            <excludes>
+              <!-- Disk, network, threads and the command line. -->
+              <exclude>io/starling/storage/chronicle/**</exclude>
+              <exclude>io/starling/storage/directory/**</exclude>
+              <exclude>io/starling/storage/journal/JournalFile*</exclude>
+              <exclude>io/starling/storage/journal/MappedJournal*</exclude>
+              <exclude>io/starling/storage/mapfile/FileHead*</exclude>
+              <exclude>io/starling/storage/mapfile/MapAudit*</exclude>
+              <exclude>io/starling/storage/metadata/FileMetadataStore*</exclude>
+              <exclude>io/starling/gossip/transport/AddressBook*</exclude>
+              <exclude>io/starling/gossip/transport/InboundConnections*</exclude>
+              <exclude>io/starling/gossip/transport/LocalPeer*</exclude>
+              <exclude>io/starling/gossip/transport/NettyPeerTransport*</exclude>
+              <exclude>io/starling/node/actions/**</exclude>
+              <exclude>io/starling/node/admin/**</exclude>
+              <exclude>io/starling/node/bench/**</exclude>
+              <exclude>io/starling/node/cli/**</exclude>
+              <exclude>io/starling/node/client/**</exclude>
+              <exclude>io/starling/node/controlloop/**</exclude>
+              <exclude>io/starling/node/disk/**</exclude>
+              <exclude>io/starling/node/input/**</exclude>
+              <exclude>io/starling/node/loop/**</exclude>
+              <exclude>io/starling/node/platform/**</exclude>
+              <exclude>io/starling/node/server/**</exclude>
+              <exclude>io/starling/node/settings/**</exclude>
+              <exclude>io/starling/node/status/**</exclude>
+              <exclude>io/starling/node/table/**</exclude>
+              <exclude>io/starling/node/tls/**</exclude>
+              <exclude>io/starling/node/cluster/LostSegments*</exclude>
+              <exclude>io/starling/node/metrics/NodeMetrics*</exclude>
+              <!-- Test tools around the simulator. -->
+              <exclude>io/starling/chaos/benchmark/**</exclude>
+              <exclude>io/starling/chaos/evaluation/**</exclude>
+              <exclude>io/starling/chaos/harness/**</exclude>
+              <exclude>io/starling/chaos/report/**</exclude>
+              <exclude>io/starling/chaos/scenario/**</exclude>
+              <exclude>io/starling/chaos/simulation/plans/**</exclude>
+              <exclude>io/starling/chaos/simulation/seeds/**</exclude>
+              <exclude>io/starling/chaos/checker/OrderSearch*</exclude>
+              <exclude>io/starling/chaos/simulation/membership/Chance*</exclude>
+            </excludes>
             <!-- Maven may run on a JDK older than the one that compiles: its classes are then unknown, not wrong. -->
             <failOnMissingClasses>false</failOnMissingClasses>
             <disableClassloadingCache>true</disableClassloadingCache>
@@ -441,33 +588,19 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <!-- Builds with any JDK from 21, even where Maven itself runs on an older one. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>${maven-toolchains-plugin.version}</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>select-jdk-toolchain</goal>
-            </goals>
-            <configuration>
-              <version>[21,)</version>
-              <!-- Also name a toolchain where Maven's own JDK would do: whoever starts `java` must find that one. -->
-              <useJdk>Never</useJdk>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>de.thetaphi</groupId>
         <artifactId>forbiddenapis</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- For who wants to run it: the same jar in a third of the time. Classes that have not passed the gate are kept apart. -->
+      <!-- The build that ./starling starts: it does not download the analyzers, and has its own output directory. -->
       <id>launcher</id>
       <build>
         <directory>${project.basedir}/target/unchecked</directory>
@@ -478,10 +611,7 @@
             <configuration>
               <compilerArgs combine.self="override">
                 <arg>-proc:none</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
               </compilerArgs>
-              <compilerArgument combine.self="override"/>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
           </plugin>
@@ -527,6 +657,44 @@
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <!-- Builds with any JDK from 21, even where Maven itself runs on an older one. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-toolchains-plugin</artifactId>
+            <version>${maven-toolchains-plugin.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>select-jdk-toolchain</goal>
+                </goals>
+                <configuration>
+                  <version>[21,)</version>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- The compiler of the toolchain is a separate process, which .mvn/jvm.config does not reach. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>

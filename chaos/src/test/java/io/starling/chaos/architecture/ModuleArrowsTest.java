@@ -11,7 +11,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Who may know whom: chaos -> node -> antientropy -> storage; node -> gossip, forecast. */
 class ModuleArrowsTest {
@@ -19,9 +25,11 @@ class ModuleArrowsTest {
   private static final String ANTIENTROPY = "io.starling.antientropy..";
   private static final String GOSSIP = "io.starling.gossip..";
   private static final String FORECAST = "io.starling.forecast..";
+  private static final String CLI = "io.starling.node.cli..";
   private static final String CHAOS = "io.starling.chaos..";
+  private static final int MODULE_DEPTH = 3;
 
-  private static final JavaClasses PRODUCTION =
+  static final JavaClasses PRODUCTION =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.starling");
@@ -56,8 +64,44 @@ class ModuleArrowsTest {
   }
 
   @Test
-  void packagesAreFreeOfCycles() {
-    slices().matching("io.starling.(*).(*)..").should().beFreeOfCycles().check(PRODUCTION);
+  void theServerDoesNotDependOnTheCommandLine() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(CLI, CHAOS)
+        .should()
+        .dependOnClassesThat(resideInAPackage(CLI))
+        .check(PRODUCTION);
+  }
+
+  /** At the greatest depth every package is a slice of its own. */
+  @ParameterizedTest
+  @MethodSource("depths")
+  void packagesAreFreeOfCycles(int depth) {
+    slices().assignedFrom(new PackagePrefix(depth)).should().beFreeOfCycles().check(PRODUCTION);
+  }
+
+  static IntStream depths() {
+    return IntStream.rangeClosed(
+        MODULE_DEPTH,
+        PRODUCTION.stream().mapToInt(type -> packagePath(type).size()).max().orElseThrow());
+  }
+
+  private static List<String> packagePath(JavaClass type) {
+    return List.of(type.getPackageName().split("\\.", -1));
+  }
+
+  /** Merges packages below a depth into their ancestor. Shallower packages stay in the graph. */
+  private record PackagePrefix(int depth) implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      List<String> path = packagePath(type);
+      return SliceIdentifier.of(String.join(".", path.subList(0, Math.min(depth, path.size()))));
+    }
+
+    @Override
+    public String getDescription() {
+      return "packages at depth " + depth;
+    }
   }
 
   private static void assertKnowsOnly(String module, String... known) {
