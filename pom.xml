@@ -97,6 +97,7 @@
     <!-- Test JVMs are short-lived and share the processors: the optimizing compiler costs more than it saves. -->
     <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</starling.test.tuning>
     <starling.test.forks>2</starling.test.forks>
+    <starling.it.forks>2</starling.it.forks>
     <starling.test.junit>
       jqwik.database = target/jqwik-database
       jqwik.reporting.onlyfailures = true
@@ -471,7 +472,7 @@
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
             <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
-            <forkCount>${starling.test.forks}</forkCount>
+            <forkCount>${starling.it.forks}</forkCount>
             <includesFile>${integration.tests}</includesFile>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <properties>

@@ -14,6 +14,11 @@
   <name>Starling node</name>
   <description>What a client or an operator sees.</description>
 
+  <properties>
+    <!-- These integration tests mostly wait for leases and gossip. -->
+    <starling.it.forks>3</starling.it.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.starling</groupId>
