@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The places in a text where the figures of a comparison stand: each between two marks. */
+/** Writes result tables into a Markdown document, each between a begin and an end marker. */
 public final class Readme {
   private static final String BEGIN_CLOSED = "-->\n";
 
@@ -28,7 +28,8 @@ public final class Readme {
     int begin = text.indexOf(BEGIN_CLOSED, Math.max(0, mark));
     int end = text.indexOf(endMark);
     if (mark < 0 || begin < 0 || end < begin) {
-      throw new IOException("there are no lines: " + beginMark + " ... -->, and then: " + endMark);
+      throw new IOException(
+          "table markers not found: expected " + beginMark + " ... --> followed by " + endMark);
     }
     String before = text.substring(0, begin + BEGIN_CLOSED.length());
     return before + "\n" + figures.strip() + "\n\n" + text.substring(end);

@@ -1,14 +1,16 @@
 package io.starling.node.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.admin.LoadReport;
 import io.starling.node.admin.StatusReport;
+import io.starling.node.docs.Document;
 import io.starling.node.settings.Setting;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -95,17 +97,23 @@ class MetricsTest {
   }
 
   @Test
-  void theReadmeExplainsEveryMetric() throws Exception {
-    String readme = Files.readString(Path.of("..", "README.md"));
+  void theReferenceListsExactlyTheMetricsAndTheirTypes() throws Exception {
+    List<String> documented =
+        Document.read(Path.of("docs/metrics.md")).rows("Metric").stream()
+            .flatMap(
+                row ->
+                    Arrays.stream(row.get(0).split(", "))
+                        .map(name -> "# TYPE " + name + " " + row.get(1)))
+            .sorted()
+            .toList();
     try (RealNode node = RealNode.found(data, Map.of(Setting.REPLICAS, "1"))) {
-      List<String> unexplained =
+      List<String> exported =
           node.page("/metrics")
               .lines()
               .filter(line -> line.startsWith("# TYPE "))
-              .map(line -> line.split(" ", -1)[2])
-              .filter(family -> !readme.contains("`" + family + "`"))
+              .sorted()
               .toList();
-      assertEquals(List.of(), unexplained);
+      assertIterableEquals(exported, documented);
     }
   }
 
