@@ -1,16 +1,35 @@
 package io.starling.node.cli;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * The commands that a module adds to the binary. Found through {@link java.util.ServiceLoader}, so
- * that the node knows none of the modules above it.
+ * The commands that a module adds to the command line. Loaded by {@link java.util.ServiceLoader},
+ * so the server does not depend on the modules above it.
  */
 public interface CommandContribution {
+  /** The sections of {@code starling --help}, in order. */
+  enum Group {
+    RUN("Run"),
+    OPERATE("Operate"),
+    FORECAST("Forecast"),
+    TEST("Test");
+
+    final String heading;
+
+    Group(String heading) {
+      this.heading = heading;
+    }
+  }
+
   /**
-   * New command objects: each is annotated with {@link picocli.CommandLine.Command}, has a name of
-   * its own, and is a {@link Runnable} or a {@code Callable<Integer>} that returns the exit code.
-   * They are made at each start, whatever command was asked for: their constructors do nothing.
+   * New picocli command objects of one group, in the order that help lists them. All commands are
+   * constructed at every start, so their constructors must do no work.
    */
-  List<Object> commands();
+  List<Object> commands(Group group);
+
+  /** New command objects of all groups. */
+  default List<Object> commands() {
+    return Arrays.stream(Group.values()).flatMap(group -> commands(group).stream()).toList();
+  }
 }

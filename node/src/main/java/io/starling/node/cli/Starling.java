@@ -1,24 +1,35 @@
 package io.starling.node.cli;
 
 import io.starling.gossip.transport.DnsCache;
+import io.starling.node.cli.CommandContribution.Group;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The binary's entry: reads the command line and runs the command that it names. */
 @Command(
     name = "starling",
-    description =
-        "A replicated key-value store of symmetric nodes that any Redis client can talk to.",
+    description = "A replicated peer-to-peer key-value store for Redis clients.",
     mixinStandardHelpOptions = true,
     versionProvider = ProgramVersion.class,
     synopsisSubcommandLabel = "COMMAND",
-    commandListHeading = "%nCommands:%n",
-    footer = "%nEach command explains itself: starling COMMAND --help")
+    commandListHeading = "",
+    usageHelpWidth = 100,
+    footer = {
+      "%nStart a local cluster: starling dev",
+      "Help for a command:    starling COMMAND --help"
+    })
 public final class Starling implements Runnable {
   private static final String LEAK_DETECTION = "io.netty.leakDetection.level";
 
@@ -48,16 +59,60 @@ public final class Starling implements Runnable {
   /** The parser with every command that is on the class path. */
   static CommandLine commandLine() {
     CommandLine commandLine = new CommandLine(new Starling());
-    for (CommandContribution contribution : ServiceLoader.load(CommandContribution.class)) {
-      for (Object command : contribution.commands()) {
-        commandLine.addSubcommand(new CommandLine(command));
+    List<CommandContribution> contributions = contributions();
+    Map<String, Group> groups = new HashMap<>();
+    for (Group group : Group.values()) {
+      for (CommandContribution contribution : contributions) {
+        for (Object command : contribution.commands(group)) {
+          CommandLine subcommand = new CommandLine(command);
+          commandLine.addSubcommand(subcommand);
+          groups.put(subcommand.getCommandName(), group);
+        }
       }
     }
+    commandLine
+        .getHelpSectionMap()
+        .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, groups));
     PlainFailures failures = new PlainFailures();
     return commandLine
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(failures)
         .setExecutionExceptionHandler(failures);
+  }
+
+  /** The server's own commands come first, whatever the order of the class path. */
+  private static List<CommandContribution> contributions() {
+    String server = Starling.class.getPackageName();
+    return ServiceLoader.load(CommandContribution.class).stream()
+        .sorted(Comparator.comparing(provider -> !provider.type().getName().startsWith(server)))
+        .map(ServiceLoader.Provider::get)
+        .toList();
+  }
+
+  /** Lists the visible commands by group, without their aliases. */
+  private static String commandList(Help help, Map<String, Group> groups) {
+    int nameWidth = groups.keySet().stream().mapToInt(String::length).max().orElse(0) + 4;
+    int summaryWidth = help.commandSpec().usageMessage().width() - nameWidth;
+    StringBuilder text = new StringBuilder();
+    for (Group group : Group.values()) {
+      Help.TextTable table =
+          Help.TextTable.forColumns(
+              help.colorScheme(),
+              new Column(nameWidth, 2, Column.Overflow.SPAN),
+              new Column(summaryWidth, 0, Column.Overflow.WRAP));
+      for (Help subcommand : help.subcommands().values()) {
+        CommandSpec command = subcommand.commandSpec();
+        if (groups.get(command.name()) == group) {
+          table.addRowValues(command.name(), summary(command.usageMessage()));
+        }
+      }
+      text.append("%n%s:%n%s".formatted(group.heading, table));
+    }
+    return text.toString();
+  }
+
+  private static String summary(UsageMessageSpec usage) {
+    return String.join(" ", usage.header().length > 0 ? usage.header() : usage.description());
   }
 
   @Override

@@ -5,10 +5,12 @@ import io.starling.node.platform.Scheduling;
 import io.starling.node.settings.NodeSettings;
 import java.util.Optional;
 
-/** Starts a {@link Node}; found by the command line as a service. */
-public final class NodeProcessLauncher implements NodeLauncher {
-  @Override
-  public RunningNode start(NodeSettings settings) throws StartRefusedException {
+/** Checks and tunes this process, and starts a {@link Node} in it. */
+public final class NodeProcessLauncher {
+  private NodeProcessLauncher() {}
+
+  /** Returns once the ports are open, which is before the node is ready. */
+  public static RunningNode start(NodeSettings settings) throws StartRefusedException {
     Prerequisites.check();
     Prerequisites.chooseNativeDirectory(settings.data().directory());
     Optional<Scheduling> scheduling = Scheduling.ofThisProcess();

@@ -45,7 +45,7 @@ import picocli.CommandLine.Spec;
       "%nProgress goes to standard error, the tables to standard output.",
       "Exit codes: 0 measured, 1 failed, 2 wrong command line."
     })
-final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
       "    starling grow --client lettuce --mode port1 --entries 50000 --large 5 --steady 10",
       "%nExit codes: 0 it held, 1 it did not, 2 wrong command line."
     })
-final class GrowCommand implements Callable<Integer> {
+public final class GrowCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private GrowOptions options = new GrowOptions();
   @Mixin private ClusterOptions cluster = new ClusterOptions();

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
       "    starling backtest-anomalies servers --row-seconds 300",
       "%nExit codes: 0 done, 1 the folder cannot be read, 2 wrong command line."
     })
-final class BacktestAnomaliesCommand implements Callable<Integer> {
+public final class BacktestAnomaliesCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "FOLDER", description = "The series and their labels.")

@@ -2,7 +2,8 @@ package io.starling.chaos.evaluation.anomalies;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.chaos.evaluation.anomalies.LabelledSeries.Window;
-import io.starling.chaos.evaluation.anomalies.RecordedSeries.Sample;
+import io.starling.node.cli.anomalies.RecordedSeries;
+import io.starling.node.cli.anomalies.RecordedSeries.Sample;
 import io.starling.node.input.TextFile;
 import io.starling.node.table.SeriesReader;
 import io.starling.node.table.Table;

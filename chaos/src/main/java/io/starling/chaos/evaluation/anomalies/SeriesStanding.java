@@ -1,5 +1,6 @@
 package io.starling.chaos.evaluation.anomalies;
 
+import io.starling.node.cli.anomalies.Halves;
 import io.starling.node.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.starling.chaos.evaluation.anomalies;
 
+import io.starling.node.cli.anomalies.RecordedSeries;
 import io.starling.node.input.InputException;
 import io.starling.node.table.NumberColumn;
 import io.starling.node.table.Row;

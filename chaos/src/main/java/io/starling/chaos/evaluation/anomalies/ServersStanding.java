@@ -3,6 +3,7 @@ package io.starling.chaos.evaluation.anomalies;
 import io.starling.chaos.evaluation.anomalies.PcaResidual.Kind;
 import io.starling.forecast.anomaly.VectorDetector;
 import io.starling.forecast.anomaly.VectorDetector.Sense;
+import io.starling.node.cli.anomalies.Halves;
 import io.starling.node.text.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;

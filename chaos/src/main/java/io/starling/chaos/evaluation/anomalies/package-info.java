@@ -1,14 +1,12 @@
 /**
- * How good the detectors of anomalies are, on recorded series that people have labelled: {@code
- * starling detect} and {@code starling backtest-anomalies}.
+ * The {@code backtest-anomalies} command, which scores anomaly detectors on labelled series.
  *
- * <p>Words. A <i>window</i> is a stretch of a series that people have called anomalous. A
- * <i>contestant</i> is a detector, ours or another, that is shown the samples one by one and never
- * a label. The <i>tuning half</i> of a folder is every other file by name, the first among them:
- * only on these were the constants of our detectors chosen, and the threshold that all are held to.
+ * <p>A <i>window</i> is a time range labelled as anomalous. A <i>contestant</i> is a detector that
+ * sees the samples in order and never a label. The <i>tuning half</i> of a directory is every other
+ * file by name, starting with the first; detector constants and thresholds are chosen on it alone.
  * The other files are the <i>held-out half</i>.
  *
- * <p>Thread rule: one thread.
+ * <p>Single-threaded.
  */
 @NullMarked
 package io.starling.chaos.evaluation.anomalies;

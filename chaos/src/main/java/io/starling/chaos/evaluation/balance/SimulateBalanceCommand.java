@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 the goals of the scenario were reached, 1 some were missed, 2 wrong command"
           + " line."
     })
-final class SimulateBalanceCommand implements Callable<Integer> {
+public final class SimulateBalanceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(

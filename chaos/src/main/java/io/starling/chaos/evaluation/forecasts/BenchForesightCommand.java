@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
           + " served. The share is one of a single core, and what a small network learns in it is part"
           + " of that: up to 2 %%. BY NETWORK: forecasts in which it counts."
     })
-final class BenchForesightCommand implements Callable<Integer> {
+public final class BenchForesightCommand implements Callable<Integer> {
   private static final ForecasterSettings BLIND =
       new ForecasterSettings(Duration.ZERO, Duration.ofMinutes(15));
   private static final ForecasterSettings USUAL =

@@ -1,10 +1,4 @@
-/**
- * The commands that foresee a recorded load and say how good that is.
- *
- * <p>Words: a <i>load</i> is one series with a name; a file may hold many.
- *
- * <p>One thread.
- */
+/** Measures the CPU time and heap that forecasting costs a node. Single-threaded. */
 @NullMarked
 package io.starling.chaos.evaluation.forecasts;
 

@@ -1,7 +1,5 @@
 package io.starling.chaos.evaluation.lapse;
 
-import io.starling.chaos.evaluation.forecasts.Load;
-import io.starling.chaos.evaluation.forecasts.LoadOptions;
 import io.starling.chaos.evaluation.lapse.DayReport.PolicyDay;
 import io.starling.chaos.evaluation.policies.Curve;
 import io.starling.chaos.harness.arena.ClusterOptions;
@@ -9,6 +7,8 @@ import io.starling.chaos.harness.arena.ReportOption;
 import io.starling.chaos.harness.process.IsolatedNetwork;
 import io.starling.node.chart.SvgChart;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.series.Load;
+import io.starling.node.cli.series.LoadOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 predictive had no more violation-seconds than reactive, 1 it had, 2 wrong"
           + " command line."
     })
-final class TimeLapseCommand implements Callable<Integer> {
+public final class TimeLapseCommand implements Callable<Integer> {
   private static final int DAY_HOURS = 24;
 
   /** What other commands have another default for. */

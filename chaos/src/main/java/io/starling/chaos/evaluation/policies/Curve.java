@@ -1,6 +1,6 @@
 package io.starling.chaos.evaluation.policies;
 
-import io.starling.chaos.evaluation.forecasts.Load;
+import io.starling.node.cli.series.Load;
 
 /** A recorded load as a line through the middles of its steps; gaps are bridged. */
 public final class Curve {

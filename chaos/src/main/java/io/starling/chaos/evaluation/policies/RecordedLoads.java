@@ -1,6 +1,6 @@
 package io.starling.chaos.evaluation.policies;
 
-import io.starling.chaos.evaluation.forecasts.Load;
+import io.starling.node.cli.series.Load;
 import java.util.List;
 
 /** Each segment has the load that was recorded of its keys. */

@@ -1,12 +1,12 @@
 package io.starling.chaos.evaluation.policies;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.starling.chaos.evaluation.forecasts.Load;
-import io.starling.chaos.evaluation.forecasts.LoadOptions;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.node.chart.SvgChart;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.series.Load;
+import io.starling.node.cli.series.LoadOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 the goals were reached, 1 some were missed or the load could not be read, 2"
           + " wrong command line."
     })
-final class SimulatePolicyCommand implements Callable<Integer> {
+public final class SimulatePolicyCommand implements Callable<Integer> {
   /** Of a node without clients, as measured: 80,000 entries of 200 bytes. */
   private static final double SHIPPED_BYTES_PER_SECOND = 16e6;
 

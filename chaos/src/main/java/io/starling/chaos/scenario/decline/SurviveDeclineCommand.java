@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
       "    starling survive-decline --rate 1000 --calm 3600",
       "%nExit codes: 0 it held, 1 it did not, 2 wrong command line."
     })
-final class SurviveDeclineCommand implements Callable<Integer> {
+public final class SurviveDeclineCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(

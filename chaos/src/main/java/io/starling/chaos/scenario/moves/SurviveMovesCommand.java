@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
       "    starling survive-moves --phases sealed,switching --blows source,target --rounds 5",
       "%nExit codes: 0 it held, 1 it did not, 2 wrong command line."
     })
-final class SurviveMovesCommand implements Callable<Integer> {
+public final class SurviveMovesCommand implements Callable<Integer> {
   /** How long former holders keep their copies here: a run shall see the end of it. */
   static final String PROBATION = "8s";
 

@@ -43,7 +43,7 @@ import picocli.CommandLine.TypeConversionException;
       "    starling overload --resize --with-secret set:8mb:4x10:tag",
       "%nExit codes: 0 all loads passed, 1 one failed, 2 wrong command line."
     })
-final class OverloadCommand implements Callable<Integer> {
+public final class OverloadCommand implements Callable<Integer> {
   private static final int NODES = 3;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(15);

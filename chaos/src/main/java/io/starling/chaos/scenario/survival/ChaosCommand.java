@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 it held, 1 it did not, or what was asked for cannot be had here, 2 wrong"
           + " command line."
     })
-final class ChaosCommand implements Callable<Integer> {
+public final class ChaosCommand implements Callable<Integer> {
   /** All cells are of one setting, or nobody could compare them. */
   private static final List<String> BESIDE_MATRIX =
       List.of("--seed", "--duration", "--jar", "--directory", "--json");

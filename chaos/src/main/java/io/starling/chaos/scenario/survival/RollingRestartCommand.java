@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
           + " nodes, Jedis tests a connection before it uses it, Lettuce is as it comes.",
       "Ends with 0 only if nothing was lost or wrong and no client saw an error."
     })
-final class RollingRestartCommand implements Callable<Integer> {
+public final class RollingRestartCommand implements Callable<Integer> {
   private static final Duration TIME_MAX = Duration.ofMinutes(30);
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "    starling soak all/kill all/partition --faults 20",
       "%nExit codes: 0 it held, 1 it did not, or nothing can be had here, 2 wrong command line."
     })
-final class SoakCommand implements Callable<Integer> {
+public final class SoakCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private WantedScenarios scenarios = new WantedScenarios();
 

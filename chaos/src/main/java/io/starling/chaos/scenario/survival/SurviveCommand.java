@@ -29,7 +29,7 @@ import picocli.CommandLine.TypeConversionException;
           + " and without a report in files.",
       "Ends with 0 only if everything held."
     })
-final class SurviveCommand implements Callable<Integer> {
+public final class SurviveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ClusterOptions cluster = new ClusterOptions();
   @Mixin private ServerOption server = new ServerOption();

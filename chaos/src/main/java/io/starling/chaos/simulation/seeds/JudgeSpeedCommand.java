@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
           + " `chaos` and `simulate-faults` are: once as it is, and once with one wrong answer."
     },
     footer = "%nExit codes: 0 both verdicts were right, 1 one was wrong, 2 wrong command line.")
-final class JudgeSpeedCommand implements Callable<Integer> {
+public final class JudgeSpeedCommand implements Callable<Integer> {
   /** Keys that are written together, and for how long they are used, as {@code chaos} does it. */
   private static final int KEYS = 2;
 

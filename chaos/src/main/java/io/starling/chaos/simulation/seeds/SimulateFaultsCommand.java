@@ -54,7 +54,7 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 all held, 1 something was violated, or a planted bug was not found, 2 wrong"
           + " command line."
     })
-final class SimulateFaultsCommand implements Callable<Integer> {
+public final class SimulateFaultsCommand implements Callable<Integer> {
   private static final int ENTERED_TOGETHER = 1_000;
 
   /** Where the source is: the table is part of it. */

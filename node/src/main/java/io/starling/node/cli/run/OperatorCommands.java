@@ -1,6 +1,8 @@
 package io.starling.node.cli.run;
 
 import io.starling.node.cli.CommandContribution;
+import io.starling.node.cli.anomalies.BacktestFailuresCommand;
+import io.starling.node.cli.anomalies.DetectCommand;
 import io.starling.node.cli.forecast.EventCommand;
 import io.starling.node.cli.forecast.HistoryCommand;
 import io.starling.node.cli.operate.AcceptLossCommand;
@@ -16,38 +18,45 @@ import io.starling.node.cli.operate.RecoverCommand;
 import io.starling.node.cli.operate.ResumeMovesCommand;
 import io.starling.node.cli.operate.StatusCommand;
 import io.starling.node.cli.operate.VerifyCommand;
-import io.starling.node.server.NodeLauncher;
+import io.starling.node.cli.series.BacktestCommand;
+import io.starling.node.cli.series.ForecastCommand;
+import io.starling.node.server.NodeProcessLauncher;
 import java.util.List;
-import java.util.ServiceLoader;
 
-/** The commands of an operator: run a node or several, look at a cluster, put load on it. */
+/** The commands of the server jar. */
 public final class OperatorCommands implements CommandContribution {
   @Override
-  public List<Object> commands() {
-    NodeLauncher launcher =
-        ServiceLoader.load(NodeLauncher.class)
-            .findFirst()
-            .orElseThrow(() -> new IllegalStateException("this build has no node in it"));
-    return List.of(
-        new NodeCommand(launcher),
-        new DevCommand(),
-        new StatusCommand(),
-        new BenchCommand(),
-        new BenchSyncCommand(),
-        new MoveCommand(),
-        new DrainCommand(),
-        new ForgetCommand(),
-        new PlanCommand(),
-        new ExplainCommand(),
-        new DecisionsCommand(),
-        new HistoryCommand(),
-        new HotKeysCommand(),
-        new EventCommand(),
-        new PauseMovesCommand(),
-        new ResumeMovesCommand(),
-        new VerifyCommand(),
-        new AcceptLossCommand(),
-        new RecoverCommand(),
-        new RehearseCommand(launcher));
+  public List<Object> commands(Group group) {
+    return switch (group) {
+      case RUN ->
+          List.of(
+              new DevCommand(),
+              new NodeCommand(NodeProcessLauncher::start),
+              new RehearseCommand(NodeProcessLauncher::start));
+      case OPERATE ->
+          List.of(
+              new StatusCommand(),
+              new HotKeysCommand(),
+              new PlanCommand(),
+              new ExplainCommand(),
+              new DecisionsCommand(),
+              new MoveCommand(),
+              new PauseMovesCommand(),
+              new ResumeMovesCommand(),
+              new DrainCommand(),
+              new ForgetCommand(),
+              new VerifyCommand(),
+              new AcceptLossCommand(),
+              new RecoverCommand());
+      case FORECAST ->
+          List.of(
+              new ForecastCommand(),
+              new HistoryCommand(),
+              new EventCommand(),
+              new DetectCommand(),
+              new BacktestCommand(),
+              new BacktestFailuresCommand());
+      case TEST -> List.of(new BenchCommand(), new BenchSyncCommand());
+    };
   }
 }

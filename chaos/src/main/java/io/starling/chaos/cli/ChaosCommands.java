@@ -1,0 +1,50 @@
+package io.starling.chaos.cli;
+
+import io.starling.chaos.benchmark.comparison.CompareCommand;
+import io.starling.chaos.benchmark.resizing.GrowCommand;
+import io.starling.chaos.evaluation.anomalies.BacktestAnomaliesCommand;
+import io.starling.chaos.evaluation.balance.SimulateBalanceCommand;
+import io.starling.chaos.evaluation.forecasts.BenchForesightCommand;
+import io.starling.chaos.evaluation.lapse.TimeLapseCommand;
+import io.starling.chaos.evaluation.policies.SimulatePolicyCommand;
+import io.starling.chaos.scenario.decline.SurviveDeclineCommand;
+import io.starling.chaos.scenario.moves.SurviveMovesCommand;
+import io.starling.chaos.scenario.overload.OverloadCommand;
+import io.starling.chaos.scenario.survival.ChaosCommand;
+import io.starling.chaos.scenario.survival.RollingRestartCommand;
+import io.starling.chaos.scenario.survival.SoakCommand;
+import io.starling.chaos.scenario.survival.SurviveCommand;
+import io.starling.chaos.simulation.seeds.JudgeSpeedCommand;
+import io.starling.chaos.simulation.seeds.SimulateFaultsCommand;
+import io.starling.node.cli.CommandContribution;
+import java.util.List;
+
+/** The fault tests, simulations and benchmarks that the full jar adds to the server. */
+public final class ChaosCommands implements CommandContribution {
+  @Override
+  public List<Object> commands(Group group) {
+    return switch (group) {
+      case RUN, OPERATE -> List.of();
+      case FORECAST ->
+          List.of(
+              new BacktestAnomaliesCommand(),
+              new SimulateBalanceCommand(),
+              new SimulatePolicyCommand(),
+              new TimeLapseCommand());
+      case TEST ->
+          List.of(
+              new BenchForesightCommand(),
+              new CompareCommand(),
+              new GrowCommand(),
+              new OverloadCommand(),
+              new ChaosCommand(),
+              new SoakCommand(),
+              new SurviveCommand(),
+              new SurviveMovesCommand(),
+              new SurviveDeclineCommand(),
+              new RollingRestartCommand(),
+              new SimulateFaultsCommand(),
+              new JudgeSpeedCommand());
+    };
+  }
+}

@@ -1,0 +1,229 @@
+package io.starling.node.cli.series;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.forecast.Forecast;
+import io.starling.forecast.ForecastSettings;
+import io.starling.forecast.Forecaster;
+import io.starling.forecast.Models;
+import io.starling.forecast.calendar.KnownEvent;
+import io.starling.forecast.history.Resolution;
+import io.starling.forecast.interval.ErrorPool;
+import io.starling.forecast.model.Model;
+import io.starling.node.admin.HistoryReport;
+import io.starling.node.admin.HistoryReport.Event;
+import io.starling.node.chart.SvgChart;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.forecast.HistoryOptions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code starling forecast}. */
+@Command(
+    name = "forecast",
+    header = "Foresee a recorded load, or that of a segment.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    usageHelpWidth = 100,
+    description = {
+      "%nLearns from a history of load what comes next, as a node does with the load of its segments:"
+          + " the mean to expect at each step, and an interval that holds the load with the"
+          + " probability asked for. Rhythms such as day and week are found by themselves.",
+      "%nThe file is CSV, also as .gz: a sample in each row, as a rule with its time; or, if its header"
+          + " is V1,V2,..., a series in each row with its name in front."
+          + " Prometheus and CloudWatch JSON work too: see docs/input-files.md.",
+      "%nWith --segment it is what a running cluster remembers of a segment: by hours, or with --every"
+          + " 1m or 1s by minutes or seconds, and with the events that were announced for it."
+          + " The node that leads it also trains a network of its own;"
+          + " the last line says how much that counts in what the node itself foresees."
+    },
+    footer = {
+      "%nExamples:",
+      "    starling forecast requests.csv --horizon 24",
+      "    starling forecast requests.csv --every 1h --horizon 48 --plot next.svg",
+      "    starling forecast series.csv.gz --horizon 48 --csv > forecasts.csv",
+      "    starling forecast --segment 17 --every 1m --horizon 60",
+      "%nWith --csv a file of several series gives three rows for each: NAME:mean, NAME:lo, NAME:hi.",
+      "Exit codes: 0 foreseen, 1 the load could not be read, 2 wrong command line."
+    })
+public final class ForecastCommand implements Callable<Integer> {
+  private static final int STEPS_MAX = 10_000;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(arity = "0..1", paramLabel = "FILE", description = "The history.")
+  private @Nullable Path file;
+
+  @Mixin private HistoryOptions live = new HistoryOptions();
+
+  @Option(
+      names = "--horizon",
+      paramLabel = "STEPS",
+      defaultValue = "24",
+      description = "How many steps ahead. Default: ${DEFAULT-VALUE}.")
+  private int horizon;
+
+  @Option(
+      names = "--level",
+      paramLabel = "SHARE",
+      defaultValue = "0.95",
+      description = "Probability of the interval. Default: ${DEFAULT-VALUE}.")
+  private double level;
+
+  @Option(
+      names = "--period",
+      paramLabel = "STEPS",
+      split = ",",
+      description = "Lengths of the rhythms, the shortest first: 24,168. Default: found.")
+  private List<Integer> periods = List.of();
+
+  @Option(
+      names = "--model",
+      paramLabel = "NAME",
+      description = "One model alone instead of the blend: see `starling backtest`.")
+  private @Nullable String model;
+
+  @Mixin private LoadOptions options = new LoadOptions();
+
+  @ArgGroup private Form form = new Form();
+
+  @Option(
+      names = "--plot",
+      paramLabel = "FILE",
+      description = "Write a plot of the first series to this SVG file too.")
+  private @Nullable Path plot;
+
+  /** What the primary of a live segment says of its own network. */
+  private String network = "";
+
+  /** What was announced for a live segment. */
+  private List<KnownEvent> events = List.of();
+
+  @Option(
+      names = "--cost",
+      description = "Also measure the processor time it takes; that goes to standard error.")
+  private boolean cost;
+
+  /** One of these at most. */
+  static final class Form {
+    @Option(names = "--json", description = "Print JSON, for a script.")
+    private boolean json;
+
+    @Option(names = "--csv", description = "Print CSV.")
+    private boolean csv;
+  }
+
+  @Override
+  public Integer call() throws IOException, CommandFailedException {
+    ForecastSettings settings = settings();
+    List<Load> loads = loads();
+    ErrorPool pool = new ErrorPool();
+    List<SeriesForecast> all = new ArrayList<>();
+    for (Load load : loads) {
+      Forecaster forecaster = new Forecaster(load.until(load.samples().length), settings, pool);
+      forecaster.expect(events);
+      forecaster.refit();
+      Forecast forecast = forecaster.forecast(horizon, level);
+      all.add(new SeriesForecast(load, forecast));
+    }
+    if (plot != null) {
+      Files.writeString(plot, SvgChart.of(all.getFirst().picture()));
+    }
+    if (cost) {
+      printCost(Cost.of(loads, settings, level));
+    }
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(
+        form.json
+            ? JSON.std.asString(all.stream().map(SeriesForecast::report).toList()) + "\n"
+            : form.csv || all.size() > 1
+                ? SeriesForecast.csv(all)
+                : all.getFirst().table() + network);
+    out.flush();
+    return 0;
+  }
+
+  private List<Load> loads() throws IOException, CommandFailedException {
+    Path recorded = file;
+    if ((recorded == null) != live.isSegment()) {
+      throw wrong("name either a FILE or, with --segment, a segment of a running cluster");
+    }
+    if (recorded != null) {
+      return options.read(recorded);
+    }
+    Resolution step;
+    try {
+      step = LiveLoad.resolution(options.every);
+    } catch (IllegalArgumentException e) {
+      throw wrong("--every: " + e.getMessage());
+    }
+    HistoryReport told = live.ask(step);
+    network = told.network().isEmpty() ? "" : LiveLoad.network(told);
+    events = told.events().stream().map(Event::known).toList();
+    Load load = LiveLoad.of(told);
+    if (load.samples().length == 0) {
+      throw new CommandFailedException(
+          "nothing is remembered of this segment yet: ask again later");
+    }
+    return List.of(load);
+  }
+
+  private void printCost(Cost measured) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.printf(
+        Locale.ROOT,
+        "processor time: %.2f ms to learn and foresee a series, %.2f us to take a sample%n",
+        measured.forecastMillis(),
+        measured.sampleMicros());
+    err.flush();
+  }
+
+  private ForecastSettings settings() {
+    if (horizon < 1 || horizon > STEPS_MAX) {
+      throw wrong("--horizon: %d is out of range: give 1 to %d".formatted(horizon, STEPS_MAX));
+    }
+    if (!(level > 0 && level < 1)) {
+      throw wrong("--level: " + level + " is no probability: give one above 0 and below 1");
+    }
+    try {
+      ForecastSettings settings = ForecastSettings.upTo(horizon).withSeasons(periods);
+      return model == null ? settings : settings.with(named(model));
+    } catch (IllegalArgumentException e) {
+      throw wrong("--period: " + e.getMessage());
+    }
+  }
+
+  private Model named(String name) {
+    return Models.all().stream()
+        .filter(each -> each.name().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                wrong(
+                    "--model: there is no '%s'. There are: %s"
+                        .formatted(
+                            name,
+                            Models.all().stream()
+                                .map(Model::name)
+                                .collect(Collectors.joining(", ")))));
+  }
+
+  private ParameterException wrong(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+}

@@ -1,0 +1,84 @@
+package io.starling.node.cli.series;
+
+import io.starling.forecast.series.LoadSeries;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.TableOptions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** How a file of load is to be read: the same for all commands that read one. */
+public final class LoadOptions {
+  @Option(
+      names = "--column",
+      paramLabel = "NAME",
+      description = "Name or number of the column with the load. Default: the first with values.")
+  @Nullable String column;
+
+  @Option(
+      names = "--key",
+      paramLabel = "NAME",
+      description = "A column with keys: their loads are summed by segment, one series for each.")
+  @Nullable String key;
+
+  @Option(
+      names = "--segments",
+      paramLabel = "N",
+      defaultValue = "16",
+      description = "Segments that keys are summed by. Default: ${DEFAULT-VALUE}.")
+  int segments = 16;
+
+  @Option(
+      names = "--step",
+      paramLabel = "SPAN",
+      defaultValue = "1h",
+      converter = Span.class,
+      description =
+          "Between two samples, where the file has no times: 30s, 5m, 1h. Default:"
+              + " ${DEFAULT-VALUE}.")
+  Duration step = Duration.ofHours(1);
+
+  @Option(
+      names = "--every",
+      paramLabel = "SPAN",
+      converter = Span.class,
+      description = "Average the samples of so long. Default: as they are.")
+  @Nullable Duration every;
+
+  @Option(names = "--zero-is-gap", description = "No load at all means that nothing was measured.")
+  boolean zeroIsGap;
+
+  @Mixin TableOptions format = new TableOptions();
+
+  /** How many segments there are. */
+  public int segments() {
+    return segments;
+  }
+
+  /** Whether each segment has a load of its own, the sum of its keys. */
+  public boolean isKeyed() {
+    return key != null;
+  }
+
+  /** The loads of a file, in its order. */
+  public List<Load> read(Path file) throws IOException, CommandFailedException {
+    List<Load> loads;
+    try {
+      loads = new LoadFile(file, this).read();
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(file + ": " + e.getMessage());
+    }
+    if (zeroIsGap) {
+      for (Load load : loads) {
+        Arrays.setAll(
+            load.samples(), i -> load.samples()[i] == 0 ? LoadSeries.GAP : load.samples()[i]);
+      }
+    }
+    return loads;
+  }
+}
