@@ -49,8 +49,8 @@ public final class AcceptLoss implements AdminAction {
     boolean totalLoss = !parameters.containsKey("node") && all == segment.equals("all");
     if ((!totalLoss && named.length() < PREFIX_LENGTH_MIN) || !segment.matches("all|\\d{1,5}")) {
       return new Refused(
-          "say which: {\"node\": ID, \"segment\": NUMBER or \"all\"};"
-              + " for lost segments {\"segment\": NUMBER} or {\"all\": \"true\"}");
+          "expected {\"node\": ID, \"segment\": NUMBER or \"all\"}, or for lost segments"
+              + " {\"segment\": NUMBER} or {\"all\": \"true\"}");
     }
     if (!segment.equals("all") && Integer.parseInt(segment) >= configurations.segmentCount()) {
       return new Refused(
@@ -69,14 +69,14 @@ public final class AcceptLoss implements AdminAction {
             .filter(id -> id.toHex().startsWith(named))
             .toList();
     if (found.size() != 1) {
-      return new Refused(found.size() + " members of segments are called " + named);
+      return new Refused(found.size() + " segment members match " + named);
     }
     if (present.get().contains(found.get(0))) {
       return new Refused(
           "node "
               + named
-              + " is here: stop it first, or let it serve. For segments that lost all their copies,"
-              + " give --segment or --all instead");
+              + " is still running: stop it first, or keep it in service. For segments that lost"
+              + " all their copies, give --segment or --all instead");
     }
     return accept(found.get(0), segment, only);
   }
@@ -104,11 +104,12 @@ public final class AcceptLoss implements AdminAction {
     }
     long closed = closed(node, only);
     String warning =
-        "; %d of them stay closed, for most of their members are not here: bring one back and say this"
+        ("; %d of them stay closed because a majority of their members is down: restart one"
+                    + " and run this")
                 .formatted(closed)
             + " again, or see `starling recover --help`";
     return new Done(
-        "the loss of node %s is accepted, segments: %s%s"
+        "accepted the loss of node %s, segments: %s%s"
             .formatted(node.toHex(), segment, closed == 0 ? "" : warning));
   }
 

@@ -36,9 +36,9 @@ final class ExplainText {
       View<NodeId> view, BalanceOn balanceOn, int segment, List<Explanation<NodeId>> candidates) {
     ExplainText text = new ExplainText(view, balanceOn);
     return text.segment(segment)
-        + "\nInputs: utilisation as this node weighs it, what it has set in motion included\n"
+        + "\nInputs: utilisation as this node sees it, including the moves it has started\n"
         + text.nodes()
-        + "\nCandidates: gain, costs and bar are shares of what a node of mean use can lose\n"
+        + "\nCandidates: gain and cost are relative to the load penalty of an average node\n"
         + text.candidates(candidates);
   }
 
@@ -52,14 +52,15 @@ final class ExplainText {
 
   private String segment(SegmentView<NodeId> segment) {
     PastMoves past = segment.pastMoves();
-    String often = past.times() > 1 ? ", " + past.times() + " times of late" : "";
+    String often = past.times() > 1 ? ", " + past.times() + " times recently" : "";
     String moved =
         past.times() == 0
             ? "not moved yet"
             : "moved " + (view.nowMillis() - past.lastMillis()) / 1000 + " s ago" + often;
     String refused =
-        segment.refusedBy().isEmpty() ? "" : ", lately declined by " + names(segment.refusedBy());
-    return "%s, %s%s%nbears here: %s%nurgency %s, for trouble or a few hot keys; its hottest: %s%%%n"
+        segment.refusedBy().isEmpty() ? "" : ", recently declined by " + names(segment.refusedBy());
+    return ("%s, %s%s%nload on this node: %s%nurgency %s (from poor health or hot keys);"
+            + " hottest key: %s%% of requests%n")
         .formatted(
             Quantity.bytes((long) segment.bytes()),
             moved,
@@ -123,12 +124,12 @@ final class ExplainText {
 
   private String state(NodeView<NodeId> node) {
     if (node.id().equals(view.self())) {
-      return "decides";
+      return "this node";
     }
     if (!node.accepts()) {
-      return "leaves";
+      return "leaving";
     }
-    return node.distrusted() ? "not trusted" : "";
+    return node.distrusted() ? "untrusted" : "";
   }
 
   private String candidates(List<Explanation<NodeId>> candidates) {
@@ -136,7 +137,8 @@ final class ExplainText {
       return "none\n";
     }
     TextTable table =
-        new TextTable("<WHAT", "<TO", ">SOURCE%", ">TARGET%", ">GAIN", ">COST", ">BAR", "<VERDICT");
+        new TextTable(
+            "<MOVE", "<TO", ">SOURCE%", ">TARGET%", ">GAIN", ">COST", ">MIN GAIN", "<VERDICT");
     for (Explanation<NodeId> each : candidates) {
       table.row(
           switch (each.move()) {

@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** {@code hotkeys}: which keys are used most at this node. */
+/** The {@code hotkeys} admin action: reports the most requested keys on this node. */
 record HotKeysAction(NodeId self, NodeLoops loops) implements AdminAction {
   private static final int KEY_BYTES_MAX = 200;
 

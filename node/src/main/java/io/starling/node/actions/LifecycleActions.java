@@ -19,17 +19,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 
-/** What an operator may have a node do about nodes that leave; each runs in the control thread. */
+/** The {@code drain} and {@code forget} admin actions. Both run on the control thread. */
 public final class LifecycleActions {
   private final NodeId self;
   private final int replicas;
   private final MoveControl moves;
   private final PlacementReconciler reconciler;
   private final ControlTurn turn;
-  private final OperatorOverrides orders;
+  private final OperatorOverrides overrides;
 
   /**
-   * @param orders where is noted what outlasts a restart
+   * @param overrides persists a drain across restarts
    */
   public LifecycleActions(
       NodeId self,
@@ -37,13 +37,13 @@ public final class LifecycleActions {
       MoveControl moves,
       PlacementReconciler reconciler,
       ExecutorService control,
-      OperatorOverrides orders) {
+      OperatorOverrides overrides) {
     this.self = self;
     this.replicas = replicas;
     this.moves = moves;
     this.reconciler = reconciler;
     this.turn = new ControlTurn(control);
-    this.orders = orders;
+    this.overrides = overrides;
   }
 
   /** The actions, by name. */
@@ -57,62 +57,63 @@ public final class LifecycleActions {
   private Outcome drain(Map<String, String> parameters) {
     if (parameters.getOrDefault("undo", "false").equals("true")) {
       leave(NodeLifecycle.STAYS);
-      return new Done("it stays, and takes copies again");
+      return new Done("drain cancelled: the node accepts copies again");
     }
     OtherNodes known = others();
     int others = known.stayers().size();
     if (others == 0) {
       return new Refused(
-          ("no other node stays%s: its copies have nowhere to go. Start another node first, or have"
-                  + " one stay that is being drained (drain NODE --undo)")
+          ("no other node can take the copies%s. Start another node first, or cancel another"
+                  + " drain (drain NODE --undo)")
               .formatted(known.exceptions()));
     }
     boolean force = parameters.getOrDefault("force", "false").equals("true");
     if (others < replicas && !force) {
       return new Refused(
-          ("only %d other nodes stay%s, and every segment is to have %d copies: start another node"
-                  + " first, or accept fewer copies with --force")
+          ("only %d other nodes are available%s, but each segment needs %d copies: start"
+                  + " another node first, or accept fewer copies with --force")
               .formatted(others, known.exceptions(), replicas));
     }
     MemoryLimit limit = moves.limit();
     boolean limited = limit.bytes() > 0 && others >= replicas;
-    int homeless = limited ? moves.copiesWithoutRoom(known.stayers()) : 0;
-    Optional<String> refusal = force ? Optional.empty() : refusal(homeless, limit);
+    int unplaced = limited ? moves.copiesWithoutRoom(known.stayers()) : 0;
+    Optional<String> refusal = force ? Optional.empty() : refusal(unplaced, limit);
     if (refusal.isPresent()) {
       return new Refused(refusal.get());
     }
     leave(force ? NodeLifecycle.EVACUATES : NodeLifecycle.DRAINS);
-    return new Done("its copies go to the other nodes" + consequence(others, homeless, limit));
+    return new Done(
+        "draining: copies move to the other nodes" + consequence(others, unplaced, limit));
   }
 
   /**
    * Why a node is not drained without force; empty if it is.
    *
-   * @param homeless copies that do not fit into the memory of others
+   * @param unplaced copies that do not fit into the memory of others
    * @param limit of that memory
    */
-  public static Optional<String> refusal(int homeless, MemoryLimit limit) {
-    return homeless == 0 || !limit.refuses()
+  public static Optional<String> refusal(int unplaced, MemoryLimit limit) {
+    return unplaced == 0 || !limit.refuses()
         ? Optional.empty()
         : Optional.of(
-            ("%d of its copies do not fit into the maxmemory of the other nodes, which would refuse"
-                    + " writes: raise it there (CONFIG SET maxmemory) or start another node first,"
-                    + " or accept that with --force")
-                .formatted(homeless));
+            ("%d copies do not fit into the maxmemory of the other nodes, which would refuse"
+                    + " writes: raise their limit (CONFIG SET maxmemory), start another node first, or"
+                    + " use --force")
+                .formatted(unplaced));
   }
 
   /** What is worse from then on; empty if nothing is. */
-  private String consequence(int others, int homeless, MemoryLimit limit) {
+  private String consequence(int others, int unplaced, MemoryLimit limit) {
     if (others < replicas) {
-      return ", and segments go on with "
-          + (others < 3 ? "ONE copy: the next lost node loses data" : "fewer copies");
+      return ", and segments continue with "
+          + (others < 3 ? "ONE copy: the next node failure loses data" : "fewer copies");
     }
-    if (homeless == 0) {
+    if (unplaced == 0) {
       return "";
     }
     return limit.refuses()
         ? ", which will REFUSE WRITES: raise their maxmemory"
-        : ", which evict keys: %d of them do not fit into their maxmemory".formatted(homeless);
+        : ", which will evict keys: %d copies do not fit into their maxmemory".formatted(unplaced);
   }
 
   private OtherNodes others() {
@@ -124,29 +125,29 @@ public final class LifecycleActions {
 
   private void leave(NodeLifecycle how) {
     reconciler.leave(how);
-    orders.leave(how);
+    overrides.leave(how);
   }
 
   private Outcome forget(Map<String, String> parameters) {
     String named = parameters.getOrDefault("node", "");
     List<NodeId> present = moves.members().stream().map(Member::nodeId).toList();
     if (!NodeNames.called(named, present).isEmpty()) {
-      return new Refused("node " + named + " is there: drain it, then stop it");
+      return new Refused("node " + named + " is still running: drain it, then stop it");
     }
     List<NodeId> found = NodeNames.called(named, reconciler.away().keySet());
     if (found.size() > 1) {
-      return new Refused(found.size() + " nodes are called " + named + ": give more digits");
+      return new Refused(found.size() + " nodes match " + named + ": give more digits");
     }
     if (found.isEmpty()) {
-      return new Done("no segment has a member of this name: there is nothing to forget");
+      return new Done("nothing to forget: no segment has a member with this id");
     }
     List<Integer> only = moves.onlyCopiesOf(found.get(0), present);
     if (!only.isEmpty()) {
       return new Refused(
-          "it has the only copies of %d segments (%d, ...): bring it back, or its data are lost"
+          "the node has the only copies of %d segments (%d, ...): restart it, or that data is lost"
               .formatted(only.size(), only.get(0)));
     }
     reconciler.forget(found.get(0), System.nanoTime());
-    return new Done("its copies are replaced now, as far as %s can".formatted(self));
+    return new Done("node %s is replacing the copies where possible".formatted(self));
   }
 }

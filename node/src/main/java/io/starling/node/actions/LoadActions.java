@@ -66,7 +66,7 @@ public final class LoadActions {
   private Outcome tell(Map<String, String> parameters) {
     Optional<Resolution> step = step(parameters.getOrDefault("step", "minute"));
     if (step.isEmpty()) {
-      return new Refused("a step is one of " + Arrays.toString(Resolution.values()));
+      return new Refused("step must be one of " + Arrays.toString(Resolution.values()));
     }
     if (!parameters.containsKey("segment")) {
       return told(null, HistoryColumns.ofNode(), book.ofNode(), step.get());
@@ -91,7 +91,7 @@ public final class LoadActions {
   }
 
   private String noSegment(Map<String, String> parameters) {
-    return "there is no segment %s: they go from 0 to %d"
+    return "there is no segment %s: the range is 0 to %d"
         .formatted(parameters.get("segment"), segmentCount - 1);
   }
 
@@ -139,7 +139,7 @@ public final class LoadActions {
       load.learn(new HistoryPart(segment, history));
       return new Done("learned");
     } catch (IllegalArgumentException malformed) {
-      return new Refused("that is no history: " + malformed.getMessage());
+      return new Refused("malformed history: " + malformed.getMessage());
     }
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** What an operator may have a node do about moves; each runs in the control thread. */
 public final class MoveActions {
   private static final String TOO_EARLY =
-      "it does not know enough of the others yet: ask again in some seconds";
+      "waiting for load reports from the other nodes: retry in a few seconds";
 
   private final NodeId self;
   private final MoveControl moves;
@@ -59,17 +59,18 @@ public final class MoveActions {
     orders.pauseMoves(pause);
     return new Done(
         pause
-            ? "it sheds nothing of its own accord, restarts included; missing copies are still made"
-            : "it sheds again what it should");
+            ? "automatic moves are paused, also after a restart; missing copies are still replaced"
+            : "automatic moves are resumed");
   }
 
   private Outcome move(Map<String, String> parameters) {
     Configuration known = segment(parameters);
     if (known == null) {
-      return new Refused("say which segment: {\"segment\": NUMBER, \"to\": NODE}");
+      return new Refused("expected {\"segment\": NUMBER, \"to\": NODE}");
     }
     if (!known.primary().equals(self)) {
-      return new Refused("its primary is " + known.primary() + ": ask that node");
+      return new Refused(
+          "the segment's primary is " + known.primary() + ": send the request to that node");
     }
     String named = parameters.getOrDefault("to", "");
     List<NodeId> found = NodeNames.called(named, moves.otherStayers());
@@ -80,11 +81,11 @@ public final class MoveActions {
     boolean roleOnly = known.hasMember(to);
     String what =
         roleOnly
-            ? "the primary role of segment %d goes to %s, without data"
-            : "this node's copy of segment %d goes to %s, with the primary role";
+            ? "the primary role of segment %d moves to %s; no data is copied"
+            : "this node's copy of segment %d moves to %s, with the primary role";
     String text = what.formatted(known.segment(), to.toHex());
     if (parameters.getOrDefault("dry-run", "false").equals("true")) {
-      return new Done("would be done: " + text);
+      return new Done("dry run: " + text);
     }
     moves.order(known, placement(known, to, roleOnly));
     return new Done(text);
@@ -92,13 +93,13 @@ public final class MoveActions {
 
   private String noTarget(String named, int found) {
     if (NodeNames.isCalled(self, named)) {
-      return "it is there already: " + self + " is its primary";
+      return "nothing to move: " + self + " is already the primary";
     }
     if (found > 1) {
-      return found + " nodes are called \"" + named + "\": give more digits";
+      return found + " nodes match \"" + named + "\": give more digits";
     }
-    return ("no node that is there and stays is called \"%s\": give an id that `starling status`"
-            + " shows, or its first %d digits; others are %s")
+    return ("no available node matches \"%s\": give an id from `starling status`, or its first"
+            + " %d digits. Available: %s")
         .formatted(named, NodeNames.LENGTH_MIN, moves.otherStayers());
   }
 
@@ -119,7 +120,7 @@ public final class MoveActions {
   private Outcome explain(Map<String, String> parameters) {
     Configuration known = segment(parameters);
     if (known == null) {
-      return new Refused("say which segment: {\"segment\": NUMBER}");
+      return new Refused("expected {\"segment\": NUMBER}");
     }
     Balancer balancer = moves.balancer();
     return moves
@@ -141,7 +142,9 @@ public final class MoveActions {
   /** What holds whatever the candidates are worth. */
   private String standstill() {
     String why = moves.balancer().standstill(System.nanoTime());
-    return why.isEmpty() ? "" : "Nothing is shed now, whatever the verdicts say:\n" + why + "\n\n";
+    return why.isEmpty()
+        ? ""
+        : "No balancing move starts now, regardless of the verdicts below:\n" + why + "\n\n";
   }
 
   private Outcome plan() {
@@ -161,6 +164,6 @@ public final class MoveActions {
           .append(entry.terms().isEmpty() ? "" : "\n    " + entry.terms())
           .append('\n');
     }
-    return new Done(text.isEmpty() ? "nothing was decided yet" : text.toString());
+    return new Done(text.isEmpty() ? "no decisions yet" : text.toString());
   }
 }

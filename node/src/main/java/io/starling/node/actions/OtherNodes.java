@@ -33,12 +33,12 @@ record OtherNodes(List<NodeId> stayers, SortedMap<NodeId, String> leavers) {
       List<NodeId> present, Collection<NodeId> away, Function<NodeId, NodeLifecycle> leaveOf) {
     List<NodeId> stayers = new ArrayList<>();
     TreeMap<NodeId, String> leavers = new TreeMap<>();
-    away.forEach(node -> leavers.put(node, "is away"));
+    away.forEach(node -> leavers.put(node, "is down"));
     for (NodeId node : present) {
       leavers.remove(node);
       switch (leaveOf.apply(node)) {
         case STAYS, AILS -> stayers.add(node);
-        case STOPS -> leavers.put(node, "is about to stop");
+        case STOPS -> leavers.put(node, "is stopping");
         case DRAINS, EVACUATES -> leavers.put(node, "is being drained");
       }
     }

@@ -66,7 +66,7 @@ public record ScaleAdvice(
   public Outcome perform(Map<String, String> parameters) {
     List<NodeReport> reports = reports();
     return reports.isEmpty()
-        ? new Outcome.Refused("no node has told of its load yet: ask again in some seconds")
+        ? new Outcome.Refused("no node has reported its load yet: retry in a few seconds")
         : new Outcome.Done(report(advice(reports)).toJson());
   }
 

@@ -43,7 +43,7 @@ public final class VerifyCopies implements AdminAction {
     String from = parameters.getOrDefault("from", "");
     String count = parameters.getOrDefault("count", "");
     if (!from.matches("\\d{1,5}") || !count.matches("\\d{1,4}")) {
-      return new Refused("say which segments: {\"from\": NUMBER, \"count\": NUMBER}");
+      return new Refused("expected {\"from\": NUMBER, \"count\": NUMBER}");
     }
     int first = Integer.parseInt(from);
     int last = Math.min(segmentCount, first + Math.min(SEGMENTS_MAX, Integer.parseInt(count)));
@@ -172,7 +172,7 @@ public final class VerifyCopies implements AdminAction {
               text.append(unknown.why()).append(';');
             }
           });
-      return text.append(underWay ? " no answer in time" : "").toString();
+      return text.append(underWay ? " timed out" : "").toString();
     }
   }
 }

@@ -76,7 +76,7 @@ public final class AdminClient {
       InputStream reason = connection.getErrorStream();
       String said =
           reason == null
-              ? "the node answers " + code
+              ? "HTTP status " + code
               : new String(reason.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8).strip();
       throw code == HttpURLConnection.HTTP_UNAUTHORIZED
           ? new SecretRefusedException(said)
@@ -96,11 +96,11 @@ public final class AdminClient {
     try (InputStream body = connection.getInputStream()) {
       byte[] bytes = body.readNBytes(ANSWER_BYTES_MAX + 1);
       if (bytes.length > ANSWER_BYTES_MAX) {
-        throw new IOException("the answer of " + address + " is larger than 64 MiB");
+        throw new IOException("the response from " + address + " is larger than 64 MiB");
       }
       return new String(bytes, StandardCharsets.UTF_8);
     } catch (FileNotFoundException e) {
-      throw new IOException(address + " answers HTTP, but not as a node does", e);
+      throw new IOException(address + " is an HTTP server, but not a Starling admin port", e);
     }
   }
 
@@ -113,7 +113,7 @@ public final class AdminClient {
       connection.setInstanceFollowRedirects(false);
       return connection;
     } catch (URISyntaxException e) {
-      throw new IOException(address + " is no address", e);
+      throw new IOException(address + " is not a valid address", e);
     }
   }
 }

@@ -62,10 +62,10 @@ final class AdminLimits {
    */
   static @Nullable AdminResponse refusalOfBody(HttpHeaders headers) {
     if (headers.contains(HttpHeaderNames.TRANSFER_ENCODING)) {
-      return AdminResponse.text(411, "say how long the body is: send a Content-Length");
+      return AdminResponse.text(411, "the Content-Length header is required");
     }
     String length = headers.get(HttpHeaderNames.CONTENT_LENGTH, "0");
     boolean small = length.length() <= 9 && Long.parseLong(length) <= BODY_BYTES_MAX;
-    return small ? null : AdminResponse.text(413, "a body has at most 64 KiB");
+    return small ? null : AdminResponse.text(413, "the request body exceeds the limit of 64 KiB");
   }
 }

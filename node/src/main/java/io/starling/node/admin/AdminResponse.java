@@ -27,6 +27,6 @@ record AdminResponse(int status, String contentType, String body, @Nullable Stri
   }
 
   static AdminResponse wrongVerb(String allow) {
-    return new AdminResponse(405, TEXT, "only " + allow + " here\n", allow);
+    return new AdminResponse(405, TEXT, "method not allowed; use " + allow + "\n", allow);
   }
 }

@@ -158,7 +158,8 @@ public final class AdminServer implements AutoCloseable {
   }
 
   private static AdminResponse apology(Throwable failure) {
-    return AdminResponse.text(503, "no answer just now: " + failure.getClass().getSimpleName());
+    return AdminResponse.text(
+        503, "temporarily unavailable: " + failure.getClass().getSimpleName());
   }
 
   private static AdminRequest toAdminRequest(HttpServerRequest request, String body) {

@@ -48,7 +48,7 @@ final class AdminSite {
     try {
       names = new QueryStringDecoder(query, /* hasPath= */ false).parameters().get("name[]");
     } catch (IllegalArgumentException malformed) {
-      return AdminResponse.text(400, "the query cannot be read: " + malformed.getMessage());
+      return AdminResponse.text(400, "malformed query: " + malformed.getMessage());
     }
     return AdminResponse.metrics(
         PrometheusText.of(ports.metrics(), family -> names == null || names.contains(family)));
@@ -63,7 +63,7 @@ final class AdminSite {
   private AdminResponse scale() {
     AdminAction advice = ports.actions().get("scale");
     if (advice == null) {
-      return AdminResponse.text(404, "this node gives no advice");
+      return AdminResponse.text(404, "scaling advice is not available on this node");
     }
     return switch (advice.perform(Map.of())) {
       case Outcome.Done done -> AdminResponse.json(done.text());
@@ -78,7 +78,7 @@ final class AdminSite {
             : null;
     if (action == null) {
       return AdminResponse.text(
-          404, "nothing here: ask /healthz, /readyz, /metrics, /api/status or /api/scale");
+          404, "not found; try /healthz, /readyz, /metrics, /api/status or /api/scale");
     }
     return request.method().equals("POST")
         ? perform(action, request.body())
@@ -88,7 +88,7 @@ final class AdminSite {
   private static AdminResponse perform(AdminAction action, String body) {
     Optional<Map<String, String>> parameters = ActionParameters.parse(body);
     if (parameters.isEmpty()) {
-      return AdminResponse.text(400, "the body is no JSON object of texts and numbers");
+      return AdminResponse.text(400, "the body must be a JSON object of strings and numbers");
     }
     return switch (action.perform(parameters.get())) {
       case Outcome.Done done -> AdminResponse.text(200, done.text());

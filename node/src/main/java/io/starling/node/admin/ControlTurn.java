@@ -22,9 +22,9 @@ public record ControlTurn(ExecutorService control) {
         return turn.get(SECONDS_MAX, TimeUnit.SECONDS);
       } catch (TimeoutException e) {
         boolean unused = turn.cancel(/* mayInterruptIfRunning= */ false);
-        return new Refused("the node is too busy to answer; whether it will be done is not known");
+        return new Refused("timed out because the node is busy; the action may still be applied");
       } catch (ExecutionException e) {
-        return new Refused("it failed: " + e.getCause());
+        return new Refused("the action failed: " + e.getCause());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         return new Refused("the node is stopping");

@@ -1,8 +1,6 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -11,7 +9,6 @@ import java.util.List;
  * @param events in the order of time
  */
 public record EventsReport(List<EventReport> events) {
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   public EventsReport {
     events = List.copyOf(events);
@@ -41,11 +38,7 @@ public record EventsReport(List<EventReport> events) {
 
   /** As JSON. */
   public String toJson() {
-    try {
-      return COMPACT.asString(this);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StatusJson.write(this);
   }
 
   /**
@@ -54,6 +47,6 @@ public record EventsReport(List<EventReport> events) {
    * @throws IOException if the text is no such report
    */
   public static EventsReport read(String json) throws IOException {
-    return COMPACT.beanFrom(EventsReport.class, json);
+    return StatusJson.COMPACT.beanFrom(EventsReport.class, json);
   }
 }

@@ -1,9 +1,7 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.calendar.KnownEvent;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +24,6 @@ public record HistoryReport(
     List<Series> series,
     List<NetworkShare> network,
     List<Event> events) {
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   public HistoryReport {
     series = List.copyOf(series);
@@ -79,11 +76,7 @@ public record HistoryReport(
 
   /** As JSON. */
   public String toJson() {
-    try {
-      return COMPACT.asString(this);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StatusJson.write(this);
   }
 
   /**
@@ -92,6 +85,6 @@ public record HistoryReport(
    * @throws IOException if the text is no such report
    */
   public static HistoryReport read(String json) throws IOException {
-    return COMPACT.beanFrom(HistoryReport.class, json);
+    return StatusJson.COMPACT.beanFrom(HistoryReport.class, json);
   }
 }

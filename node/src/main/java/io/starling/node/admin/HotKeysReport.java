@@ -1,8 +1,6 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -12,7 +10,6 @@ import java.util.List;
  * @param keys the hottest first
  */
 public record HotKeysReport(String node, List<HotKeyReport> keys) {
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   public HotKeysReport {
     keys = List.copyOf(keys);
@@ -35,11 +32,7 @@ public record HotKeysReport(String node, List<HotKeyReport> keys) {
 
   /** As JSON. */
   public String toJson() {
-    try {
-      return COMPACT.asString(this);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StatusJson.write(this);
   }
 
   /**
@@ -48,6 +41,6 @@ public record HotKeysReport(String node, List<HotKeyReport> keys) {
    * @throws IOException if the text is no such report
    */
   public static HotKeysReport read(String json) throws IOException {
-    return COMPACT.beanFrom(HotKeysReport.class, json);
+    return StatusJson.COMPACT.beanFrom(HotKeysReport.class, json);
   }
 }

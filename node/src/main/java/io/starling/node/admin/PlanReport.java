@@ -1,8 +1,6 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -16,7 +14,6 @@ import java.util.List;
  */
 public record PlanReport(
     String node, boolean over, String standstill, List<Burden> resources, List<PlannedMove> moves) {
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   public PlanReport {
     resources = List.copyOf(resources);
@@ -65,11 +62,7 @@ public record PlanReport(
 
   /** As JSON. */
   public String toJson() {
-    try {
-      return COMPACT.asString(this);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StatusJson.write(this);
   }
 
   /**
@@ -78,6 +71,6 @@ public record PlanReport(
    * @throws IOException if the text is no such report
    */
   public static PlanReport read(String json) throws IOException {
-    return COMPACT.beanFrom(PlanReport.class, json);
+    return StatusJson.COMPACT.beanFrom(PlanReport.class, json);
   }
 }

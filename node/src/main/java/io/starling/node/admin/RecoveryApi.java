@@ -1,6 +1,5 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.recovery.Reassignment;
 import io.starling.node.recovery.Survey;
@@ -22,8 +21,6 @@ public final class RecoveryApi {
 
   /** Carries out {@code orders}, each {@code SEGMENT:EPOCH:PRIMARY}, separated by commas. */
   public static final String REASSIGN = "recover-reassign";
-
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   private RecoveryApi() {}
 
@@ -49,7 +46,7 @@ public final class RecoveryApi {
   /** The answer to {@link #SURVEY}. */
   public static String writeSurvey(Survey survey) {
     try {
-      return COMPACT.asString(
+      return StatusJson.COMPACT.asString(
           new SurveyJson(
               survey.node().toHex(),
               survey.settled(),
@@ -64,7 +61,7 @@ public final class RecoveryApi {
 
   /** Reads the answer to {@link #SURVEY}. */
   public static Survey readSurvey(String text) throws IOException {
-    SurveyJson json = COMPACT.beanFrom(SurveyJson.class, text);
+    SurveyJson json = StatusJson.COMPACT.beanFrom(SurveyJson.class, text);
     return new Survey(
         NodeId.parse(json.node()),
         json.settled(),

@@ -57,7 +57,7 @@ final class RequestGuard {
               + ", or add the name to --admin-hosts");
     }
     if (headers.origin() != null && !sameOrigin(headers.origin(), headers.host())) {
-      return refuse(403, "pages of another origin may not ask");
+      return refuse(403, "cross-origin requests are not allowed");
     }
     return request.reads() ? Optional.empty() : refusalOfChange(headers);
   }
@@ -73,7 +73,7 @@ final class RequestGuard {
         401,
         headers.authorization() == null
             ? "a change needs the shared secret: --secret-file FILE, or Authorization: Bearer SECRET"
-            : "that is not the shared secret of this cluster: see --secret-file FILE");
+            : "wrong shared secret: check --secret-file FILE");
   }
 
   private boolean authorized(@Nullable String authorization) {

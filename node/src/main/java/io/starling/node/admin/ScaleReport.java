@@ -1,8 +1,5 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -13,7 +10,6 @@ import java.util.List;
  * @param needs the present first
  */
 public record ScaleReport(int nodes, int wanted, List<NeedReport> needs) {
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   public ScaleReport {
     needs = List.copyOf(needs);
@@ -31,10 +27,6 @@ public record ScaleReport(int nodes, int wanted, List<NeedReport> needs) {
 
   /** As JSON. */
   public String toJson() {
-    try {
-      return COMPACT.asString(this);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StatusJson.write(this);
   }
 }

@@ -4,14 +4,14 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** {@link StatusReport} as JSON and back; a member that the reader does not know is skipped. */
+/** JSON encoding of the status and other admin reports. Unknown fields are skipped on reading. */
 public final class StatusJson {
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
+  static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
   private static final JSON PRETTY = COMPACT.with(JSON.Feature.PRETTY_PRINT_OUTPUT);
 
   private StatusJson() {}
 
-  static String write(StatusReport report) {
+  static String write(Object report) {
     return write(COMPACT, report);
   }
 
@@ -20,7 +20,7 @@ public final class StatusJson {
     return write(PRETTY, report) + "\n";
   }
 
-  private static String write(JSON json, StatusReport report) {
+  private static String write(JSON json, Object report) {
     try {
       return json.asString(report);
     } catch (IOException e) {

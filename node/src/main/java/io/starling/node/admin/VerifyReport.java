@@ -1,8 +1,6 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -16,7 +14,6 @@ import java.util.List;
  */
 public record VerifyReport(
     String node, List<Integer> segments, List<CopyReport> copies, List<String> pending) {
-  private static final JSON COMPACT = JSON.std.without(JSON.Feature.USE_FIELDS);
 
   public VerifyReport {
     segments = List.copyOf(segments);
@@ -44,11 +41,7 @@ public record VerifyReport(
 
   /** As JSON. */
   public String toJson() {
-    try {
-      return COMPACT.asString(this);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return StatusJson.write(this);
   }
 
   /**
@@ -57,6 +50,6 @@ public record VerifyReport(
    * @throws IOException if the text is no such report
    */
   public static VerifyReport read(String json) throws IOException {
-    return COMPACT.beanFrom(VerifyReport.class, json);
+    return StatusJson.COMPACT.beanFrom(VerifyReport.class, json);
   }
 }

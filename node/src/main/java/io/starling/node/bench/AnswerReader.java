@@ -36,7 +36,7 @@ final class AnswerReader {
       return null;
     }
     if (line.isEmpty() || depth > DEPTH_MAX) {
-      throw new IOException("not an answer of a Redis server");
+      throw new IOException("invalid RESP reply");
     }
     String rest = line.substring(1);
     return switch (line.charAt(0)) {
@@ -45,7 +45,7 @@ final class AnswerReader {
       case ':' -> new Answer.Number(number(rest, Long.MAX_VALUE));
       case '$' -> bulk(in, (int) number(rest, BULK_BYTES_MAX));
       case '*' -> many(in, (int) number(rest, ITEMS_MAX), depth);
-      default -> throw new IOException("not an answer of a Redis server: " + line);
+      default -> throw new IOException("invalid RESP reply: " + line);
     };
   }
 
@@ -53,7 +53,7 @@ final class AnswerReader {
     int end = in.indexOf(in.readerIndex(), in.writerIndex(), (byte) '\n');
     if (end < 0) {
       if (in.readableBytes() > LINE_BYTES_MAX) {
-        throw new IOException("a line longer than 64 KiB");
+        throw new IOException("reply line exceeds 64 KiB");
       }
       return null;
     }
@@ -91,11 +91,11 @@ final class AnswerReader {
     try {
       long number = Long.parseLong(text);
       if (number > max) {
-        throw new IOException("more than fits: " + text);
+        throw new IOException("reply length out of range: " + text);
       }
       return number;
     } catch (NumberFormatException e) {
-      throw new IOException("no number: " + text, e);
+      throw new IOException("not a number: " + text, e);
     }
   }
 }

@@ -52,7 +52,7 @@ public final class BenchText {
             ? "closed loop (latency counts from when a request was sent)"
             : String.format(
                 ROOT,
-                "open loop, %,d/s wanted (latency counts from when it was due)",
+                "open loop, target %,d/s (latency counts from the scheduled time)",
                 load.ratePerSecond());
     return String.format(
         ROOT,

@@ -58,7 +58,7 @@ final class FirstContact {
     socket.getOutputStream().write(out.array(), 0, out.readableBytes());
     Answer answer = read(socket.getInputStream());
     if (answer instanceof Answer.Failure failure) {
-      throw new IOException(words[0] + " was answered with: " + failure.text());
+      throw new IOException(words[0] + " failed: " + failure.text());
     }
     return answer;
   }

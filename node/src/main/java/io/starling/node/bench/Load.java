@@ -37,7 +37,7 @@ public record Load(
     check("--value-size", valueBytes, 0, VALUE_BYTES_MAX);
     if (!(readRatio >= 0 && readRatio <= 1)) {
       throw new IllegalArgumentException(
-          "--read-ratio: " + readRatio + " is no share: give 0 to 1");
+          "--read-ratio: " + readRatio + " is out of range: give 0 to 1");
     }
   }
 

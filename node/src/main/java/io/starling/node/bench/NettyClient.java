@@ -149,7 +149,7 @@ final class NettyClient implements Lanes, NettyLane.Listener {
 
   private Client current() {
     if (client == null) {
-      throw new IllegalStateException("no load yet");
+      throw new IllegalStateException("the benchmark has not started");
     }
     return client;
   }

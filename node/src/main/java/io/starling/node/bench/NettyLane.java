@@ -164,7 +164,7 @@ final class NettyLane implements Lane {
     }
     Pending answered = pending.peek();
     if (answered == null) {
-      throw new IOException("an answer to nothing");
+      throw new IOException("received a reply with no pending request");
     }
     if (answered.asking() && !mayAsk) {
       mayAsk = true;

@@ -12,7 +12,7 @@ import java.util.List;
 public record Picture(String title, String across, List<Panel> panels, List<Span> spans) {
   public Picture {
     if (panels.isEmpty()) {
-      throw new IllegalArgumentException("a picture of nothing");
+      throw new IllegalArgumentException("a chart needs data");
     }
     panels = List.copyOf(panels);
     spans = List.copyOf(spans);

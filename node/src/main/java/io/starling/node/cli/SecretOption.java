@@ -11,7 +11,7 @@ public final class SecretOption {
   @Option(
       names = "--secret-file",
       paramLabel = "FILE",
-      description = "The shared secret; needed for nodes on other machines.")
+      description = "File with the shared secret. Required for nodes on other machines.")
   private @Nullable Path file;
 
   /** Read once: the file may be a pipe. */

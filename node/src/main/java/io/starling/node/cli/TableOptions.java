@@ -27,7 +27,7 @@ public final class TableOptions {
   @Option(
       names = "--time-zone",
       paramLabel = "ZONE",
-      description = "Zone of times that name none, such as Europe/Berlin. Default: UTC.")
+      description = "Time zone for timestamps without one, such as Europe/Berlin. Default: UTC.")
   private ZoneId zone = ZoneOffset.UTC;
 
   @Option(

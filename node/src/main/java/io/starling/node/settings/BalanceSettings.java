@@ -18,7 +18,7 @@ import java.util.OptionalDouble;
  *     it
  * @param segmentThreshold fraction of this node's capacity above which a segment is shed; empty:
  *     none
- * @param foresee how far ahead of a foreseen load segments begin to move; zero: not at all
+ * @param forecastHorizon how far ahead of forecast load segments begin to move; zero: not at all
  * @param forecastInterval between two looks at the load of a segment
  * @param addedLatencyMax by which requests for a segment in trouble may take longer elsewhere
  * @param moveBandwidth bytes a second that all moves from this node and to it ship, at most
@@ -34,7 +34,7 @@ public record BalanceSettings(
     Strategy strategy,
     OptionalDouble nodeThreshold,
     OptionalDouble segmentThreshold,
-    Duration foresee,
+    Duration forecastHorizon,
     Duration forecastInterval,
     Duration addedLatencyMax,
     long moveBandwidth,
@@ -48,7 +48,7 @@ public record BalanceSettings(
 
   private static final long BANDWIDTH_MIN = 64L << 10;
   private static final long BANDWIDTH_MAX = 1L << 40;
-  private static final Duration FORESEE_MAX = Duration.ofDays(2);
+  private static final Duration FORECAST_HORIZON_MAX = Duration.ofDays(2);
   private static final Duration FORECAST_INTERVAL_MIN = Duration.ofSeconds(1);
   private static final Duration RAMP_MAX = Duration.ofMinutes(10);
   private static final Duration PROBATION_MAX = Duration.ofHours(1);
@@ -57,8 +57,9 @@ public record BalanceSettings(
 
   public BalanceSettings {
     Range.check(Setting.MOVE_BANDWIDTH, moveBandwidth, BANDWIDTH_MIN, BANDWIDTH_MAX);
-    Range.check(Setting.FORESEE, foresee, Duration.ZERO, FORESEE_MAX);
-    Range.check(Setting.FORECAST_INTERVAL, forecastInterval, FORECAST_INTERVAL_MIN, FORESEE_MAX);
+    Range.check(Setting.FORECAST_HORIZON, forecastHorizon, Duration.ZERO, FORECAST_HORIZON_MAX);
+    Range.check(
+        Setting.FORECAST_INTERVAL, forecastInterval, FORECAST_INTERVAL_MIN, FORECAST_HORIZON_MAX);
     Range.check(Setting.MAX_ADDED_LATENCY, addedLatencyMax, Duration.ZERO, RAMP_MAX);
     Range.check(Setting.RAMP, ramp, Duration.ZERO, RAMP_MAX);
     Range.check(Setting.PROBATION, probation, Duration.ZERO, PROBATION_MAX);
@@ -78,6 +79,6 @@ public record BalanceSettings(
 
   /** How this node looks ahead. */
   public ForecasterSettings forecaster() {
-    return new ForecasterSettings(foresee, forecastInterval);
+    return new ForecasterSettings(forecastHorizon, forecastInterval);
   }
 }

@@ -57,14 +57,15 @@ public record Capacity(
           throw new IllegalArgumentException(
               "'"
                   + part
-                  + "' is no capacity: give a factor of the machine such as 0.5,"
-                  + " or amounts such as cpu=2,memory=4g,disk=100g,network=1g");
+                  + "' is not a capacity: give a factor of the machine such as 0.5, or amounts such as"
+                  + " cpu=2,memory=4g,disk=100g,network=1g");
     };
   }
 
   private static double decimal(String text) {
     if (!DECIMAL.matcher(text).matches()) {
-      throw new IllegalArgumentException("'" + text + "' is no number: write one such as 2 or 0.5");
+      throw new IllegalArgumentException(
+          "'" + text + "' is not a number: give one such as 2 or 0.5");
     }
     return positive(Double.parseDouble(text), text);
   }
@@ -75,7 +76,8 @@ public record Capacity(
 
   private static double positive(double amount, String text) {
     if (amount <= 0) {
-      throw new IllegalArgumentException("'" + text + "' is too little: a node has some of each");
+      throw new IllegalArgumentException(
+          "'" + text + "' is too small: a capacity must be positive");
     }
     return amount;
   }

@@ -31,12 +31,11 @@ public record ClusterSettings(
       throw new InvalidSettingException(
           Setting.REPLICAS,
           replicas
-              + " is not possible: give 1, 3, 5 or 7 (an even number survives no more losses)");
+              + " is not allowed: give 1, 3, 5 or 7 (an even count tolerates no additional failure)");
     }
     if (segments < 1 || segments > HashSlot.COUNT || Integer.bitCount(segments) != 1) {
       throw new InvalidSettingException(
-          Setting.SEGMENTS,
-          segments + " is no power of two from 1 to 16384: give one, such as 256");
+          Setting.SEGMENTS, segments + " is not a power of two from 1 to 16384, such as 256");
     }
     Range.check(Setting.LEASE, lease, LEASE_MIN, LEASE_MAX);
     given = List.copyOf(given);

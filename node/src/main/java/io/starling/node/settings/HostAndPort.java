@@ -15,7 +15,7 @@ public record HostAndPort(String host, int port) {
 
   public HostAndPort {
     if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException(port + " is no port: give a number from 1 to 65535");
+      throw new IllegalArgumentException(port + " is not a port: give a number from 1 to 65535");
     }
   }
 
@@ -29,7 +29,7 @@ public record HostAndPort(String host, int port) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no address: write HOST:PORT, an IPv6 address as [::1]:" + defaultPort);
+          "'" + text + "' is not an address: write HOST:PORT, or for IPv6 [::1]:" + defaultPort);
     }
     String host = matcher.group(1) != null ? matcher.group(1) : matcher.group(2);
     int port = matcher.group(3) != null ? Integer.parseInt(matcher.group(3)) : defaultPort;

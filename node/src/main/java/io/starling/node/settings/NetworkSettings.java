@@ -44,8 +44,7 @@ public record NetworkSettings(
     checkPorts(advertisedPorts);
     if (seeds.size() > SEEDS_MAX) {
       throw new InvalidSettingException(
-          Setting.SEED,
-          seeds.size() + " seeds are too many: a few are enough, at most " + SEEDS_MAX);
+          Setting.SEED, seeds.size() + " seeds exceed the limit of " + SEEDS_MAX);
     }
     Range.check(Setting.BOOTSTRAP_EXPECT, bootstrapExpect, 0, FounderElection.EXPECTED_MAX);
     if (bootstrapExpect > 1 && seeds.isEmpty()) {
@@ -56,15 +55,14 @@ public record NetworkSettings(
     if (!ZONE.matcher(zone).matches()) {
       throw new InvalidSettingException(
           Setting.ZONE,
-          "'" + zone + "' is no zone: use up to 64 letters, digits, '.', '_' and '-'");
+          "'" + zone + "' is not a zone name: use up to 64 letters, digits, '.', '_' and '-'");
     }
     if (advertise.isEmpty()) {
       throw new InvalidSettingException(
           Setting.ADVERTISE,
           "with bind "
               + bind.getHostAddress()
-              + " it must be said how others reach this node:"
-              + " give --advertise HOST");
+              + " the node needs an address to advertise: give --advertise HOST");
     }
   }
 
@@ -90,7 +88,7 @@ public record NetworkSettings(
     if (other != null) {
       throw new InvalidSettingException(
           setting,
-          port + " is taken by " + other.settingName() + ": each of the four needs its own");
+          port + " is already used by " + other.settingName() + ": the four ports must differ");
     }
   }
 }

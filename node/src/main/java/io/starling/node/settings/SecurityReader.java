@@ -41,7 +41,7 @@ final class SecurityReader {
     if (text.present() && file != null) {
       throw new InvalidSettingException(
           asFile,
-          asText.settingName() + " is set as well, by " + text.origin() + ": keep one of the two");
+          asText.settingName() + " is also set by " + text.origin() + ": keep one of the two");
     }
     if (file != null) {
       return accepted(
@@ -81,7 +81,7 @@ final class SecurityReader {
       Secret secret = Secret.read(file);
       if (secret.text().isEmpty() && secret.legacy() == null) {
         throw new InvalidSettingException(
-            setting, file + " is empty: its first line is the secret");
+            setting, file + " is empty: put the secret on its first line");
       }
       return secret;
     } catch (InputException e) {
@@ -116,7 +116,7 @@ final class SecurityReader {
     Path file = Path.of(value.text());
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
       throw new InvalidSettingException(
-          setting, "cannot read a file " + file + ": check the path and its permissions");
+          setting, "cannot read the file " + file + ": check the path and its permissions");
     }
     return file;
   }

@@ -28,11 +28,12 @@ public record SecuritySettings(
     if (secret != null && (secret.length() < SECRET_LENGTH_MIN || secret.length() > LENGTH_MAX)) {
       throw new InvalidSettingException(
           Setting.SECRET,
-          "a secret has 16 to 1024 characters, so that nobody guesses it;"
-              + " make one with: head -c 32 /dev/urandom | base64");
+          "the secret must have 16 to 1024 characters; generate one with: head -c 32"
+              + " /dev/urandom | base64");
     }
     if (password != null && password.length() > LENGTH_MAX) {
-      throw new InvalidSettingException(Setting.PASSWORD, "a password has at most 1024 characters");
+      throw new InvalidSettingException(
+          Setting.PASSWORD, "the password must have at most 1024 characters");
     }
     if (peerTls != null && peerTls.authorities() == null) {
       throw new InvalidSettingException(

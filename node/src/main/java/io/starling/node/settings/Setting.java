@@ -1,6 +1,7 @@
 package io.starling.node.settings;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -9,12 +10,7 @@ import java.util.Optional;
  * has for the same thing is kept.
  */
 public enum Setting {
-  DATA(
-      Group.DATA,
-      "data",
-      "DIR",
-      "",
-      "Directory that holds all this node keeps. One node, one directory."),
+  DATA(Group.DATA, "data", "DIR", "", "Data directory. Each node needs its own."),
 
   BIND(Group.NETWORK, "bind", "ADDRESS", "127.0.0.1", "Address that all four ports listen on."),
   PORT(
@@ -22,9 +18,9 @@ public enum Setting {
       "port",
       "PORT",
       "6379",
-      "Port for plain Redis clients: any node answers for any key."),
+      "Port for plain Redis clients. Any node serves any key."),
   CLUSTER_PORT(Group.NETWORK, "cluster-port", "PORT", "7379", "Port for Redis Cluster clients."),
-  PEER_PORT(Group.NETWORK, "peer-port", "PORT", "7946", "Port for the other nodes."),
+  PEER_PORT(Group.NETWORK, "peer-port", "PORT", "7946", "Port for traffic between nodes."),
   ADMIN_PORT(
       Group.NETWORK,
       "admin-port",
@@ -36,83 +32,83 @@ public enum Setting {
       "advertise",
       "HOST",
       "",
-      "Address that others reach this node at; default: the bind address."),
+      "Address that clients and peers use to reach this node. Default: the bind address."),
   ADVERTISE_PORT(
       Group.NETWORK,
       "advertise-port",
       "PORT",
       "",
-      "Port that others use to reach the plain port through NAT; default: the same."),
+      "External port that NAT maps to the plain port. Default: the same port."),
   ADVERTISE_CLUSTER_PORT(
       Group.NETWORK,
       "advertise-cluster-port",
       "PORT",
       "",
-      "Port that others use to reach cluster-port through NAT; default: the same."),
+      "External port that NAT maps to cluster-port. Default: the same port."),
   ADVERTISE_PEER_PORT(
       Group.NETWORK,
       "advertise-peer-port",
       "PORT",
       "",
-      "Port that others use to reach peer-port through NAT; default: the same."),
+      "External port that NAT maps to peer-port. Default: the same port."),
   ADVERTISE_ADMIN_PORT(
       Group.NETWORK,
       "advertise-admin-port",
       "PORT",
       "",
-      "Port that others use to reach admin-port through NAT; default: the same."),
+      "External port that NAT maps to admin-port. Default: the same port."),
   ADMIN_HOSTS(
       Group.NETWORK,
       "admin-hosts",
       "NAME,...",
       "",
-      "Further host names under which the admin API may be requested."),
+      "Additional names that the admin API accepts in the Host header."),
   SEED(
       Group.NETWORK,
       "seed",
       "HOST:PORT,...",
       "",
-      "Peer ports of nodes to join. Without one, an empty node founds a cluster."),
+      "Peer addresses of nodes to join. Without a seed, an empty node creates a cluster."),
   BOOTSTRAP_EXPECT(
       Group.NETWORK,
       "bootstrap-expect",
       "COUNT",
       "0",
-      "Empty nodes elect one founder once this many, and all seeds, answer; 0: only join."),
+      "Create a cluster once this many empty nodes and all seeds respond; 0 only joins."),
   ZONE(
       Group.NETWORK,
       "zone",
       "NAME",
       "default",
-      "What fails together with this node: a rack, a room, a region."),
+      "Failure domain of this node, such as a rack or an availability zone."),
 
   SECRET(
       Group.SECURITY,
       "secret",
       "TEXT",
       "",
-      "Secret that all nodes of the cluster share. Others can see a flag: better a file."),
+      "Secret shared by all nodes. Prefer secret-file: other users can see flags."),
   SECRET_FILE(Group.SECURITY, "secret-file", "FILE", "", "File with the shared secret."),
   PASSWORD(
       Group.SECURITY,
       "password",
       "TEXT",
       "",
-      "What clients say in AUTH; default: the shared secret."),
+      "Password that clients send with AUTH. Default: the shared secret."),
   PASSWORD_FILE(Group.SECURITY, "password-file", "FILE", "", "File with the password."),
   TLS_CERT(
       Group.SECURITY,
       "tls-cert",
       "FILE",
       "",
-      "Certificate chain (PEM): both client ports then speak TLS only."),
+      "Certificate chain (PEM). If set, both client ports require TLS."),
   TLS_KEY(Group.SECURITY, "tls-key", "FILE", "", "Private key (PEM, unencrypted) of tls-cert."),
   TLS_CLIENT_CA(
       Group.SECURITY,
       "tls-client-ca",
       "FILE",
       "",
-      "Authorities (PEM) that must have signed a client's certificate."),
+      "CA certificates (PEM). If set, clients need a certificate signed by one of them."),
   PEER_TLS_CERT(
       Group.SECURITY,
       "peer-tls-cert",
@@ -130,188 +126,187 @@ public enum Setting {
       "peer-tls-ca",
       "FILE",
       "",
-      "Authorities (PEM) that must have signed the other nodes' certificates."),
+      "CA certificates (PEM) that verify the certificates of other nodes."),
 
   REPLICAS(
       Group.CLUSTER,
       "replicas",
       "COUNT",
       "3",
-      "Copies of every segment, an odd number; if not set, as the cluster was founded."),
+      "Copies of each segment, an odd number. Inherited from the cluster if not set."),
   SEGMENTS(
       Group.CLUSTER,
       "segments",
       "COUNT",
       "256",
-      "Segments of a cluster that this node founds, a power of two."),
-  LEASE(
-      Group.CLUSTER, "lease", "TIME", "600ms", "Lease length of a cluster that this node founds."),
+      "Number of segments in a new cluster, a power of two."),
+  LEASE(Group.CLUSTER, "lease", "TIME", "600ms", "Duration of a primary's lease in a new cluster."),
   WRITE_LEVEL(
       Group.CLUSTER,
       "write-level",
       "LEVEL",
       "quorum",
-      "Copies that hold a write when it is acknowledged: quorum, one or all; if not set, likewise."),
+      "Copies that must acknowledge a write: quorum, one or all. Inherited if not set."),
   READ_LEVEL(
       Group.CLUSTER,
       "read-level",
       "LEVEL",
       "primary",
-      "Copy that answers a read: primary (never stale) or one; if not set, likewise."),
+      "Copy that serves a read: primary (never stale) or one. Inherited if not set."),
 
   MAXMEMORY(
       Group.MEMORY,
       "maxmemory",
       "BYTES",
       "0",
-      "Room for entries, 0 for as much as the disk holds."),
+      "Memory limit for entries on this node; 0 means limited only by the disk."),
   MAXMEMORY_POLICY(
       Group.MEMORY,
       "maxmemory-policy",
       "POLICY",
       "noeviction",
-      "What goes when it is full: noeviction, allkeys-lru, allkeys-lfu or volatile-ttl."),
+      "Eviction policy at maxmemory: noeviction, allkeys-lru, allkeys-lfu or volatile-ttl."),
   RESERVE(
       Group.MEMORY,
       "reserve",
       "BYTES",
       "256mb",
-      "Least room for segments on their way in, beside maxmemory; it grows with the need."),
+      "Minimum space for incoming segments, in addition to maxmemory. Grows as needed."),
 
   DURABILITY(
       Group.DURABILITY,
       "durability",
       "WHEN",
       "everysec",
-      "When a write is on disk: sync (before it is acknowledged) or everysec."),
+      "When writes are synced to disk: sync (before the acknowledgement) or everysec."),
   DISK_RESERVE(
       Group.DURABILITY,
       "disk-reserve",
       "BYTES",
       "256mb",
-      "Writes are refused while less than this is free on the disk."),
+      "Writes are refused while free disk space is below this."),
   COMPARE_INTERVAL(
       Group.DURABILITY,
       "compare-interval",
       "TIME",
       "10m",
-      "How often the copies of a segment are compared with each other."),
+      "Interval between anti-entropy comparisons of a segment's copies."),
   SCRUB_INTERVAL(
       Group.DURABILITY,
       "scrub-interval",
       "TIME",
       "1s",
-      "How often an event loop rereads a slice of one of its copies, to find damage."),
+      "Interval at which each event loop checks a slice of one copy for corruption."),
 
   CAPACITY(
       Group.BALANCE,
       "capacity",
       "SIZE",
       "1",
-      "What this node can carry: a factor of its machine, or cpu=2,memory=4g,disk=1t,network=1g."),
+      "Node capacity: a factor of the machine, or cpu=2,memory=4g,disk=1t,network=1g."),
   BALANCE_ON(
       Group.BALANCE,
       "balance-on",
       "RESOURCE",
       "dominant",
-      "What is made even among the nodes: dominant, cpu, memory, disk or network."),
+      "Resource to balance across nodes: dominant, cpu, memory, disk or network."),
   STRATEGY(
       Group.BALANCE,
       "strategy",
       "NAME",
       "balanced",
-      "How eagerly segments move: conservative, balanced or aggressive."),
+      "Balancing strategy: conservative, balanced or aggressive."),
   NODE_THRESHOLD(
       Group.BALANCE,
       "node-threshold",
       "PERCENT",
       "",
-      "Utilisation above which a node sheds; default: as the strategy has it."),
+      "Utilisation above which a node sheds load. Default: set by the strategy."),
   SEGMENT_THRESHOLD(
       Group.BALANCE,
       "segment-threshold",
       "PERCENT",
       "",
-      "Part of this node's capacity above which a segment is shed; default: none."),
-  FORESEE(
+      "Share of this node's capacity above which a segment is shed. Default: none."),
+  FORECAST_HORIZON(
       Group.BALANCE,
-      "foresee",
+      "forecast-horizon",
       "TIME",
       "1h",
-      "How far ahead of a foreseen load segments begin to move; 0s: only as things are now."),
+      "How far ahead of forecast load segments start to move; 0s uses current load only."),
   FORECAST_INTERVAL(
       Group.BALANCE,
       "forecast-interval",
       "TIME",
       "15m",
-      "How often the load of a segment is foreseen anew."),
+      "Interval between load forecasts for a segment."),
   MAX_ADDED_LATENCY(
       Group.BALANCE,
       "max-added-latency",
       "TIME",
       "5ms",
-      "A segment that is in trouble goes only where requests take at most so much longer."),
+      "Maximum request latency that moving an unhealthy segment to another node may add."),
   MOVE_BANDWIDTH(
       Group.BALANCE,
       "move-bandwidth",
       "BYTES",
       "1g",
-      "What moves ship from and to this node in a second, at most."),
+      "Bandwidth limit for moves to and from this node, in bytes per second."),
   RAMP(
       Group.BALANCE,
       "ramp",
       "TIME",
       "2s",
-      "How long the reads of a segment take to move over to a new primary; 0s: at once."),
+      "Time over which a segment's reads shift to a new primary; 0s is immediate."),
   PROBATION(
       Group.BALANCE,
       "probation",
       "TIME",
       "30s",
-      "How long a segment that has moved can be taken back, because its old copy is kept."),
+      "How long the old copy is kept after a move, so that the move can be rolled back."),
   EVACUATION(
       Group.BALANCE,
       "evacuation",
       "TIME",
       "10s",
-      "How long a node that fears to fail takes to hand over its primary roles; 0s: at once."),
+      "Time over which a node at risk of failure hands over primary roles; 0s is immediate."),
   WARM_UP(
       Group.BALANCE,
       "warm-up",
       "TIME",
       "14s",
-      "How long a node that joined or is back takes to get its primary roles; 0s: at once."),
+      "Time over which a new or restarted node receives primary roles; 0s is immediate."),
   GRACE(
       Group.BALANCE,
       "grace",
       "TIME",
       "60s",
-      "How long a node may be away before its segments get copies elsewhere."),
+      "How long a node may be down before its copies are replaced on other nodes."),
 
   MAXCLIENTS(
       Group.CLIENTS,
       "maxclients",
       "COUNT",
       "10000",
-      "Connections of clients at a time, both ports together."),
+      "Maximum number of client connections, across both client ports."),
   CLIENT_QUERY_BUFFER_LIMIT(
       Group.CLIENTS,
       "client-query-buffer-limit",
       "BYTES",
       "64mb",
-      "Unanswered input of a connection, beyond which it is closed."),
+      "Close a connection whose unanswered requests exceed this size."),
   CLIENT_OUTPUT_BUFFER_LIMIT(
       Group.CLIENTS,
       "client-output-buffer-limit",
       "BYTES",
       "64mb",
-      "Unread output of a connection, beyond which it is closed."),
+      "Close a connection whose unread replies exceed this size."),
   TIMEOUT(
       Group.CLIENTS,
       "timeout",
       "TIME",
       "0",
-      "Silence after which a connection is closed, 0 for never."),
+      "Close a connection that is idle for this long; 0 disables the timeout."),
   CLUSTER_SLOTS_REPLICAS(
       Group.CLIENTS,
       "cluster-slots-replicas",
@@ -325,19 +320,24 @@ public enum Setting {
       "5m",
       "How long SCAN on the cluster port includes a segment after its primary role left this node."),
 
-  LOOPS(Group.PROCESS, "loops", "COUNT", "0", "Event loops, 0 for one per two processors."),
+  LOOPS(
+      Group.PROCESS,
+      "loops",
+      "COUNT",
+      "0",
+      "Number of event loops; 0 means one per two processors."),
   IO_URING(
       Group.PROCESS,
       "io-uring",
       "WHEN",
       "auto",
-      "Whether sockets use io_uring: auto (from Linux 6.15 on, where it is allowed) or never."),
+      "Whether sockets use io_uring: auto (on Linux 6.15 or later, if permitted) or never."),
   STOP_TIMEOUT(
       Group.PROCESS,
       "stop-timeout",
       "TIME",
       "20s",
-      "Time to hand primaries over when asked to stop, before stopping anyway.");
+      "Maximum time to hand over primary roles during shutdown.");
 
   /** Where a setting belongs in help and documents. */
   public enum Group {
@@ -379,7 +379,7 @@ public enum Setting {
 
   /** The setting of a name in the configuration file. */
   public static Optional<Setting> named(String name) {
-    return Arrays.stream(values()).filter(setting -> setting.name.equals(name)).findFirst();
+    return Arrays.stream(values()).filter(setting -> setting.names().contains(name)).findFirst();
   }
 
   public Group group() {
@@ -391,6 +391,11 @@ public enum Setting {
     return name;
   }
 
+  /** All accepted names: the current one, then those of earlier releases. */
+  public List<String> names() {
+    return this == FORECAST_HORIZON ? List.of(name, "foresee") : List.of(name);
+  }
+
   /** The name on the command line, such as {@code --cluster-port}. */
   public String flag() {
     return "--" + name;
@@ -398,6 +403,10 @@ public enum Setting {
 
   /** The name in the environment, such as {@code STARLING_CLUSTER_PORT}. */
   public String variable() {
+    return variable(name);
+  }
+
+  static String variable(String name) {
     return "STARLING_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 

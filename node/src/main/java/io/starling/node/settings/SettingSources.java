@@ -36,7 +36,11 @@ public final class SettingSources {
     file.values().forEach(sources::put);
     sources.legacy.putAll(file.legacy());
     for (Setting setting : Setting.values()) {
-      sources.put(setting, environment.get(setting.variable()), setting.variable());
+      // The current name is applied last, so it overrides an alias.
+      for (String name : setting.names().reversed()) {
+        String variable = Setting.variable(name);
+        sources.put(setting, environment.get(variable), variable);
+      }
     }
     flags.forEach((setting, text) -> sources.put(setting, text, setting.flag()));
     sources.legacy.forEach(sources::keepLegacyPath);
@@ -92,7 +96,7 @@ public final class SettingSources {
         out.append("# %s is not set%n".formatted(setting.settingName()));
       } else if (value.isDefault() && ClusterSettings.INHERITED.contains(setting)) {
         out.append(
-            "# %s is as the cluster was founded; %s if this node founds it%n"
+            "# %s is inherited from the cluster; %s for a new cluster%n"
                 .formatted(setting.settingName(), value.text()));
       } else if (isHidden(setting, value)) {
         out.append(
@@ -100,6 +104,10 @@ public final class SettingSources {
       } else {
         String line = setting.settingName() + " = " + SettingLine.quote(value.text());
         out.append("%-44s # %s%n".formatted(line, value.origin()));
+        for (String alias : setting.names().subList(1, setting.names().size())) {
+          String comment = "# " + alias + " = " + SettingLine.quote(value.text());
+          out.append("%-44s # alias of %s%n".formatted(comment, setting.settingName()));
+        }
       }
     }
     return out.toString();

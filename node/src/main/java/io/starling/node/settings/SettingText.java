@@ -23,7 +23,7 @@ public final class SettingText {
   static int count(String text) {
     if (!NUMBER.matcher(text).matches() || Long.parseLong(text) > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no number: write digits only, such as 3");
+          "'" + text + "' is not a number: write digits only, such as 3");
     }
     return Integer.parseInt(text);
   }
@@ -38,13 +38,13 @@ public final class SettingText {
     Matcher matcher = BYTES.matcher(text.toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no size: write a number and a unit, such as 512mb or 1gb");
+          "'" + text + "' is not a size: write a number and a unit, such as 512mb or 1gb");
     }
     String unit = matcher.group(2) == null ? "b" : matcher.group(2);
     try {
       return Math.multiplyExact(Long.parseLong(matcher.group(1)), bytesPer(unit));
     } catch (ArithmeticException overflow) {
-      throw new IllegalArgumentException("'" + text + "' is more than any machine has", overflow);
+      throw new IllegalArgumentException("'" + text + "' is too large", overflow);
     }
   }
 
@@ -65,7 +65,7 @@ public final class SettingText {
     double percent = matcher.matches() ? Double.parseDouble(matcher.group(1)) : 0;
     if (percent <= 0 || percent > PERCENT_MAX) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no part of a capacity: write a percentage, such as 80");
+          "'" + text + "' is not a valid percentage: give one such as 80");
     }
     return percent / 100;
   }
@@ -77,7 +77,9 @@ public final class SettingText {
     Matcher matcher = TIME.matcher(text.toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no time: write a number and a unit, such as 600ms, 20s, 5m or 1h");
+          "'"
+              + text
+              + "' is not a duration: write a number and a unit, such as 600ms, 20s, 5m or 1h");
     }
     long amount = Long.parseLong(matcher.group(1));
     return switch (matcher.group(2)) {
@@ -99,7 +101,7 @@ public final class SettingText {
         Arrays.stream(choices.getEnumConstants())
             .map(SettingText::written)
             .collect(Collectors.joining(", "));
-    throw new IllegalArgumentException("'" + text + "' is none of the choices: " + all);
+    throw new IllegalArgumentException("'" + text + "' is not one of: " + all);
   }
 
   private static String written(Enum<?> choice) {

@@ -145,7 +145,7 @@ final class SettingsReader {
         parsed(Setting.STRATEGY, text -> SettingText.choice(text, Strategy.class)),
         fraction(Setting.NODE_THRESHOLD),
         fraction(Setting.SEGMENT_THRESHOLD),
-        time(Setting.FORESEE),
+        time(Setting.FORECAST_HORIZON),
         time(Setting.FORECAST_INTERVAL),
         time(Setting.MAX_ADDED_LATENCY),
         bytes(Setting.MOVE_BANDWIDTH),
@@ -212,7 +212,7 @@ final class SettingsReader {
       return InetAddress.getByName(text);
     } catch (UnknownHostException e) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no address of this machine: give one, such as 127.0.0.1 or 0.0.0.0",
+          "'" + text + "' is not an address of this machine: give one such as 127.0.0.1 or 0.0.0.0",
           e);
     }
   }

@@ -28,7 +28,6 @@ class OtherNodesTest {
     OtherNodes known = of(NodeLifecycle.EVACUATES, NodeLifecycle.STOPS);
     assertEquals(List.of(), known.stayers());
     assertEquals(
-        " (00000001 is being drained, 00000002 is about to stop, 00000003 is away)",
-        known.exceptions());
+        " (00000001 is being drained, 00000002 is stopping, 00000003 is down)", known.exceptions());
   }
 }

@@ -37,4 +37,31 @@ class StarlingTest {
     assertEquals(2, commandLine.execute("sing"));
     assertTrue(err.toString().contains("sing"), err.toString());
   }
+
+  @Test
+  void helpGroupsTheCommandsWithDevAndNodeFirst() {
+    commandLine.execute("--help");
+    String layout =
+        "(?s).*\nRun:\n  dev [^\n]+\n  node .*\nOperate:\n  status .*"
+            + "\nForecast:\n  forecast .*\nTest:\n  bench .*";
+    assertTrue(out.toString().matches(layout), out.toString());
+  }
+
+  @Test
+  void helpListsExactlyTheVisibleCommands() {
+    commandLine.execute("--help");
+    for (CommandLine command : commandLine.getSubcommands().values()) {
+      String name = command.getCommandName();
+      assertEquals(
+          !command.getCommandSpec().usageMessage().hidden(),
+          out.toString().contains("\n  " + name + " "),
+          name);
+    }
+  }
+
+  @Test
+  void planValidationWithoutTheSimulatorNamesTheFullJar() {
+    assertEquals(1, commandLine.execute("plan", "--validate"));
+    assertTrue(err.toString().contains("chaos/target/starling.jar"), err.toString());
+  }
 }

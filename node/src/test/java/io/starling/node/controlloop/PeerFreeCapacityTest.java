@@ -105,7 +105,7 @@ class PeerFreeCapacityTest {
   @Test
   void onlyWhoWouldMakeOthersRefuseWritesIsNotDrained() {
     MemoryLimit limit = new MemoryLimit(100, EvictionPolicy.NOEVICTION);
-    assertTrue(LifecycleActions.refusal(1, limit).orElseThrow().startsWith("1 of its copies"));
+    assertTrue(LifecycleActions.refusal(1, limit).orElseThrow().startsWith("1 copies"));
     assertEquals(Optional.empty(), LifecycleActions.refusal(0, limit));
     assertEquals(
         Optional.empty(),

@@ -83,10 +83,9 @@ class OperatorLifeTest {
         write(client);
         String id = idOf(third, first);
         assertEquals(1, run(second, "Drain", id), out::toString);
-        assertTrue(out.toString().contains("only 2 other nodes stay"), out::toString);
+        assertTrue(out.toString().contains("only 2 other nodes are available"), out::toString);
         assertEquals(0, run(second, "Drain", id, "--force"), out::toString);
-        assertTrue(
-            out.toString().contains(id + " holds nothing: it may be stopped"), out::toString);
+        assertTrue(out.toString().contains(id + " is drained: it may be stopped"), out::toString);
         assertEquals("v", client.get("k"));
       }
       try (RealNode again = first.join(data.resolve("3"), QUICK)) { // the same data, on other ports
@@ -97,7 +96,7 @@ class OperatorLifeTest {
         assertEquals(0, run(first, "Drain", id, "--undo"), out::toString);
         again.awaitReady(3);
         assertEquals(1, run(first, "Drain", "00000000"), out::toString);
-        assertTrue(out.toString().contains("0 nodes that are there are called"), out::toString);
+        assertTrue(out.toString().contains("0 running nodes match"), out::toString);
         assertEquals("v", client.get("k"));
       }
     }
@@ -108,7 +107,7 @@ class OperatorLifeTest {
     try (RealNode only = RealNode.found(data, Map.of(Setting.REPLICAS, "1"))) {
       only.awaitReady(1);
       assertEquals(1, run(only, "Drain", idOf(only, only), "--force"), out::toString);
-      assertTrue(out.toString().contains("no other node stays"), out::toString);
+      assertTrue(out.toString().contains("no other node can take"), out::toString);
     }
   }
 
@@ -134,7 +133,7 @@ class OperatorLifeTest {
   private void dieAndBeForgotten(RealNode first, RealNode second, RealNode third) throws Exception {
     String id = idOf(second, first);
     assertEquals(1, run(first, "Forget", id), out::toString);
-    assertTrue(out.toString().contains("is there"), out::toString);
+    assertTrue(out.toString().contains("is still running"), out::toString);
     second.close();
     first.await(report -> report.away().size() == 1);
     assertEquals(0, run(first, "Forget", id), out::toString);
@@ -150,7 +149,7 @@ class OperatorLifeTest {
     assertEquals(0, run(only, "PauseMoves"), out::toString);
     only.await(OperatorLifeTest::pauses);
     assertEquals(0, run(only, "Explain", "2"), out::toString);
-    assertTrue(out.toString().contains("Nothing is shed now"), out::toString);
+    assertTrue(out.toString().contains("No balancing move starts now"), out::toString);
     assertTrue(out.toString().contains("moves are paused"), out::toString);
     only.close();
     try (RealNode again = only.restart()) {

@@ -86,41 +86,41 @@ class NodeSettingsTest {
       delimiter = '|',
       value = {
         "PORT | 0 | 0 is out of range: give 1 to 65535",
-        "PORT | many | 'many' is no number: write digits only, such as 3",
-        "ADMIN_PORT | 6379 | 6379 is taken by port: each of the four needs its own",
-        "BIND | 0.0.0.0 | with bind 0.0.0.0 it must be said how others reach this node",
+        "PORT | many | 'many' is not a number: write digits only, such as 3",
+        "ADMIN_PORT | 6379 | 6379 is already used by port: the four ports must differ",
+        "BIND | 0.0.0.0 | with bind 0.0.0.0 the node needs an address to advertise",
         "BIND | 192.0.2.1 | 192.0.2.1 can be reached from other machines, so a secret is needed",
-        "SEED | a:b:c | 'a:b:c' is no address: write HOST:PORT, an IPv6 address as [::1]:7946",
-        "ZONE | a b | 'a b' is no zone: use up to 64 letters, digits, '.', '_' and '-'",
-        "SECRET | short | a secret has 16 to 1024 characters, so that nobody guesses it",
-        "SECRET_FILE | /nowhere | cannot read a file /nowhere: check the path and its permissions",
-        "TLS_CERT | /nowhere | cannot read a file /nowhere: check the path and its permissions",
-        "REPLICAS | 2 | 2 is not possible: give 1, 3, 5 or 7",
-        "REPLICAS | 9 | 9 is not possible: give 1, 3, 5 or 7",
-        "SEGMENTS | 100 | 100 is no power of two from 1 to 16384: give one, such as 256",
-        "SEGMENTS | 32768 | 32768 is no power of two from 1 to 16384: give one, such as 256",
+        "SEED | a:b:c | 'a:b:c' is not an address: write HOST:PORT, or for IPv6 [::1]:7946",
+        "ZONE | a b | 'a b' is not a zone name: use up to 64 letters, digits, '.', '_' and '-'",
+        "SECRET | short | the secret must have 16 to 1024 characters",
+        "SECRET_FILE | /nowhere | cannot read the file /nowhere: check the path and its permissions",
+        "TLS_CERT | /nowhere | cannot read the file /nowhere: check the path and its permissions",
+        "REPLICAS | 2 | 2 is not allowed: give 1, 3, 5 or 7",
+        "REPLICAS | 9 | 9 is not allowed: give 1, 3, 5 or 7",
+        "SEGMENTS | 100 | 100 is not a power of two from 1 to 16384, such as 256",
+        "SEGMENTS | 32768 | 32768 is not a power of two from 1 to 16384, such as 256",
         "LEASE | 99ms | 99ms is out of range: give 100ms to 60s",
-        "LEASE | 600 | '600' is no time: write a number and a unit, such as 600ms, 20s, 5m or 1h",
-        "WRITE_LEVEL | most | 'most' is none of the choices: quorum, one, all",
-        "READ_LEVEL | any | 'any' is none of the choices: primary, one",
+        "LEASE | 600 | '600' is not a duration: write a number and a unit, such as 600ms, 20s, 5m or 1h",
+        "WRITE_LEVEL | most | 'most' is not one of: quorum, one, all",
+        "READ_LEVEL | any | 'any' is not one of: primary, one",
         "COMPARE_INTERVAL | 999ms | 999ms is out of range: give 1s to 86400s",
         "SCRUB_INTERVAL | 9ms | 9ms is out of range: give 10ms to 86400s",
         "MAXMEMORY | 1mb | 1048576 is out of range",
-        "MAXMEMORY | lots | 'lots' is no size: write a number and a unit, such as 512mb or 1gb",
-        "MAXMEMORY_POLICY | random | 'random' is none of the choices: noeviction, allkeys-lru,",
+        "MAXMEMORY | lots | 'lots' is not a size: write a number and a unit, such as 512mb or 1gb",
+        "MAXMEMORY_POLICY | random | 'random' is not one of: noeviction, allkeys-lru,",
         "MAXMEMORY_POLICY | allkeys-lru | an eviction policy needs a limit: give --maxmemory BYTES",
         "RESERVE | 1k | 1000 is out of range",
-        "DURABILITY | never | 'never' is none of the choices: sync, everysec",
+        "DURABILITY | never | 'never' is not one of: sync, everysec",
         "DISK_RESERVE | 0 | 0 is out of range",
-        "CAPACITY | much | 'much' is no capacity: give a factor of the machine such as 0.5,",
-        "CAPACITY | 0 | '0' is too little: a node has some of each",
-        "CAPACITY | cpu=two | 'two' is no number: write one such as 2 or 0.5",
-        "CAPACITY | cpu=2,memory=4x | '4x' is no size: write a number and a unit",
-        "CAPACITY | cpu=2, | '' is no capacity: give a factor",
-        "BALANCE_ON | keys | 'keys' is none of the choices: dominant, cpu, memory, disk, network",
-        "STRATEGY | bold | 'bold' is none of the choices: conservative, balanced, aggressive",
-        "NODE_THRESHOLD | 0 | '0' is no part of a capacity: write a percentage, such as 80",
-        "SEGMENT_THRESHOLD | all | 'all' is no part of a capacity: write a percentage",
+        "CAPACITY | much | 'much' is not a capacity: give a factor of the machine such as 0.5,",
+        "CAPACITY | 0 | '0' is too small: a capacity must be positive",
+        "CAPACITY | cpu=two | 'two' is not a number: give one such as 2 or 0.5",
+        "CAPACITY | cpu=2,memory=4x | '4x' is not a size: write a number and a unit",
+        "CAPACITY | cpu=2, | '' is not a capacity: give a factor",
+        "BALANCE_ON | keys | 'keys' is not one of: dominant, cpu, memory, disk, network",
+        "STRATEGY | bold | 'bold' is not one of: conservative, balanced, aggressive",
+        "NODE_THRESHOLD | 0 | '0' is not a valid percentage: give one such as 80",
+        "SEGMENT_THRESHOLD | all | 'all' is not a valid percentage",
         "MOVE_BANDWIDTH | 1k | 1000 is out of range",
         "PROBATION | 2h | 7200s is out of range: give 0s to 3600s",
         "GRACE | 10ms | 10ms is out of range: give 1s to 604800s",
@@ -167,7 +167,7 @@ class NodeSettingsTest {
     flags.put(Setting.SECRET_FILE, secretFile.toString());
     environment.put("STARLING_SECRET", SECRET);
     String refusal = refusal();
-    assertTrue(refusal.contains("set as well, by STARLING_SECRET: keep one"), refusal);
+    assertTrue(refusal.contains("also set by STARLING_SECRET: keep one"), refusal);
   }
 
   @Test
@@ -239,7 +239,7 @@ class NodeSettingsTest {
   @Test
   void aSizeBeyondAllNumbersIsRefusedInWords() {
     flags.put(Setting.MAXMEMORY, "999999999999tb");
-    assertTrue(refusal().contains("'999999999999tb' is more than any machine has"), refusal());
+    assertTrue(refusal().contains("'999999999999tb' is too large"), refusal());
   }
 
   @Test

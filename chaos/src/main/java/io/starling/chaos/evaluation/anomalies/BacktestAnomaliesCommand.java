@@ -18,15 +18,15 @@ import picocli.CommandLine.Spec;
 /** {@code starling backtest-anomalies}. */
 @Command(
     name = "backtest-anomalies",
-    header = "Score the detectors of anomalies on labelled series.",
+    header = "Score anomaly detectors on labelled series.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nEvery detector is shown the samples once, in order, and never a label. FOLDER is one of:",
+      "%nEach detector sees the samples once, in order, without labels. FOLDER is one of:",
       "  the Numenta Anomaly Benchmark, or a part of it (data/, labels/combined_windows.json):",
-      "    scored as it scores, standard profile; 0 is silence, 100 is perfect",
+      "    NAB score, standard profile; 0 is no alarms, 100 is perfect",
       "  servers with several metrics (NAME_train.csv.gz, _test.csv.gz, _test_label.txt.gz):",
-      "    area under precision and recall, row by row, mean of all servers",
+      "    area under the point-wise precision-recall curve, mean of all servers",
       "%nThe constants of Starling's detectors were chosen on the tuning half, every other file by"
           + " name. The held-out half is scored with the threshold that suits the tuning half best."
     },
@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "    starling backtest-anomalies nab",
       "    starling backtest-anomalies servers --row-seconds 300",
-      "%nExit codes: 0 done, 1 the folder cannot be read, 2 wrong command line."
+      "%nExit codes: 0 done, 1 the folder cannot be read, 2 usage error."
     })
 public final class BacktestAnomaliesCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -46,8 +46,7 @@ public final class BacktestAnomaliesCommand implements Callable<Integer> {
       names = "--row-seconds",
       paramLabel = "N",
       defaultValue = "60",
-      description =
-          "Seconds between two rows of servers, which have no times. Default: ${DEFAULT-VALUE}.")
+      description = "Sample interval of server metrics, in seconds. Default: ${DEFAULT-VALUE}.")
   private int rowSeconds = 60;
 
   @Mixin private TableOptions input = new TableOptions();
@@ -65,7 +64,8 @@ public final class BacktestAnomaliesCommand implements Callable<Integer> {
     List<ServerMetrics> servers = ServerMetrics.read(folder, input.hints());
     if (servers.isEmpty()) {
       throw new CommandFailedException(
-          folder + " holds neither the Numenta Anomaly Benchmark nor servers; see --help");
+          folder
+              + " contains neither the Numenta Anomaly Benchmark nor server metrics; see --help");
     }
     List<ServersStanding> standings = ServersStanding.of(servers, rowSeconds);
     print(json ? asJson(standings) : ServersStanding.text(standings));

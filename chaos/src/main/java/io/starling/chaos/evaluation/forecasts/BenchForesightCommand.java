@@ -15,17 +15,18 @@ import picocli.CommandLine.Spec;
 
 /** {@code starling bench-foresight}: what it costs a node to know its load, and to foresee it. */
 @Command(
-    name = "bench-foresight",
+    name = "bench-forecast",
+    aliases = "bench-foresight",
     hidden = true,
-    header = "Measure what it costs a node to watch its segments, and to foresee their load.",
+    header = "Measure the CPU and heap cost of load monitoring and forecasting.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     showDefaultValues = true,
     description = {
-      "%nHas the parts of a node that do it live through an hour and a quarter, second by second,"
-          + " as the primary of all segments, with eight weeks of history for each. No requests are"
-          + " served. The share is one of a single core, and what a small network learns in it is part"
-          + " of that: up to 2 %%. BY NETWORK: forecasts in which it counts."
+      "%nRuns monitoring and forecasting for 75 simulated minutes, as the primary of all"
+          + " segments with eight weeks of history each. No requests are served. CPU is a share"
+          + " of one core and includes up to 2 %% for neural network training. NEURAL counts"
+          + " the forecasts that use the network."
     })
 public final class BenchForesightCommand implements Callable<Integer> {
   private static final ForecasterSettings BLIND =
@@ -46,10 +47,9 @@ public final class BenchForesightCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     TextTable table =
-        new TextTable(
-            "<", ">OF A CORE, FIRST 15 MIN", ">THEN", ">HEAP", ">FORESEEN", ">BY NETWORK");
-    measure("watching the load", BLIND, table);
-    measure("and foreseeing it", USUAL, table);
+        new TextTable("<", ">CPU, FIRST 15 MIN", ">CPU, LATER", ">HEAP", ">FORECASTS", ">NEURAL");
+    measure("monitoring", BLIND, table);
+    measure("with forecasting", USUAL, table);
     PrintWriter out = spec.commandLine().getOut();
     out.print(table);
     out.flush();

@@ -24,7 +24,7 @@ public record CopyLoad(
     int entries, int valueBytes, int segments, boolean compressible, int atOnce) {
   public CopyLoad {
     if (entries < 1 || valueBytes < 1 || segments < 1 || atOnce < 1) {
-      throw new IllegalArgumentException("every measure is at least 1");
+      throw new IllegalArgumentException("all sizes and counts must be at least 1");
     }
   }
 

@@ -32,8 +32,8 @@ public record CopyResult(int entries, Measured took, long wireBytes) {
   public String toString() {
     return String.format(
         Locale.ROOT,
-        "%,9.0f entries/s   us of processor an entry: source %.2f  target %.2f  whole process %.2f"
-            + "   disk threads %.2f s of %.2f   %.0f MiB sent",
+        "%,9.0f entries/s   CPU us/entry: source %.2f  target %.2f  process %.2f   disk"
+            + " threads %.2f s of %.2f   %.0f MiB sent",
         entries / (took.wall / 1e9),
         took.source / 1e3 / entries,
         took.target / 1e3 / entries,

@@ -19,23 +19,23 @@ import picocli.CommandLine.Spec;
 /** {@code starling backtest-failures}. */
 @Command(
     name = "backtest-failures",
-    header = "Compare the predicted failures of nodes with those that came.",
+    header = "Compare predicted node failures with recorded ones.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nPlays recorded failures to the model of a node's risk, one cluster after the other, from"
-          + " a model that has learned nothing: every day it says how likely each node is to fail"
-          + " within the day, then it learns what came of it. These records tell nothing of a node"
-          + " but its failures, so no other sign takes part.",
-      "%nFILE is LA-UR-05-7318-failure-data-1996-2005.csv of Los Alamos National Laboratory, and"
-          + " may be compressed (.gz). What the model believes at first was learned on every other"
-          + " cluster, the tuning half: only the others are counted."
+      "%nReplays recorded failures through the node risk model, starting afresh for each"
+          + " cluster. Each day the model predicts every node's probability of failing that"
+          + " day, then learns the outcome. The records contain only failures, so no other"
+          + " health signal is used.",
+      "%nFILE is LA-UR-05-7318-failure-data-1996-2005.csv from Los Alamos National"
+          + " Laboratory, optionally gzipped. The model's prior was fitted on every second"
+          + " cluster; only the remaining clusters are scored."
     },
-    footer = "%nExit codes: 0 done, 1 the file cannot be read, 2 wrong command line.")
+    footer = "%nExit codes: 0 done, 1 the file cannot be read, 2 usage error.")
 public final class BacktestFailuresCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FILE", description = "The failures.")
+  @Parameters(paramLabel = "FILE", description = "Failure records.")
   private Path file = Path.of("");
 
   @Mixin private TableOptions input = new TableOptions();

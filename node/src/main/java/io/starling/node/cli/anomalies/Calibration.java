@@ -47,7 +47,7 @@ record Calibration(long nodeDays, double rate, List<Band> bands) {
   }
 
   String text() {
-    TextTable table = new TextTable("<risk", ">node-days", ">said", ">came", ">times the rate");
+    TextTable table = new TextTable("<risk", ">node-days", ">predicted", ">observed", ">lift");
     for (Band band : bands) {
       table.row(
           String.format(Locale.ROOT, "%s to %s", percent(band.from), percent(band.to)),

@@ -22,13 +22,13 @@ import picocli.CommandLine.Spec;
 /** {@code starling detect}. */
 @Command(
     name = "detect",
-    header = "Find what is unusual in a recorded series.",
+    header = "Detect anomalies in a recorded series.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nShows the detector every sample once, in order, and prints when it would have raised an"
-          + " alarm. It learns what is usual as it goes: the first hundreds of samples, and the"
-          + " first day of a daily rhythm, are for learning.",
+      "%nFeeds the samples to the detector in order and prints its alarms. The detector"
+          + " learns online: it needs a few hundred samples to warm up, and one day to learn a"
+          + " daily pattern.",
       "%nFILE is CSV, Prometheus or CloudWatch JSON, or MONITOR output, and may be gzipped:"
           + " see docs/input-files.md. Without times, samples are a minute apart."
     },
@@ -36,8 +36,7 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "    starling detect cpu.csv",
       "    starling detect metrics.csv.gz --column latency --csv > scores.csv",
-      "%nExit codes: 0 done, whether there were alarms or not, 1 the file cannot be read, 2 wrong"
-          + " command line."
+      "%nExit codes: 0 done, whether there were alarms or not, 1 the file cannot be read, 2 usage error."
     })
 public final class DetectCommand implements Callable<Integer> {
   /** One sample as it is printed; the names are those of the JSON. */
@@ -48,7 +47,7 @@ public final class DetectCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print every sample with its score, as JSON.")
     private boolean json;
 
-    @Option(names = "--csv", description = "The same as comma-separated values.")
+    @Option(names = "--csv", description = "Print every sample with its score, as CSV.")
     private boolean csv;
   }
 

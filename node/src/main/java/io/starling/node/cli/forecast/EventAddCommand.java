@@ -31,12 +31,12 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code starling event add}: announces something. */
 @Command(
     name = "add",
-    header = "Announce an event, to come or past.",
+    header = "Add a future or past event.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nA time is written as in 2026-11-27T08:00Z; without a zone it is one of this machine.",
-      "The same name with the same beginning replaces what was said before."
+      "%nWrite times as 2026-11-27T08:00Z; without a zone, local time is used. An event"
+          + " replaces an existing one with the same name and start time."
     },
     footer = {
       "%nExamples:",
@@ -44,7 +44,7 @@ import picocli.CommandLine.TypeConversionException;
       "    starling event add christmas --from 2026-12-24T12:00Z --to 2026-12-26T23:00Z"
           + " --repeat yearly",
       "    starling event add match --from 2026-12-20T20:30 --to 2026-12-20T22:30 --key team:7",
-      "%nExit codes: 0 announced, 1 not so, 2 wrong command line."
+      "%nExit codes: 0 added, 1 failed, 2 usage error."
     })
 final class EventAddCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -58,7 +58,7 @@ final class EventAddCommand implements Callable<Integer> {
       paramLabel = "TIME",
       required = true,
       converter = TimeConverter.class,
-      description = "When it begins.")
+      description = "Start time.")
   private Instant from = Instant.EPOCH;
 
   @Option(
@@ -66,34 +66,36 @@ final class EventAddCommand implements Callable<Integer> {
       paramLabel = "TIME",
       required = true,
       converter = TimeConverter.class,
-      description = "When it has ended.")
+      description = "End time.")
   private Instant to = Instant.EPOCH;
 
   @Option(
       names = "--factor",
       paramLabel = "TIMES",
-      description = "What it multiplies the load by. Default: as earlier ones of this name did.")
+      description = "Load multiplier. Default: learned from past events with this name.")
   private @Nullable Double factor;
 
   @Option(
       names = "--repeat",
       paramLabel = "daily|weekly|yearly",
-      description = "It comes again at the same time, in UTC. Default: it does not.")
+      description = "Repeat at the same UTC time. Default: no repetition.")
   private Repetition repetition = Repetition.NONE;
 
   @Option(
       names = "--slots",
       paramLabel = "FIRST-LAST",
-      description = "The hash slots that it concerns. Default: all.")
+      description = "Affected hash slots. Default: all.")
   private String slots = "0-" + (HashSlot.COUNT - 1);
 
   @Option(
       names = "--key",
       paramLabel = "KEY",
-      description = "The key that it concerns, or any with the same hash tag.")
+      description = "An affected key; the event applies to its hash slot.")
   private @Nullable String key;
 
-  @Parameters(paramLabel = "NAME", description = "Events of a name have the same effect.")
+  @Parameters(
+      paramLabel = "NAME",
+      description = "Event name. Events with the same name are assumed to have the same effect.")
   private String name = "";
 
   /** Reads a time with a zone, or one of this machine. */
@@ -108,7 +110,7 @@ final class EventAddCommand implements Callable<Integer> {
           default -> throw new DateTimeException(text);
         };
       } catch (DateTimeException malformed) {
-        throw new TypeConversionException("a time is written as in 2026-11-27T08:00Z");
+        throw new TypeConversionException("expected a time such as 2026-11-27T08:00Z");
       }
     }
   }

@@ -22,20 +22,20 @@ import picocli.CommandLine.Spec;
 /** {@code starling event}: what was announced. */
 @Command(
     name = "event",
-    header = "Announce what will change the load, so that segments move before it comes.",
+    header = "Schedule known load events, so that segments move ahead of them.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     subcommands = {EventAddCommand.class, EventRemoveCommand.class},
     description = {
-      "%nShows what was announced. Events of one name have the same effect: say how strong one is,",
-      "or announce past ones as well, and it is learned from them. Any node may be told."
+      "%nWithout a subcommand, lists the events. Give an event's load multiplier, or add"
+          + " past events with the same name to have it learned. Any node accepts events."
     },
     footer = {
       "%nExamples:",
       "    starling event",
       "    starling event add sale --from 2026-11-27T08:00Z --to 2026-11-27T20:00Z --factor 3",
       "    starling event remove sale",
-      "%nExit codes: 0 shown, 1 no node answers, 2 wrong command line."
+      "%nExit codes: 0 shown, 1 no node answers, 2 usage error."
     })
 public final class EventCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -44,7 +44,7 @@ public final class EventCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Option(names = "--json", description = "As JSON, for scripts.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   @Override
@@ -54,7 +54,8 @@ public final class EventCommand implements Callable<Integer> {
       String said = new AdminClient(admin.address()).act("events", Map.of(), secret.text());
       report = EventsReport.read(said);
     } catch (IOException e) {
-      throw new CommandFailedException(admin.address() + " does not tell: " + e.getMessage());
+      throw new CommandFailedException(
+          admin.address() + " did not return the events: " + e.getMessage());
     }
     PrintWriter out = spec.commandLine().getOut();
     out.print(json ? report.toJson() + "\n" : text(report));
@@ -64,9 +65,9 @@ public final class EventCommand implements Callable<Integer> {
 
   static String text(EventsReport report) {
     if (report.events().isEmpty()) {
-      return "Nothing was announced.\n";
+      return "No events.\n";
     }
-    TextTable table = new TextTable("<NAME", "<FROM", "<TO", "<AGAIN", ">TIMES", "<SLOTS");
+    TextTable table = new TextTable("<NAME", "<FROM", "<TO", "<REPEAT", ">FACTOR", "<SLOTS");
     for (EventReport event : report.events()) {
       table.row(
           event.name(),

@@ -16,12 +16,11 @@ import picocli.CommandLine.Spec;
 /** {@code starling event remove}: takes an announcement back. */
 @Command(
     name = "remove",
-    header = "Take back what was announced and is not over yet.",
+    header = "Remove upcoming and current events by name.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description =
-        "%nPast events of this name stay known: the next one's effect is learned from them.",
-    footer = "%nExit codes: 0 taken back, 1 there was none, 2 wrong command line.")
+    description = "%nPast events with this name are kept, to estimate the effect of future ones.",
+    footer = "%nExit codes: 0 removed, 1 no such event, 2 usage error.")
 final class EventRemoveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -29,7 +28,7 @@ final class EventRemoveCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Parameters(paramLabel = "NAME", description = "As it was announced.")
+  @Parameters(paramLabel = "NAME", description = "Event name.")
   private String name = "";
 
   @Override

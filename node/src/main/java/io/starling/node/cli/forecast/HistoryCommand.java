@@ -14,20 +14,21 @@ import picocli.CommandLine.Spec;
 /** {@code starling history}: what the load of a node or a segment was. */
 @Command(
     name = "history",
-    header = "Show what the load of a node or a segment was, or import it from a log.",
+    header = "Show or import the load history of a node or segment.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     subcommands = HistoryImportCommand.class,
     description = {
-      "%nWithout --segment the load of the node is shown that is asked. Every step is a mean.",
-      "Seconds are kept for five minutes, minutes for two days, hours for eight weeks."
+      "%nWithout --segment, shows the load of the queried node. Each value is the mean of"
+          + " one step. Seconds are kept for five minutes, minutes for two days, hours for"
+          + " eight weeks."
     },
     footer = {
       "%nExamples:",
       "    starling history",
       "    starling history --segment 17 --step hour --csv > segment-17.csv",
       "    starling history import requests.csv.gz",
-      "%nExit codes: 0 shown, 1 no node answers, 2 wrong command line."
+      "%nExit codes: 0 shown, 1 no node answers, 2 usage error."
     })
 public final class HistoryCommand implements Callable<Integer> {
   private static final int COURSE_WIDTH = 60;
@@ -43,10 +44,10 @@ public final class HistoryCommand implements Callable<Integer> {
       description = "One of second, minute, hour. Default: ${DEFAULT-VALUE}.")
   private Resolution step = Resolution.MINUTE;
 
-  @Option(names = "--json", description = "As JSON, for scripts.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
-  @Option(names = "--csv", description = "As a table with a row for each step.")
+  @Option(names = "--csv", description = "Print CSV with one row per step.")
   private boolean csv;
 
   @Override

@@ -37,14 +37,14 @@ import picocli.CommandLine.Spec;
     description = {
       "%nFILE is CSV with TIMESTAMP,KEY or TIMESTAMP,KEY,COUNT, the output of Redis MONITOR,"
           + " or a series of total load; it may be gzipped. See docs/input-files.md.",
-      "Each segment's primary is told how many requests there were in each minute of the last two",
-      "days and each hour of the last eight weeks. What the cluster has observed by itself stays."
+      "%nImports each segment's request counts per minute for the last two days, and per"
+          + " hour for the last eight weeks. History that the cluster measured itself is kept."
     },
     footer = {
       "%nExamples:",
       "    starling history import requests.csv.gz",
       "    starling history import last-year.csv --shift-days 364 --dry-run",
-      "%nExit codes: 0 all segments have it, 1 not so, 2 wrong command line."
+      "%nExit codes: 0 imported for all segments, 1 failed or incomplete, 2 usage error."
     })
 final class HistoryImportCommand implements Callable<Integer> {
   private static final int LINES_TO_A_LOOK = 1 << 16;
@@ -60,11 +60,11 @@ final class HistoryImportCommand implements Callable<Integer> {
       paramLabel = "DAYS",
       defaultValue = "0",
       description =
-          "Take all for so many days later. Whole weeks leave each day what it is. Default:"
+          "Add this many days to all times. Whole weeks preserve weekdays. Default:"
               + " ${DEFAULT-VALUE}.")
   private int shiftDays;
 
-  @Option(names = "--dry-run", description = "Read the log and say what is in it; tell no node.")
+  @Option(names = "--dry-run", description = "Summarise the log without importing it.")
   private boolean dryRun;
 
   @Option(
@@ -76,7 +76,7 @@ final class HistoryImportCommand implements Callable<Integer> {
   @Option(
       names = "--column",
       paramLabel = "C",
-      description = "Likewise of the counts, or of the total load.")
+      description = "Name or number (from 1) of the column with the counts or the total load.")
   private @Nullable String column;
 
   @Option(
@@ -88,7 +88,7 @@ final class HistoryImportCommand implements Callable<Integer> {
 
   @Mixin private TableOptions format = new TableOptions();
 
-  @Parameters(paramLabel = "FILE", description = "The log.")
+  @Parameters(paramLabel = "FILE", description = "Request log or load series.")
   private Path file = Path.of("");
 
   @Override
@@ -100,7 +100,7 @@ final class HistoryImportCommand implements Callable<Integer> {
     long left = read(layout, load);
     if (load.segments().isEmpty()) {
       throw new CommandFailedException(
-          "nothing in %s is of the last eight weeks (%d lines are not): see --shift-days"
+          "%s has no data from the last eight weeks (%d lines skipped): see --shift-days"
               .formatted(file, left));
     }
     out.printf(
@@ -175,10 +175,10 @@ final class HistoryImportCommand implements Callable<Integer> {
                     secret.text());
         told++;
       } catch (IOException e) {
-        why = "; the last that has not: " + primary + ": " + e.getMessage();
+        why = "; last failure: " + primary + ": " + e.getMessage();
       }
     }
-    out.printf("%d of %d segments have their history%s%n", told, load.segments().size(), why);
+    out.printf("history imported for %d of %d segments%s%n", told, load.segments().size(), why);
     return told == load.segments().size();
   }
 }

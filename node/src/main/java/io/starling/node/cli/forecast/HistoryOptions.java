@@ -25,7 +25,7 @@ public final class HistoryOptions {
   @Option(
       names = "--segment",
       paramLabel = "SEGMENT",
-      description = "Its number; its primary is asked.")
+      description = "Segment number. The history is read from its primary.")
   private @Nullable Integer segment;
 
   /** Whether it is about a segment; otherwise about the node that is asked. */

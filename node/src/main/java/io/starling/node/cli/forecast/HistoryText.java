@@ -26,11 +26,11 @@ final class HistoryText {
    */
   static String of(HistoryReport report, int width) {
     if (report.series().isEmpty()) {
-      return "Nothing was observed yet.\n";
+      return "No load history yet.\n";
     }
     int steps = report.series().get(0).values().size();
     int stepsOfCharacter = (steps + width - 1) / width;
-    TextTable table = new TextTable("<QUANTITY", "<COURSE", ">MEAN", ">MOST", ">LAST");
+    TextTable table = new TextTable("<METRIC", "<TREND", ">MEAN", ">MAX", ">LAST");
     for (Series series : report.series()) {
       List<Double> known = series.values().stream().filter(Objects::nonNull).toList();
       if (!known.isEmpty()) {

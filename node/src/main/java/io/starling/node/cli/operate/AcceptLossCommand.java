@@ -8,7 +8,6 @@ import io.starling.node.cli.SecretOption;
 import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -24,16 +23,16 @@ import picocli.CommandLine.Spec;
 /** {@code starling accept-loss}: gives up lost segments, or a node that never returns. */
 @Command(
     name = "accept-loss",
-    header = "Give up lost segments, or a node that never returns.",
+    header = "Accept the loss of segments, or of a node that will not return.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nWith --segment or --all, and no NODE: opens segments that have lost all their",
-      "copies, with whatever their members still hold. It does not cover a later loss.",
-      "%nWith NODE: after many nodes lost power at once, a segment waits for all its",
-      "members, since any may hold the last copy of a write. This stops waiting for",
-      "NODE; what only NODE held is lost. A node that restarts before its segments are",
-      "open must be told again. If a majority is gone, see `starling recover`."
+      "%nWith --segment or --all, and no NODE: opens segments that have lost all their"
+          + " copies, with whatever their members still hold. It does not cover a later loss.",
+      "%nWith NODE: after many nodes lost power at once, a segment waits for all its"
+          + " members, since any may hold the last copy of a write. This stops waiting for"
+          + " NODE; writes that only NODE held are lost. Run it again if a node restarts before"
+          + " its segments are open. If a majority is lost, see `starling recover`."
     },
     footer = {
       "%nExamples:",
@@ -41,7 +40,7 @@ import picocli.CommandLine.Spec;
       "    starling accept-loss --yes --all",
       "    starling accept-loss --yes 3f2a9c01",
       "    starling accept-loss --admin 10.0.0.2:9379 --segment 17 --yes 3f2a9c01",
-      "%nExit codes: 0 every node was told, 1 one was not, 2 wrong command line."
+      "%nExit codes: 0 all nodes confirmed, 1 a node did not, 2 usage error."
     })
 public final class AcceptLossCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -62,7 +61,7 @@ public final class AcceptLossCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "NODE",
       arity = "0..1",
-      description = "Its id, or the first eight digits.")
+      description = "Node id, or its first eight digits.")
   private @Nullable String node;
 
   @Override
@@ -79,25 +78,16 @@ public final class AcceptLossCommand implements Callable<Integer> {
     }
     if (!yes) {
       throw new CommandFailedException(
-          "what only node " + node + " held would be lost for good: say --yes to accept that");
+          "data that only node " + node + " held will be lost permanently: add --yes to confirm");
     }
     PrintWriter out = spec.commandLine().getOut();
     int refused = 0;
-    for (NodeReport each : nodes()) {
+    for (NodeReport each :
+        OneCluster.seenFrom(admin.address()).status(/* withSegments= */ false).nodes()) {
       refused += tell(each, out) ? 0 : 1;
     }
     out.flush();
     return refused == 0 ? 0 : 1;
-  }
-
-  private List<NodeReport> nodes() throws CommandFailedException {
-    try {
-      return new AdminClient(admin.address()).status(false).nodes();
-    } catch (IOException e) {
-      throw new CommandFailedException(
-          "no node answers at %s (%s): name another with --admin HOST:PORT"
-              .formatted(admin.address(), e.getMessage()));
-    }
   }
 
   private boolean tell(NodeReport told, PrintWriter out) throws CommandFailedException {
@@ -110,13 +100,13 @@ public final class AcceptLossCommand implements Callable<Integer> {
     } else {
       parameters.put("segment", segment == null ? "all" : segment.toString());
     }
-    HostAndPort address = new HostAndPort(told.host(), told.adminPort());
+    HostAndPort address = OneCluster.adminOf(told);
     try {
       String text = new AdminClient(address).act("accept-loss", parameters, secret.text());
       out.printf("%s: %s%n", address, text.strip());
       return true;
     } catch (IOException e) {
-      out.printf("%s: not done: %s%n", address, e.getMessage());
+      out.printf("%s: failed: %s%n", address, e.getMessage());
       return false;
     }
   }

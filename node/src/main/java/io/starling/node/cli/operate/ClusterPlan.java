@@ -88,7 +88,8 @@ record ClusterPlan(List<PlannedNode> nodes, List<PlannedMove> moves, List<String
   String text() {
     StringBuilder out = new StringBuilder();
     TextTable table =
-        new TextTable("<NODE", "<BUSIEST WITH", ">BEFORE%", ">AFTER%", ">GIVES", ">TAKES");
+        new TextTable(
+            "<NODE", "<BUSIEST RESOURCE", ">BEFORE%", ">AFTER%", ">MOVES OUT", ">MOVES IN");
     for (PlannedNode node : nodes) {
       table.row(
           StatusText.shortened(node.node()),
@@ -98,7 +99,7 @@ record ClusterPlan(List<PlannedNode> nodes, List<PlannedMove> moves, List<String
           String.valueOf(node.gives()),
           String.valueOf(node.takes()));
       if (!node.standstill().isEmpty()) {
-        table.note("          sheds nothing: " + node.standstill());
+        table.note("          no moves: " + node.standstill());
       }
     }
     out.append(table);
@@ -115,10 +116,10 @@ record ClusterPlan(List<PlannedNode> nodes, List<PlannedMove> moves, List<String
     TextTable table =
         new TextTable(
             ">SEGMENT",
-            "<WHAT",
+            "<MOVE",
             "<FROM",
             "<TO",
-            ">SHIPS",
+            ">SIZE",
             ">GAIN",
             ">COST",
             "<START",

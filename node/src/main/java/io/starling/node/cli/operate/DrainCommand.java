@@ -23,27 +23,25 @@ import picocli.CommandLine.Spec;
 /** {@code starling drain}: empties a node. */
 @Command(
     name = "drain",
-    header = "Empty a node, and say when it may be stopped.",
+    header = "Move all data off a node so that it can be stopped.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nIts primary roles and copies go to the other nodes while clients go on, and nothing new"
-          + " is",
-      "given to it, after a restart neither, until --undo. Refused if the others are too few for",
-      "as many copies of every segment as there should be; with --force such segments go on with",
-      "fewer members (an odd number: of three they keep one until there are three nodes again).",
-      "Refused, too, if the copies do not fit into the maxmemory of the others and these would",
-      "refuse writes; with --force they get them all the same. Nodes that evict do so.",
-      "The last node that stays cannot be drained."
+      "%nMoves the node's primary roles and copies to other nodes while clients are"
+          + " served. The node accepts no new copies, even after a restart, until"
+          + " --undo.%n%nRefused if too few nodes remain for the replica count. With --force,"
+          + " segments continue with a smaller odd number of copies: one instead of"
+          + " three.%n%nAlso refused, unless forced, if the copies would exceed maxmemory on"
+          + " nodes that then refuse writes. Nodes with an eviction policy evict keys instead."
+          + " The last node cannot be drained."
     },
     footer = {
       "%nExamples:",
       "    starling drain 3f2a9c01",
       "    starling drain 3f2a9c01 --force",
       "    starling drain 3f2a9c01 --undo",
-      "%nExit codes: 0 the node holds nothing and may be stopped (or stays, with --undo), 1 refused"
-          + " or not",
-      "done in time (it goes on), 2 wrong command line."
+      "%nExit codes: 0 drained (or cancelled, with --undo), 1 refused or timed out (the"
+          + " drain continues), 2 usage error."
     })
 public final class DrainCommand implements Callable<Integer> {
   private static final long POLL_MILLIS = 500;
@@ -55,22 +53,22 @@ public final class DrainCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Parameters(paramLabel = "NODE", description = "Its id, or the first eight digits.")
+  @Parameters(paramLabel = "NODE", description = "Node id, or its first eight digits.")
   private String node = "";
 
-  @Option(names = "--undo", description = "Let it stay after all.")
+  @Option(names = "--undo", description = "Cancel the drain.")
   private boolean undo;
 
   @Option(
       names = "--force",
-      description = "Even if the others are too few (fewer copies), or have too little memory.")
+      description = "Drain even if too few nodes or too little memory remain.")
   private boolean force;
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "3600",
-      description = "How long to watch it. Default: ${DEFAULT-VALUE}.")
+      description = "How long to wait for the drain. Default: ${DEFAULT-VALUE}.")
   private int timeoutSeconds;
 
   @Override
@@ -123,17 +121,20 @@ public final class DrainCommand implements Callable<Integer> {
     String name = StatusText.shortened(id);
     out.println(
         copies == 0
-            ? name + " holds nothing: it may be stopped"
-            : name + " still holds " + copies + " copies; it goes on, see `starling status`");
+            ? name + " is drained: it may be stopped"
+            : name
+                + " still holds "
+                + copies
+                + " copies; the drain continues, see `starling status`");
     out.flush();
     return copies == 0;
   }
 
   private static String whyStuck(StatusReport status, int copies) {
     long stay = status.nodes().stream().filter(each -> each.health() == NodeHealth.ALIVE).count();
-    return "nothing has moved for a while: %d copies are left, and %d other nodes stay.%n"
+    return "no recent progress: %d copies are left, and %d other nodes are available.%n"
             .formatted(copies, stay)
-        + "If these are too few, or full, start another node, have one stay (drain NODE --undo), or"
-        + " use --force.";
+        + "If they are too few or full, start another node, cancel another drain (drain NODE"
+        + " --undo), or use --force.";
   }
 }

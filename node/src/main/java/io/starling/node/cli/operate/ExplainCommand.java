@@ -19,26 +19,23 @@ import picocli.CommandLine.Spec;
 /** {@code starling explain}: why a segment is where it is. */
 @Command(
     name = "explain",
-    header = "Say why a segment is moved, or is not.",
+    header = "Explain why a segment does or does not move.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nAsks the segment's primary. Every way to be rid of it is judged as the node would judge"
-          + " it",
-      "now: how busy the nodes are (COUNT%% is by number of copies and primary roles), what the",
-      "utilisation of source and target would become, the gain, the terms of the cost, the bar"
-          + " that",
-      "the gain less the cost has to reach, and the verdict. What is missing or leaves is moved",
-      "without asking what it gains. If nothing moves at all just now, be it that moves are",
-      "paused, that there are too few nodes, or that another one is filled first, that is said",
-      "before all else."
+      "%nAsks the segment's primary to evaluate every possible move. Shows each node's"
+          + " utilisation (COUNT%% counts copies and primary roles) and, for each candidate,"
+          + " the utilisation of source and target before and after, the gain, the costs and"
+          + " the verdict. Gain minus cost must reach MIN GAIN.%n%nMissing copies and copies on"
+          + " leaving nodes are replaced regardless of gain. If balancing is suspended, for"
+          + " example because moves are paused, the reason is printed first."
     },
     footer = {
       "%nExamples:",
       "    starling explain 17",
       "    starling explain 17 --members",
-      "%nExit codes: 0 explained, whatever the verdict; 1 no node answers, or the primary does not",
-      "know enough of the others yet; 2 wrong command line."
+      "%nExit codes: 0 explained, 1 no response or the primary has too few load reports"
+          + " yet, 2 usage error."
     })
 public final class ExplainCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -47,14 +44,12 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Parameters(paramLabel = "SEGMENT", description = "Its number.")
+  @Parameters(paramLabel = "SEGMENT", description = "Segment number.")
   private int segment;
 
   @Option(
       names = "--members",
-      description =
-          "Ask the other members too: each may want to be rid of its copy, and sees to that"
-              + " itself.")
+      description = "Also ask the backups, which each decide whether to move their own copy.")
   private boolean members;
 
   @Override

@@ -22,19 +22,21 @@ import picocli.CommandLine.Spec;
 /** {@code starling forget}: a node will not come back. */
 @Command(
     name = "forget",
-    header = "Replace the copies of a node that will not come back, without waiting.",
+    header = "Replace the copies of a dead node without waiting for the grace period.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nA node that is away is replaced after the grace time (see the setting `grace`); this says",
-      "to every node that it need not wait. When no segment counts on it any more, nobody knows it.",
-      "Refused while it is there, and while it has the only copies of a segment. Should it come",
-      "back after all, it joins as any other node, and its old copies are made equal or given back."
+      "%nThe copies of a node that is down are normally replaced after the `grace`"
+          + " period. This command ends the wait; the node is forgotten once no segment lists"
+          + " it. Refused while the node is running or has the only copy of a segment. If it"
+          + " returns, it joins like any other node, and its old copies are repaired or"
+          + " deleted."
     },
     footer = {
       "%nExamples:",
       "    starling forget 3f2a9c01",
-      "%nExit codes: 0 it is forgotten, 1 refused, or not yet (it goes on), 2 wrong command line."
+      "%nExit codes: 0 forgotten, 1 refused or timed out (replacement continues), 2 usage"
+          + " error."
     })
 public final class ForgetCommand implements Callable<Integer> {
   private static final long POLL_MILLIS = 500;
@@ -45,14 +47,14 @@ public final class ForgetCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Parameters(paramLabel = "NODE", description = "Its id, or the first eight digits.")
+  @Parameters(paramLabel = "NODE", description = "Node id, or its first eight digits.")
   private String node = "";
 
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
       defaultValue = "60",
-      description = "How long to watch its copies being replaced. Default: ${DEFAULT-VALUE}.")
+      description = "How long to wait for the replacement. Default: ${DEFAULT-VALUE}.")
   private int timeoutSeconds;
 
   @Override
@@ -62,13 +64,12 @@ public final class ForgetCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     if (OneCluster.named(status.nodes(), each -> each.id(), node).size() == 1) {
       throw new CommandFailedException(
-          "%s is there: `starling drain %s` empties it, then stop it".formatted(node, node));
+          "%s is still running: run `starling drain %s`, then stop it".formatted(node, node));
     }
     List<AwayReport> found = OneCluster.named(status.away(), each -> each.id(), node);
     if (found.size() != 1) {
       throw new CommandFailedException(
-          "%d nodes that are away are called \"%s\"; away are: %s"
-              .formatted(found.size(), node, ids(status.away())));
+          "%d down nodes match \"%s\". Down: %s".formatted(found.size(), node, ids(status.away())));
     }
     String id = found.get(0).id();
     boolean all = cluster.tellAll("forget", Map.of("node", id), secret.text(), out);
@@ -94,11 +95,13 @@ public final class ForgetCommand implements Callable<Integer> {
                 each ->
                     String.format(
                         Locale.ROOT,
-                        "%s is still a member of %d segments: they are replaced as soon as there is"
-                            + " a node%nthat has no copy of them. Start one, or wait.",
+                        "%s is still a member of %d segments. Replacing it needs a node that has no"
+                            + " copy%nof them: start one, or wait.",
                         StatusText.shortened(id),
                         each.copies()))
-            .orElse(StatusText.shortened(id) + " is forgotten: no segment counts on it"));
+            .orElse(
+                StatusText.shortened(id)
+                    + " is forgotten: it is no longer a member of any segment"));
     out.flush();
     return left.isEmpty();
   }

@@ -26,20 +26,19 @@ import picocli.CommandLine.Spec;
 /** {@code starling hotkeys}: the keys that are used most. */
 @Command(
     name = "hotkeys",
-    header = "Show the keys that are used most, and whether that is new.",
+    header = "Show the most requested keys and their trend.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nEvery node samples one command in sixteen. Rates are those of the last ten seconds; SHARE"
-          + " is",
-      "the part of the segment's commands that are on the key; TREND compares with the last five",
-      "minutes."
+      "%nEach node samples one command in sixteen. Rates cover the last ten seconds.",
+      "SHARE is the key's share of its segment's commands. TREND compares with the last"
+          + " five minutes."
     },
     footer = {
       "%nExamples:",
       "    starling hotkeys --limit 5",
       "    starling hotkeys --json | jq '.[0].keys[0]'",
-      "%nExit codes: 0 every node has answered, 1 one has not, 2 wrong command line."
+      "%nExit codes: 0 all nodes responded, 1 a node did not, 2 usage error."
     })
 public final class HotKeysCommand implements Callable<Integer> {
   private static final JSON PRETTY =
@@ -60,10 +59,10 @@ public final class HotKeysCommand implements Callable<Integer> {
       names = "--limit",
       paramLabel = "KEYS",
       defaultValue = "20",
-      description = "How many to show. Default: ${DEFAULT-VALUE}.")
+      description = "Number of keys to show. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
-  @Option(names = "--json", description = "As JSON, for scripts: all that the nodes tell.")
+  @Option(names = "--json", description = "Print the full report of each node as JSON.")
   private boolean json;
 
   @Override
@@ -76,7 +75,7 @@ public final class HotKeysCommand implements Callable<Integer> {
         AdminClient client = new AdminClient(OneCluster.adminOf(node));
         reports.add(HotKeysReport.read(client.act("hotkeys", Map.of(), secret.text())));
       } catch (IOException e) {
-        err.printf("%s does not tell: %s%n", OneCluster.adminOf(node), e.getMessage());
+        err.printf("request to %s failed: %s%n", OneCluster.adminOf(node), e.getMessage());
         all = false;
       }
     }

@@ -1,9 +1,6 @@
 package io.starling.node.cli.operate;
 
 import io.starling.node.admin.AdminClient;
-import io.starling.node.admin.NodeReport;
-import io.starling.node.admin.SegmentReport;
-import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.SecretOption;
@@ -26,15 +23,15 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nTo a node that has a copy only the primary role goes, which moves no data; to any other",
-      "the primary's copy goes, with the role. Returns when it is begun: `starling status` shows",
-      "the rest."
+      "%nIf the target has a copy, only the primary role moves. Otherwise the primary's"
+          + " copy moves with the role. Returns once the move has started; follow it with"
+          + " `starling status`."
     },
     footer = {
       "%nExamples:",
       "    starling move 17 --to 3f2a9c01",
       "    starling move 17 --to 3f2a9c01 --dry-run",
-      "%nExit codes: 0 it is begun, 1 refused, 2 wrong command line."
+      "%nExit codes: 0 started, 1 refused, 2 usage error."
     })
 public final class MoveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -43,37 +40,28 @@ public final class MoveCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Parameters(paramLabel = "SEGMENT", description = "Its number.")
+  @Parameters(paramLabel = "SEGMENT", description = "Segment number.")
   private int segment;
 
   @Option(
       names = "--to",
       paramLabel = "NODE",
       required = true,
-      description = "Its id, or the first eight digits.")
+      description = "Target node id, or its first eight digits.")
   private String to = "";
 
-  @Option(names = "--dry-run", description = "Only say what would be done.")
+  @Option(names = "--dry-run", description = "Print the move without starting it.")
   private boolean dryRun;
 
   @Override
   public Integer call() throws CommandFailedException {
-    OneCluster cluster = OneCluster.seenFrom(admin.address());
-    StatusReport status = cluster.status(/* withSegments= */ true);
-    SegmentReport found =
-        status.segments().stream()
-            .filter(each -> each.segment() == segment)
-            .findFirst()
-            .orElseThrow(
-                () -> new CommandFailedException("there is no segment " + segment + " known here"));
-    NodeReport primary = OneCluster.node(status, found.primary());
+    AdminClient client = new AdminClient(OneCluster.seenFrom(admin.address()).primaryOf(segment));
     Map<String, String> parameters = new TreeMap<>();
     parameters.put("segment", Integer.toString(segment));
     parameters.put("to", to);
     parameters.put("dry-run", Boolean.toString(dryRun));
     PrintWriter out = spec.commandLine().getOut();
     try {
-      AdminClient client = new AdminClient(OneCluster.adminOf(primary));
       out.println(client.act("move", parameters, secret.text()).strip());
     } catch (IOException e) {
       throw new CommandFailedException(String.valueOf(e.getMessage()));

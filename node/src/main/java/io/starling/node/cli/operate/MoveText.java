@@ -24,13 +24,15 @@ final class MoveText {
   static String of(List<LoadReport> loads, int columns) {
     List<MoveReport> moves = new ArrayList<>();
     loads.forEach(load -> moves.addAll(load.moves()));
+    // A move on probation is finished, so it appears only in the totals.
+    moves.removeIf(move -> move.phase().equals("probation"));
     List<MoveTotals> totals = loads.stream().map(LoadReport::moveTotals).toList();
     if (moves.isEmpty()) {
       return line(totals);
     }
     int others = table(moves, 0).width();
     int bar = Math.clamp(columns - others, BAR_LENGTH_MIN, BAR_LENGTH_MAX);
-    long all = totals.stream().mapToLong(each -> each.underWay() + each.onProbation()).sum();
+    long all = totals.stream().mapToLong(MoveTotals::underWay).sum();
     String more = all > moves.size() ? "... and %d more%n".formatted(all - moves.size()) : "";
     return line(totals) + table(moves, bar) + more;
   }
@@ -44,19 +46,19 @@ final class MoveText {
     String pause =
         paused == 0
             ? ""
-            : "Moves are paused at %d of %d nodes; `starling resume-moves` ends that%n"
+            : "Moves are paused on %d of %d nodes; resume with `starling resume-moves`%n"
                 .formatted(paused, all.size());
     if (underWay + onProbation + done + undone == 0) {
       return pause;
     }
-    return "Moves: %d under way, %d on probation; since the nodes started %d done, %d undone%n"
-            .formatted(underWay, onProbation, done, undone)
+    return "Moves: %d in progress, %d finished (%d on probation), %d rolled back%n"
+            .formatted(underWay, done, onProbation, undone)
         + pause;
   }
 
   private static TextTable table(List<MoveReport> moves, int bar) {
     TextTable table =
-        new TextTable(">SEGMENT", "<FROM", "<TO", "<WHY", "<PHASE", "<PROGRESS", ">RATE", ">LEFT");
+        new TextTable(">SEGMENT", "<FROM", "<TO", "<CAUSE", "<PHASE", "<PROGRESS", ">RATE", ">ETA");
     for (MoveReport move : moves) {
       table.row(
           String.valueOf(move.segment()),
@@ -104,7 +106,7 @@ final class MoveText {
       parts.add("attempt " + move.attempts());
     }
     if (!move.lastError().isEmpty()) {
-      parts.add("before: " + move.lastError());
+      parts.add("last error: " + move.lastError());
     }
     return String.join("; ", parts);
   }

@@ -33,7 +33,8 @@ public final class OneCluster {
       return new AdminClient(from).status(withSegments);
     } catch (IOException e) {
       throw new CommandFailedException(
-          "no node answers at %s (%s): name another with --admin HOST:PORT"
+          ("no node answers at %s (%s): check that it is running, or give another with --admin"
+                  + " HOST:PORT")
               .formatted(from, e.getMessage()));
     }
   }
@@ -60,7 +61,8 @@ public final class OneCluster {
         .filter(each -> each.segment() == segment)
         .findFirst()
         .orElseThrow(
-            () -> new CommandFailedException("there is no segment " + segment + " known here"));
+            () ->
+                new CommandFailedException("there is no segment " + segment + " in this cluster"));
   }
 
   /** The one node whose id begins with this. */
@@ -71,12 +73,12 @@ public final class OneCluster {
     }
     if (!named(status.away(), each -> each.id(), prefix).isEmpty()) {
       throw new CommandFailedException(
-          "%s is away: start it again, or see `starling forget --help`".formatted(prefix));
+          "%s is down: restart it, or see `starling forget --help`".formatted(prefix));
     }
     throw new CommandFailedException(
-        "%d nodes that are there are called \"%s\": give an id that `starling status` shows, or its%n"
+        "%d running nodes match \"%s\": give an id from `starling status`, or its%n"
                 .formatted(found.size(), prefix)
-            + "first %d digits or more. There are: %s"
+            + "first %d digits or more. Running: %s"
                 .formatted(
                     PREFIX_LENGTH_MIN,
                     String.join(
@@ -114,7 +116,7 @@ public final class OneCluster {
         String said = new AdminClient(adminOf(told)).act(action, parameters, secret);
         out.printf("%s:%n%s%n", adminOf(told), said.strip().indent(2).stripTrailing());
       } catch (IOException e) {
-        out.printf("%s: not done: %s%n", adminOf(told), e.getMessage());
+        out.printf("%s: failed: %s%n", adminOf(told), e.getMessage());
         all = false;
       }
     }

@@ -35,24 +35,22 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpWidth = 100,
     description = {
-      "%nAsks every node what it would shed for the sake of balance if it decided at this moment;",
-      "nothing is moved. The load is the utilisation of what a node is busiest with: cpu, memory,",
-      "disk, network, or copies and primary roles as such, which decide while there is no load.",
-      "Gain and cost are shares of what a node of mean utilisation has to lose. What is missing",
-      "or leaves is replaced anyway, and is not part of it. A move starts when those before it to",
-      "the same node are done, takes as long as earlier ones did, and is due when the node that",
-      "sheds would come over its threshold. Why a segment is moved or not says",
-      "`starling explain SEGMENT`.",
-      "%nWith --validate the moves are tried before anybody makes them: in a simulated cluster that"
-          + " has its copies where they are now, while clients go on, nodes crash, disks fail and"
-          + " links break. All that must never happen is looked for, and it is said of each move in"
-          + " how many runs it came to its end, after how long, how often it was undone and begun"
-          + " anew, how many copies of its segment were missing at a time, and what went wrong"
-          + " meanwhile. Of a large cluster parts are simulated. Copies are small there: to ship"
-          + " real ones takes its time on top.",
-      "%nA plan may be written by hand. A move is a segment and a node to go to. The primary's copy"
-          + " goes, or that of the node named by \"from\"; to a node that has a copy, the primary"
-          + " role alone:",
+      "%nAsks each node which balancing moves it would start now, and moves nothing. Load"
+          + " is the utilisation of a node's busiest resource: cpu, memory, disk, network or,"
+          + " when idle, its number of copies and primary roles. Gain and cost are relative to"
+          + " the load penalty of an average node. Replacements for missing copies and leaving"
+          + " nodes are not listed.%n%nSTART follows earlier moves to the same target, DONE is"
+          + " estimated from past moves, and DUE is when the source would exceed its threshold."
+          + " See also `starling explain SEGMENT`.",
+      "%n--validate runs the plan in a simulated cluster with the current placement,"
+          + " under client load, crashes, disk faults and network faults, and checks the safety"
+          + " invariants. For each move it reports completed runs, duration, rollbacks and"
+          + " retries, missing copies and the faults that occurred. Large clusters are"
+          + " simulated in parts. Simulated copies are small, so real transfers take longer."
+          + " Requires the full starling.jar.",
+      "%nYou can write a plan by hand. A move names a segment and a target. The primary's"
+          + " copy moves unless \"from\" names another node. If the target has a copy, only the"
+          + " primary role moves:",
       "%n    {\"moves\": [{\"segment\": 17, \"to\": \"3f2a9c01\"}]}"
     },
     footer = {
@@ -61,8 +59,8 @@ import picocli.CommandLine.Spec;
       "    starling plan --json | jq '.nodes[] | {node, before, after}'",
       "    starling plan --validate",
       "    starling plan --json > plan.json; starling plan --validate plan.json --seeds 500",
-      "%nExit codes: 0 every node has answered, and the plan that was tried is sound; 1 otherwise;",
-      "2 wrong command line."
+      "%nExit codes: 0 all nodes responded and any validation passed, 1 otherwise, 2"
+          + " usage error."
     })
 public final class PlanCommand implements Callable<Integer> {
   private static final JSON PRETTY =
@@ -77,7 +75,7 @@ public final class PlanCommand implements Callable<Integer> {
   @ArgGroup(exclusive = false)
   private @Nullable ValidateOptions validation;
 
-  @Option(names = "--json", description = "As JSON, for scripts, and as a file for --validate.")
+  @Option(names = "--json", description = "Print JSON, which --validate also accepts.")
   private boolean json;
 
   @Override
@@ -118,6 +116,7 @@ public final class PlanCommand implements Callable<Integer> {
     }
     List<String> unheard = List.of();
     String plan = wanted.plan().orElse("");
+    PlanValidator validator = validator();
     if (plan.isEmpty()) {
       ClusterPlan live = live();
       unheard = live.unreachable();
@@ -127,13 +126,12 @@ public final class PlanCommand implements Callable<Integer> {
     PrintWriter meanwhile = spec.commandLine().getErr();
     unheard.forEach(meanwhile::println);
     Findings findings =
-        validator()
-            .validate(
-                new Task(cluster, plan, wanted.first(), wanted.seeds()),
-                line -> {
-                  meanwhile.println(line);
-                  meanwhile.flush();
-                });
+        validator.validate(
+            new Task(cluster, plan, wanted.first(), wanted.seeds()),
+            line -> {
+              meanwhile.println(line);
+              meanwhile.flush();
+            });
     print(json ? PRETTY.asString(findings.json()) + "\n" : findings.text());
     return findings.held() && unheard.isEmpty() ? 0 : 1;
   }
@@ -141,7 +139,12 @@ public final class PlanCommand implements Callable<Integer> {
   private static PlanValidator validator() throws CommandFailedException {
     return ServiceLoader.load(PlanValidator.class)
         .findFirst()
-        .orElseThrow(() -> new CommandFailedException("this build has no simulator in it"));
+        .orElseThrow(
+            () ->
+                new CommandFailedException(
+                    "plan --validate needs the simulator, which the server jar does not contain. Run it"
+                        + " with the full jar, chaos/target/starling.jar, or with ./starling. The nodes can"
+                        + " keep running the server jar."));
   }
 
   private void print(String text) {

@@ -22,20 +22,20 @@ import picocli.CommandLine.Spec;
 /** {@code starling recover}: reopens segments whose majority is gone for good. */
 @Command(
     name = "recover",
-    header = "Reopen segments whose majority is gone for good.",
+    header = "Reopen segments that have permanently lost their majority.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nRemoves the named nodes from the cluster permanently and reopens their segments",
-      "from the surviving copies. Writes that only the named nodes held are lost.",
-      "Name every lost node; all other nodes must be running. Refused if a named node",
-      "is alive. Without --yes it only prints the plan. If interrupted, run it again."
+      "%nRemoves the named nodes from the cluster permanently and reopens their segments"
+          + " from the surviving copies. Writes that only the named nodes held are lost. Name"
+          + " every lost node; all other nodes must be running. Refused if a named node is"
+          + " alive. Without --yes it only prints the plan. If interrupted, run it again."
     },
     footer = {
       "%nExamples:",
       "    starling recover 3f2a9c01 77b0e412",
       "    starling recover --admin 10.0.0.2:9379 --yes 3f2a9c01 77b0e412",
-      "%nExit codes: 0 all segments are open, 1 not so or refused, 2 wrong command line."
+      "%nExit codes: 0 all segments are open, 1 incomplete or refused, 2 usage error."
     })
 public final class RecoverCommand implements Callable<Integer> {
   private static final long POLL_MILLIS = 200;

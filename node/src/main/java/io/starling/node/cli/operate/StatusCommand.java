@@ -1,12 +1,10 @@
 package io.starling.node.cli.operate;
 
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.StatusJson;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.Terminal;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +23,10 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nAs the asked node sees them. Moves of segments that are under way are shown with their",
-      "phase, how much of the copy has arrived, and how long the rest takes. Nodes that have more"
-          + " to",
-      "tell of them are asked at their own admin ports."
+      "%nShows the cluster as one node sees it. Moves in progress are listed with their"
+          + " phase, progress and remaining time; other nodes are queried for details as"
+          + " needed. Finished moves are counted since each node started. A move on probation"
+          + " is finished but can still be rolled back."
     },
     footer = {
       "%nExamples:",
@@ -36,7 +34,7 @@ import picocli.CommandLine.Spec;
       "    starling status --admin 10.0.0.2:9379 --segments",
       "    starling status --watch",
       "    starling status --json | jq .totals",
-      "%nExit codes: 0 answered, 1 no answer, 2 wrong command line."
+      "%nExit codes: 0 answered, 1 no answer, 2 usage error."
     })
 public final class StatusCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -46,7 +44,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(names = "--segments", description = "Show each segment as well.")
   private boolean segments;
 
-  @Option(names = "--json", description = "Print JSON, for a script.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   @Option(
@@ -54,7 +52,7 @@ public final class StatusCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       arity = "0..1",
       fallbackValue = "2",
-      description = "Show it again and again, every 2 seconds or as often as given, until Ctrl-C.")
+      description = "Refresh every 2 seconds, or at the given interval, until Ctrl-C.")
   private @Nullable Integer watchSeconds;
 
   @Override
@@ -66,7 +64,7 @@ public final class StatusCommand implements Callable<Integer> {
     }
     if (seconds < 1) {
       throw new ParameterException(
-          spec.commandLine(), "--watch is at least 1 second, not " + seconds);
+          spec.commandLine(), "--watch must be at least 1 second, not " + seconds);
     }
     watch(seconds);
     return 0;
@@ -96,13 +94,7 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private StatusReport ask() throws CommandFailedException {
-    try {
-      return WholeStatus.of(
-          new AdminClient(admin.address()).status(segments), WholeStatus.atAdminPort(segments));
-    } catch (IOException e) {
-      throw new CommandFailedException(
-          "no node answers at %s (%s): is one running there? Name another with --admin HOST:PORT"
-              .formatted(admin.address(), e.getMessage()));
-    }
+    return WholeStatus.of(
+        OneCluster.seenFrom(admin.address()).status(segments), WholeStatus.atAdminPort(segments));
   }
 }

@@ -68,7 +68,7 @@ public final class StatusText {
       return "";
     }
     TextTable table =
-        new TextTable("<AWAY", "<ADDRESS", ">SINCE", ">COPIES", ">ONLY COPIES", "<REPLACED");
+        new TextTable("<DOWN", "<ADDRESS", ">FOR", ">COPIES", ">ONLY COPIES", "<REPLACED");
     for (AwayReport each : away) {
       long left = each.graceSeconds() - each.awaySeconds();
       table.row(
@@ -77,9 +77,9 @@ public final class StatusText {
           each.awaySeconds() + " s",
           String.valueOf(each.copies()),
           String.valueOf(each.onlyCopies()),
-          left > 0 ? "in " + left + " s" : "as nodes have room");
+          left > 0 ? "in " + left + " s" : "when capacity allows");
     }
-    return "\n" + table + "They are replaced at once after: starling forget NODE\n";
+    return "\n" + table + "To replace the copies now: starling forget NODE\n";
   }
 
   private static String loads(List<NodeReport> nodes) {
@@ -139,7 +139,7 @@ public final class StatusText {
     String crowded =
         totals.crowded() == 0
             ? ""
-            : "%d of them have copies that share a zone though another zone has none%n"
+            : "%d segments have several copies in one zone while another zone has none%n"
                 .formatted(totals.crowded());
     return "Segments: %d, open %d, without primary %d, under-replicated %d, unverified here %d%n"
             .formatted(

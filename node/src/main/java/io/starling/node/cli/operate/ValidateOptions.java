@@ -18,21 +18,21 @@ final class ValidateOptions {
       arity = "0..1",
       fallbackValue = "",
       paramLabel = "FILE",
-      description = "Try this plan, or what would be moved now, in a simulated cluster first.")
+      description = "Simulate this plan, or the current one, under faults.")
   private String file = "";
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       defaultValue = "30",
-      description = "How often, each time with other faults. Default: ${DEFAULT-VALUE}.")
+      description = "Number of runs, each with different faults. Default: ${DEFAULT-VALUE}.")
   private int seeds = 30;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
       defaultValue = "1",
-      description = "The first of them. Default: ${DEFAULT-VALUE}.")
+      description = "Random seed of the first run. Default: ${DEFAULT-VALUE}.")
   private long first = 1;
 
   /** The text of the plan file; empty if none was named. */

@@ -1,7 +1,6 @@
 package io.starling.node.cli.operate;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
@@ -19,18 +18,18 @@ import picocli.CommandLine.Spec;
 /** {@code starling verify}: compares all copies of all segments. */
 @Command(
     name = "verify",
-    header = "Compare all copies of all segments with each other.",
+    header = "Check that all copies of each segment are equal.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nEvery primary compares the Merkle root of its copy with those of all others, at a marker in",
-      "the stream of writes: clients notice nothing. What differs is printed, and made equal."
+      "%nEach primary compares its Merkle root with those of its backups at a marker in"
+          + " the write stream, without blocking clients. Differences are printed and repaired."
     },
     footer = {
       "%nExamples:",
       "    starling verify",
       "    starling verify --admin 10.0.0.2:9379 --secret-file starling.secret --json",
-      "%nExit codes: 0 all copies were compared and are equal, 1 not so, 2 wrong command line."
+      "%nExit codes: 0 all copies were compared and are equal, 1 otherwise, 2 usage error."
     })
 public final class VerifyCommand implements Callable<Integer> {
   private static final JSON PRETTY =
@@ -47,15 +46,15 @@ public final class VerifyCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "60",
       description =
-          "How long to go on trying what cannot be compared yet. Default: ${DEFAULT-VALUE}.")
+          "How long to retry segments that cannot be compared yet. Default: ${DEFAULT-VALUE}.")
   private int timeoutSeconds;
 
-  @Option(names = "--json", description = "As JSON, for scripts.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   @Override
   public Integer call() throws CommandFailedException, IOException, InterruptedException {
-    StatusReport cluster = cluster();
+    StatusReport cluster = OneCluster.seenFrom(admin.address()).status(/* withSegments= */ false);
     int segments = cluster.totals().segments();
     PrintWriter err = spec.commandLine().getErr();
     Verification verification = new Verification(cluster.nodes(), segments, secret.text());
@@ -72,15 +71,5 @@ public final class VerifyCommand implements Callable<Integer> {
     out.print(json ? PRETTY.asString(result) + "\n" : result.text());
     out.flush();
     return result.clean() ? 0 : 1;
-  }
-
-  private StatusReport cluster() throws CommandFailedException {
-    try {
-      return new AdminClient(admin.address()).status(false);
-    } catch (IOException e) {
-      throw new CommandFailedException(
-          "no node answers at %s (%s): name another with --admin HOST:PORT"
-              .formatted(admin.address(), e.getMessage()));
-    }
   }
 }

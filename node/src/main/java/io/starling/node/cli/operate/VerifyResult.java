@@ -30,7 +30,7 @@ record VerifyResult(
         "%d of %d segments verified, %d copies, %d different%n"
             .formatted(segments - missing.size(), segments, copies, differences.size()));
     if (!differences.isEmpty()) {
-      TextTable table = new TextTable(">SEGMENT", "<COPY OF", ">LEAVES THAT DIFFERED");
+      TextTable table = new TextTable(">SEGMENT", "<NODE", ">DIFFERING LEAVES");
       for (CopyReport copy : differences) {
         table.row(
             String.valueOf(copy.segment()),

@@ -28,15 +28,15 @@ import picocli.CommandLine.Spec;
 /** {@code starling bench}: load, and how long it takes. */
 @Command(
     name = "bench",
-    header = "Put load on a cluster and measure.",
+    header = "Measure the throughput and latency of a cluster.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     showDefaultValues = true,
     usageHelpWidth = 100,
     description = {
-      "%nSends GET and SET at a steady rate, whatever becomes of them, and measures each from when"
-          + " it was due: a server that stalls for a second shows as a second. Works with any"
-          + " server that speaks RESP, too."
+      "%nSends GET and SET at a fixed rate (open loop). Latency counts from each"
+          + " request's scheduled time, so server stalls are measured in full. Works with any"
+          + " RESP server."
     },
     footer = {
       "%nExamples:",
@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
       "    starling bench --admin 10.0.0.1:9379          every node that it knows",
       "    starling bench --closed-loop --pipeline 16    as redis-benchmark measures",
       "%nProgress goes to standard error, the result to standard output.",
-      "Exit codes: 0 measured, 1 failed, 2 wrong command line."
+      "Exit codes: 0 measured, 1 failed, 2 usage error."
     })
 final class BenchCommand implements Callable<Integer> {
   private enum Distribution {
@@ -65,17 +65,23 @@ final class BenchCommand implements Callable<Integer> {
   @Option(names = "--host", paramLabel = "HOST", defaultValue = "127.0.0.1", description = "Node.")
   private String host = "127.0.0.1";
 
-  @Option(names = "--port", paramLabel = "PORT", defaultValue = "6379", description = "Its port.")
+  @Option(
+      names = "--port",
+      paramLabel = "PORT",
+      defaultValue = "6379",
+      description = "Server port.")
   private int port;
 
-  @Option(names = "--cluster", description = "Speak Redis Cluster; the port is then such a one.")
+  @Option(
+      names = "--cluster",
+      description = "Use the Redis Cluster protocol; --port must be a cluster port.")
   private boolean cluster;
 
   @Option(
       names = "--admin",
       paramLabel = "HOST:PORT",
       converter = AdminOption.Address.class,
-      description = "Instead of host and port: all nodes that this admin port knows.")
+      description = "Discover all nodes through this admin port, instead of --host and --port.")
   private @Nullable HostAndPort admin;
 
   @Option(
@@ -83,19 +89,19 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "TEXT",
       defaultValue = "${env:STARLING_PASSWORD}",
       showDefaultValue = Visibility.NEVER,
-      description = "For AUTH. Or: STARLING_PASSWORD.")
+      description = "Password for AUTH. Also read from STARLING_PASSWORD.")
   private @Nullable String password;
 
   @Option(
       names = "--rate",
       paramLabel = "PER-SECOND",
       defaultValue = "10000",
-      description = "Requests of all clients together.")
+      description = "Total requests per second.")
   private int rate;
 
   @Option(
       names = "--closed-loop",
-      description = "No rate: each client sends as soon as it has room. Hides stalls; to compare.")
+      description = "Send as fast as replies arrive instead of at a fixed rate. This hides stalls.")
   private boolean closedLoop;
 
   @Option(names = "--duration", paramLabel = "SECONDS", defaultValue = "10", description = "Time.")
@@ -105,7 +111,7 @@ final class BenchCommand implements Callable<Integer> {
       names = "--warm-up",
       paramLabel = "SECONDS",
       defaultValue = "2",
-      description = "Time under the same load before it is measured.")
+      description = "Time under load before measuring starts.")
   private int warmUpSeconds;
 
   @Option(names = "--clients", paramLabel = "COUNT", defaultValue = "50", description = "Clients.")
@@ -115,14 +121,14 @@ final class BenchCommand implements Callable<Integer> {
       names = "--pipeline",
       paramLabel = "COUNT",
       description =
-          "Requests that a client has pending at most: 1 in a closed loop, 1000 otherwise.")
+          "Maximum pending requests per client. Default: 1 in a closed loop, otherwise 1000.")
   private @Nullable Integer pipeline;
 
   @Option(
       names = "--wait",
       paramLabel = "REPLICAS",
       defaultValue = "0",
-      description = "After each SET, WAIT for that many: for servers that answer first. 0: none.")
+      description = "Follow each SET with WAIT for this many replicas; 0 disables it.")
   private int waitFor;
 
   @Option(
@@ -136,30 +142,34 @@ final class BenchCommand implements Callable<Integer> {
       names = "--key-count",
       paramLabel = "COUNT",
       defaultValue = "100000",
-      description = "Different keys.")
+      description = "Number of distinct keys.")
   private int keyCount;
 
   @Option(
       names = "--value-size",
       paramLabel = "BYTES",
       defaultValue = "100",
-      description = "Bytes of a value.")
+      description = "Value size in bytes.")
   private int valueBytes;
 
   @Option(
       names = "--distribution",
       paramLabel = "NAME",
       defaultValue = "uniform",
-      description = "uniform: all keys alike; zipf: few keys get most requests.")
+      description = "Key distribution: uniform, or zipf (a few keys get most requests).")
   private Distribution distribution = Distribution.UNIFORM;
 
-  @Option(names = "--seed", paramLabel = "NUMBER", defaultValue = "1", description = "Of the keys.")
+  @Option(
+      names = "--seed",
+      paramLabel = "NUMBER",
+      defaultValue = "1",
+      description = "Random seed for choosing keys.")
   private long seed;
 
-  @Option(names = "--fill", description = "First write every key once, so that reads find it.")
+  @Option(names = "--fill", description = "Write every key once before the run, so that reads hit.")
   private boolean fill;
 
-  @Option(names = "--json", description = "Print JSON, for a script.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   @Override
@@ -211,7 +221,7 @@ final class BenchCommand implements Callable<Integer> {
       throw wrong("--warm-up: " + warmUpSeconds + " is out of range: give 0 to 3600");
     }
     if (!closedLoop && rate < 1) {
-      throw wrong("--rate: " + rate + " is no rate: give 1 or more, or --closed-loop");
+      throw wrong("--rate: " + rate + " is out of range: give 1 or more, or --closed-loop");
     }
     return closedLoop ? 0 : rate;
   }
@@ -232,7 +242,7 @@ final class BenchCommand implements Callable<Integer> {
                   .map(this::portOf)
                   .toList();
       if (nodes.isEmpty()) {
-        throw new CommandFailedException(admin + " knows no node that is alive");
+        throw new CommandFailedException(admin + " reports no live node");
       }
       return target(nodes);
     } catch (IOException e) {

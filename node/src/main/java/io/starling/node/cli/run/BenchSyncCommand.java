@@ -17,18 +17,21 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bench-sync",
     hidden = true,
-    header = "Measure what it costs to copy segments to an empty node.",
+    header = "Measure the cost of copying segments to an empty node.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     showDefaultValues = true,
     description = {
-      "%nFills the stores of one node and copies them to empty ones, with the sessions, journals"
-          + " and disks of real nodes, in one process and without a network."
+      "%nFills one node's stores and copies them to empty stores. Uses the real sync"
+          + " sessions, journals and disk writes, in one process and without a network."
     })
 final class BenchSyncCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Option(names = "--data", paramLabel = "DIRECTORY", description = "Default: a temporary one.")
+  @Option(
+      names = "--data",
+      paramLabel = "DIRECTORY",
+      description = "Data directory. Default: a temporary directory.")
   private @Nullable Path data;
 
   @Option(names = "--entries", paramLabel = "COUNT", defaultValue = "1000000")
@@ -46,10 +49,10 @@ final class BenchSyncCommand implements Callable<Integer> {
   @Option(names = "--rounds", paramLabel = "COUNT", defaultValue = "5")
   private int rounds;
 
-  @Option(names = "--compressible", description = "Values are text, instead of noise.")
+  @Option(names = "--compressible", description = "Use text values instead of random bytes.")
   private boolean compressible;
 
-  @Option(names = "--sync", description = "As with durability sync.")
+  @Option(names = "--sync", description = "Sync writes to disk, as with --durability sync.")
   private boolean sync;
 
   @Override

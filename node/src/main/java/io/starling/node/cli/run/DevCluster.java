@@ -79,12 +79,14 @@ final class DevCluster {
       Optional<DevNode> dead = firstDead();
       if (dead.isPresent()) {
         return Optional.of(
-            "%s ended before it was ready; see %s".formatted(dead.get().title(), dead.get().log()));
+            "%s exited before it was ready; see %s"
+                .formatted(dead.get().title(), dead.get().log()));
       }
       missing.removeIf(ready);
       if (!missing.isEmpty() && !pause.another()) {
         DevNode first = missing.getFirst();
-        return Optional.of("%s is not ready in time; see %s".formatted(first.title(), first.log()));
+        return Optional.of(
+            "timed out waiting for %s to be ready; see %s".formatted(first.title(), first.log()));
       }
     }
     return Optional.empty();
@@ -104,8 +106,7 @@ final class DevCluster {
     int restarts = 0;
     for (DevNode node = nextDeath(); node != null; node = nextDeath()) {
       boolean again = restart && restarts++ < RESTARTS_MAX;
-      out.printf(
-          "%s ended, see %s%s%n", node.title(), node.log(), again ? "; starting it again" : "");
+      out.printf("%s exited, see %s%s%n", node.title(), node.log(), again ? "; restarting it" : "");
       out.flush();
       if (again) {
         startAgain(node);

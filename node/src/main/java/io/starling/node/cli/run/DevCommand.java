@@ -22,22 +22,22 @@ import picocli.CommandLine.Spec;
 /** {@code starling dev}: a cluster on this machine, every node a process of its own. */
 @Command(
     name = "dev",
-    header = "Run a cluster on this machine.",
+    header = "Run a local cluster for development.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpWidth = 100,
     description = {
-      "%nFor development and to try things out. Every node is a process of its own, so that one can"
-          + " be killed. Ctrl-C stops all of them; the same command goes on with the same data."
+      "%nEach node is a separate process, so you can kill one to test failover. Ctrl-C"
+          + " stops all nodes. Run the same command again to restart with the same data."
     },
     footer = {
       "%nExamples:",
       "    starling dev",
       "    starling dev --nodes 5 --base-port 16379 --data /tmp/five",
       "    starling dev -- --durability sync --maxmemory 1gb",
-      "%nNode N listens on base port + N - 1 for plain clients, on 1000 more for cluster clients,",
-      "1567 more for the other nodes and 3000 more for HTTP.",
-      "Exit codes: 0 stopped as asked, 1 failed, 2 wrong command line."
+      "%nNode N serves plain clients on base port + N - 1. Add 1000 for its cluster port,"
+          + " 1567 for its peer port and 3000 for its admin port.",
+      "Exit codes: 0 stopped on request, 1 failed, 2 usage error."
     })
 final class DevCommand implements Callable<Integer> {
   private static final int REPLICAS_DEFAULT = 3;
@@ -51,7 +51,7 @@ final class DevCommand implements Callable<Integer> {
       names = "--nodes",
       paramLabel = "COUNT",
       defaultValue = "3",
-      description = "Nodes, 1 to 16. Default: ${DEFAULT-VALUE}.")
+      description = "Number of nodes, 1 to 16. Default: ${DEFAULT-VALUE}.")
   private int nodes;
 
   @Option(
@@ -70,20 +70,20 @@ final class DevCommand implements Callable<Integer> {
 
   @Option(
       names = "--restart",
-      description = "Start a node that died again; otherwise it is only reported.")
+      description = "Restart nodes that exit, instead of only reporting them.")
   private boolean restart;
 
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
       defaultValue = "60",
-      description = "Time for all nodes to be ready. Default: ${DEFAULT-VALUE}.")
+      description = "How long to wait for all nodes to be ready. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
   @Parameters(
       paramLabel = "NODE-OPTION",
       arity = "0..*",
-      description = "After --: options that every node gets.")
+      description = "Options after -- are passed to every node.")
   private List<String> passedOn = List.of();
 
   @Override
@@ -104,7 +104,7 @@ final class DevCommand implements Callable<Integer> {
     out.print(DevText.of(plan, data, cluster::pid));
     out.flush();
     if (!cluster.watch(restart)) {
-      throw new CommandFailedException("no node is left");
+      throw new CommandFailedException("all nodes have exited");
     }
     return 0;
   }

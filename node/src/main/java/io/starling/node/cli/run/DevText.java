@@ -26,11 +26,11 @@ final class DevText {
     Ready. Data in %s
 
     %s
-    Any node answers for any key:  redis-cli -p %d
-    With a cluster client:         redis-cli -c -p %d
-    The cluster at a glance:       starling status --admin %s
-    Lose a node and see:           kill -9 %d
-    The same command again goes on with the same data. Ctrl-C stops all nodes.
+    Connect to any node:    redis-cli -p %d
+    Use a cluster client:   redis-cli -c -p %d
+    Show cluster status:    starling status --admin %s
+    Test a node failure:    kill -9 %d
+    Ctrl-C stops all nodes. Run the same command to restart with the same data.
     """
         .formatted(
             data.toAbsolutePath().normalize(),

@@ -31,25 +31,25 @@ import picocli.CommandLine.Spec;
     abbreviateSynopsis = true,
     customSynopsis = "starling node --data DIR [--seed HOST:PORT,...] [OPTION...]",
     description = {
-      "%nWithout a seed, a node whose data directory is empty founds a cluster; with"
-          + " one, it joins. A node that has been in a cluster before goes on where it was.",
-      "%nEvery option is also a line of the configuration file (port = 6379) and a variable of the"
-          + " environment (STARLING_PORT=6379). A flag goes before the environment, the environment"
-          + " before the file."
+      "%nA node with an empty data directory joins the cluster of its seeds, or creates a"
+          + " cluster if it has no seed. A node with existing data rejoins its cluster.",
+      "%nEvery setting can also be given in the configuration file (port = 6379) or the"
+          + " environment (STARLING_PORT=6379). Flags override the environment, which overrides"
+          + " the file. See docs/configuration.md."
     },
     footer = {
       "%nExamples:",
-      "  A cluster of one, on this machine:",
+      "  A single local node:",
       "    starling node --data /tmp/one",
       "  The first node of a cluster, and a second one on another machine:",
       "    head -c 32 /dev/urandom | base64 > starling.secret",
       "    starling node --data /var/lib/starling --bind 10.0.0.1 --secret-file starling.secret",
       "    starling node --data /var/lib/starling --bind 10.0.0.2 --secret-file starling.secret \\",
       "      --seed 10.0.0.1:7946",
-      "  What would it run with, and who says so?",
+      "  Show the effective settings and their sources:",
       "    starling node --config starling.conf --print-settings",
       "%nSIGTERM hands primaries to other nodes first, then stops.",
-      "Exit codes: 0 stopped as asked, 1 failed, 2 wrong command line or setting."
+      "Exit codes: 0 stopped on request, 1 failed, 2 usage error or invalid setting."
     })
 final class NodeCommand implements Callable<Integer> {
   private final NodeLauncher launcher;
@@ -62,16 +62,19 @@ final class NodeCommand implements Callable<Integer> {
       names = "--config",
       paramLabel = "FILE",
       order = -3,
-      description = "File with settings, name = value a line. Or: STARLING_CONFIG.")
+      description = "Configuration file of name = value lines. Also read from STARLING_CONFIG.")
   private @Nullable Path config;
 
   @Option(
       names = "--print-settings",
       order = -2,
-      description = "Print every setting and where it comes from, as such a file; start nothing.")
+      description = "Print all settings and their sources as a configuration file, then exit.")
   private boolean printSettings;
 
-  @Option(names = "--stop-with", hidden = true, description = "Process after whose end to stop.")
+  @Option(
+      names = "--stop-with",
+      hidden = true,
+      description = "Stop when the process with this id exits.")
   private @Nullable Long companion;
 
   NodeCommand(NodeLauncher launcher) {

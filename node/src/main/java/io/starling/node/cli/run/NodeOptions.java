@@ -34,7 +34,8 @@ final class NodeOptions implements IModelTransformer {
   private static OptionSpec option(Setting setting, int order) {
     String byDefault =
         setting.defaultText().isEmpty() ? "" : " Default: " + setting.defaultText() + ".";
-    return OptionSpec.builder(setting.flag())
+    return OptionSpec.builder(
+            setting.names().stream().map(name -> "--" + name).toArray(String[]::new))
         .paramLabel(setting.placeholder())
         .type(String.class)
         .arity("1")

@@ -6,16 +6,14 @@ import io.starling.node.cli.anomalies.DetectCommand;
 import io.starling.node.cli.forecast.EventCommand;
 import io.starling.node.cli.forecast.HistoryCommand;
 import io.starling.node.cli.operate.AcceptLossCommand;
-import io.starling.node.cli.operate.DecisionsCommand;
+import io.starling.node.cli.operate.BroadcastCommand;
 import io.starling.node.cli.operate.DrainCommand;
 import io.starling.node.cli.operate.ExplainCommand;
 import io.starling.node.cli.operate.ForgetCommand;
 import io.starling.node.cli.operate.HotKeysCommand;
 import io.starling.node.cli.operate.MoveCommand;
-import io.starling.node.cli.operate.PauseMovesCommand;
 import io.starling.node.cli.operate.PlanCommand;
 import io.starling.node.cli.operate.RecoverCommand;
-import io.starling.node.cli.operate.ResumeMovesCommand;
 import io.starling.node.cli.operate.StatusCommand;
 import io.starling.node.cli.operate.VerifyCommand;
 import io.starling.node.cli.series.BacktestCommand;
@@ -39,10 +37,10 @@ public final class OperatorCommands implements CommandContribution {
               new HotKeysCommand(),
               new PlanCommand(),
               new ExplainCommand(),
-              new DecisionsCommand(),
+              new BroadcastCommand.Decisions(),
               new MoveCommand(),
-              new PauseMovesCommand(),
-              new ResumeMovesCommand(),
+              new BroadcastCommand.PauseMoves(),
+              new BroadcastCommand.ResumeMoves(),
               new DrainCommand(),
               new ForgetCommand(),
               new VerifyCommand(),

@@ -34,9 +34,10 @@ import picocli.CommandLine.Command;
  * of the program for the starts to come.
  */
 @Command(
-    name = "rehearse",
+    name = "warm-up",
+    aliases = "rehearse",
     hidden = true,
-    header = "Run a small cluster once, so that later starts are short.",
+    header = "Run a small cluster once to train the JVM's start-up cache.",
     mixinStandardHelpOptions = true)
 final class RehearseCommand implements Callable<Integer> {
   private static final String HOST = "127.0.0.1";
@@ -92,7 +93,7 @@ final class RehearseCommand implements Callable<Integer> {
     long deadline = System.nanoTime() + READY_MAX.toNanos();
     while (!stages.stream().allMatch(stage -> new AdminClient(stage.admin()).ready())) {
       if (System.nanoTime() - deadline >= 0) {
-        throw new CommandFailedException("the rehearsal was not ready within " + READY_MAX);
+        throw new CommandFailedException("the warm-up cluster was not ready within " + READY_MAX);
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
     }

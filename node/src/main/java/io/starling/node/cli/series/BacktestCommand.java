@@ -31,23 +31,26 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpWidth = 100,
     description = {
-      "%nGoes through the second half of the load. At many moments every model learns from what was"
-          + " known then, foresees what comes, and is compared with what came.",
-      "%nThe table: the error so many steps ahead, in percent of the load (the sum of what was missed"
-          + " by the sum of what came; the mean over the series, if there are several). covered: how"
-          + " often the load was within the interval of 95 %%."
+      "%nRuns a rolling-origin backtest over the second half of the series. At each"
+          + " origin, every model is fitted to the earlier data and its forecast is compared"
+          + " with the actual load.",
+      "%nThe table shows the weighted absolute percentage error at each horizon, averaged"
+          + " over all series, and how often the 95 %% prediction interval covered the actual"
+          + " load."
     },
     footer = {
       "%nExamples:",
       "    starling backtest requests.csv",
       "    starling backtest requests-per-second.txt.gz --step 1s --every 1h --zero-is-gap",
       "    starling backtest page-counts.csv --column requests --key page --segments 64",
-      "%nExit codes: 0 scored, 1 the load could not be read or is too short, 2 wrong command line."
+      "%nExit codes: 0 scored, 1 the load could not be read or is too short, 2 usage error."
     })
 public final class BacktestCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FILE", description = "CSV, also as .gz; or a folder of such files.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "CSV file, optionally gzipped, or a directory of such files.")
   private Path path = Path.of(".");
 
   @Option(
@@ -55,26 +58,26 @@ public final class BacktestCommand implements Callable<Integer> {
       paramLabel = "STEPS",
       split = ",",
       defaultValue = "1,6,24",
-      description = "How many steps ahead. Default: ${DEFAULT-VALUE}.")
+      description = "Forecast horizons, in steps. Default: ${DEFAULT-VALUE}.")
   private List<Integer> horizons = List.of();
 
   @Option(
-      names = "--moments",
+      names = {"--origins", "--moments"},
       paramLabel = "N",
       defaultValue = "1000",
-      description = "At how many moments of each series, at most. Default: ${DEFAULT-VALUE}.")
+      description = "Maximum number of forecast origins per series. Default: ${DEFAULT-VALUE}.")
   private int moments;
 
   @Mixin private LoadOptions options = new LoadOptions();
 
-  @Option(names = "--json", description = "Print JSON, for a script.")
+  @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
   @Override
   public Integer call() throws IOException, CommandFailedException {
     if (horizons.stream().anyMatch(horizon -> horizon < 1 || horizon > 10_000) || moments < 1) {
       throw new ParameterException(
-          spec.commandLine(), "--horizon is 1 to 10000 steps, --moments 1 or more");
+          spec.commandLine(), "--horizon must be 1 to 10000 steps, and --origins at least 1");
     }
     int longest = Collections.max(horizons);
     List<Load> loads = new ArrayList<>();
@@ -82,7 +85,7 @@ public final class BacktestCommand implements Callable<Integer> {
       loads.addAll(options.read(file));
     }
     if (loads.isEmpty()) {
-      throw new CommandFailedException(path + " holds no file that ends in .csv or .csv.gz");
+      throw new CommandFailedException(path + " contains no .csv or .csv.gz file");
     }
     loads.removeIf(load -> load.samples().length < 2 * longest + 2);
     if (loads.isEmpty()) {

@@ -38,7 +38,7 @@ record Cost(double forecastMillis, double sampleMicros) {
       }
     }
     if (latest == null || Double.isNaN(unused)) {
-      throw new IllegalStateException("no load was foreseen");
+      throw new IllegalStateException("no forecast was produced");
     }
     return new Cost(nanos / 1e6 / count, sampleMicros(latest, settings.stepsMax()));
   }

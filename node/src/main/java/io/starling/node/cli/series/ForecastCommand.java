@@ -36,21 +36,20 @@ import picocli.CommandLine.Spec;
 /** {@code starling forecast}. */
 @Command(
     name = "forecast",
-    header = "Foresee a recorded load, or that of a segment.",
+    header = "Forecast load from a file or from a segment's history.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpWidth = 100,
     description = {
-      "%nLearns from a history of load what comes next, as a node does with the load of its segments:"
-          + " the mean to expect at each step, and an interval that holds the load with the"
-          + " probability asked for. Rhythms such as day and week are found by themselves.",
-      "%nThe file is CSV, also as .gz: a sample in each row, as a rule with its time; or, if its header"
-          + " is V1,V2,..., a series in each row with its name in front."
-          + " Prometheus and CloudWatch JSON work too: see docs/input-files.md.",
-      "%nWith --segment it is what a running cluster remembers of a segment: by hours, or with --every"
-          + " 1m or 1s by minutes or seconds, and with the events that were announced for it."
-          + " The node that leads it also trains a network of its own;"
-          + " the last line says how much that counts in what the node itself foresees."
+      "%nPrints the expected load and a prediction interval for each step, using the"
+          + " models that nodes apply to their segments. Seasonal periods, such as a day or a"
+          + " week, are detected automatically.",
+      "%nFILE is CSV, optionally gzipped, with one sample per row, usually with a"
+          + " timestamp. If the header is V1,V2,..., each row is a series and starts with its"
+          + " name. Prometheus and CloudWatch JSON work too: see docs/input-files.md.",
+      "%n--segment uses a segment's history and events from a running cluster: hourly, or"
+          + " finer with --every 1m or 1s. The segment's primary also trains a neural network;"
+          + " the last line shows its weight in that node's own forecasts."
     },
     footer = {
       "%nExamples:",
@@ -59,14 +58,14 @@ import picocli.CommandLine.Spec;
       "    starling forecast series.csv.gz --horizon 48 --csv > forecasts.csv",
       "    starling forecast --segment 17 --every 1m --horizon 60",
       "%nWith --csv a file of several series gives three rows for each: NAME:mean, NAME:lo, NAME:hi.",
-      "Exit codes: 0 foreseen, 1 the load could not be read, 2 wrong command line."
+      "Exit codes: 0 success, 1 the load could not be read, 2 usage error."
     })
 public final class ForecastCommand implements Callable<Integer> {
   private static final int STEPS_MAX = 10_000;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(arity = "0..1", paramLabel = "FILE", description = "The history.")
+  @Parameters(arity = "0..1", paramLabel = "FILE", description = "Load history.")
   private @Nullable Path file;
 
   @Mixin private HistoryOptions live = new HistoryOptions();
@@ -75,27 +74,27 @@ public final class ForecastCommand implements Callable<Integer> {
       names = "--horizon",
       paramLabel = "STEPS",
       defaultValue = "24",
-      description = "How many steps ahead. Default: ${DEFAULT-VALUE}.")
+      description = "Number of steps to forecast. Default: ${DEFAULT-VALUE}.")
   private int horizon;
 
   @Option(
       names = "--level",
       paramLabel = "SHARE",
       defaultValue = "0.95",
-      description = "Probability of the interval. Default: ${DEFAULT-VALUE}.")
+      description = "Coverage probability of the prediction interval. Default: ${DEFAULT-VALUE}.")
   private double level;
 
   @Option(
       names = "--period",
       paramLabel = "STEPS",
       split = ",",
-      description = "Lengths of the rhythms, the shortest first: 24,168. Default: found.")
+      description = "Seasonal periods in steps, shortest first: 24,168. Default: detected.")
   private List<Integer> periods = List.of();
 
   @Option(
       names = "--model",
       paramLabel = "NAME",
-      description = "One model alone instead of the blend: see `starling backtest`.")
+      description = "Use one model instead of the ensemble; `starling backtest` lists them.")
   private @Nullable String model;
 
   @Mixin private LoadOptions options = new LoadOptions();
@@ -114,14 +113,12 @@ public final class ForecastCommand implements Callable<Integer> {
   /** What was announced for a live segment. */
   private List<KnownEvent> events = List.of();
 
-  @Option(
-      names = "--cost",
-      description = "Also measure the processor time it takes; that goes to standard error.")
+  @Option(names = "--cost", description = "Also measure CPU time and print it to standard error.")
   private boolean cost;
 
   /** One of these at most. */
   static final class Form {
-    @Option(names = "--json", description = "Print JSON, for a script.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Option(names = "--csv", description = "Print CSV.")
@@ -177,8 +174,7 @@ public final class ForecastCommand implements Callable<Integer> {
     events = told.events().stream().map(Event::known).toList();
     Load load = LiveLoad.of(told);
     if (load.samples().length == 0) {
-      throw new CommandFailedException(
-          "nothing is remembered of this segment yet: ask again later");
+      throw new CommandFailedException("this segment has no load history yet: retry later");
     }
     return List.of(load);
   }
@@ -187,7 +183,7 @@ public final class ForecastCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     err.printf(
         Locale.ROOT,
-        "processor time: %.2f ms to learn and foresee a series, %.2f us to take a sample%n",
+        "CPU time: %.2f ms to fit and forecast a series, %.2f us to add a sample%n",
         measured.forecastMillis(),
         measured.sampleMicros());
     err.flush();
@@ -198,7 +194,7 @@ public final class ForecastCommand implements Callable<Integer> {
       throw wrong("--horizon: %d is out of range: give 1 to %d".formatted(horizon, STEPS_MAX));
     }
     if (!(level > 0 && level < 1)) {
-      throw wrong("--level: " + level + " is no probability: give one above 0 and below 1");
+      throw wrong("--level: " + level + " is out of range: give a probability above 0 and below 1");
     }
     try {
       ForecastSettings settings = ForecastSettings.upTo(horizon).withSeasons(periods);
@@ -215,7 +211,7 @@ public final class ForecastCommand implements Callable<Integer> {
         .orElseThrow(
             () ->
                 wrong(
-                    "--model: there is no '%s'. There are: %s"
+                    "--model: unknown model '%s'. Available: %s"
                         .formatted(
                             name,
                             Models.all().stream()

@@ -33,7 +33,7 @@ final class LiveLoad {
     if (every.equals(Duration.ofSeconds(1))) {
       return Resolution.SECOND;
     }
-    throw new IllegalArgumentException("a node remembers load by 1s, 1m and 1h");
+    throw new IllegalArgumentException("nodes keep load history in steps of 1s, 1m and 1h");
   }
 
   /** The sum of all that was asked; a gap where nobody observed it. */
@@ -63,7 +63,8 @@ final class LiveLoad {
                     100 * each.share(),
                     Duration.ofSeconds(each.aheadSeconds()).toMinutes()))
         .collect(
-            Collectors.joining(", ", "In its own forecasts the node's network counts for ", ".\n"));
+            Collectors.joining(
+                ", ", "Weight of the neural network in the node's own forecasts: ", ".\n"));
   }
 
   private static double sum(List<List<@Nullable Double>> asked, int step) {

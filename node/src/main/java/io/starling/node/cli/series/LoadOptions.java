@@ -23,14 +23,14 @@ public final class LoadOptions {
   @Option(
       names = "--key",
       paramLabel = "NAME",
-      description = "A column with keys: their loads are summed by segment, one series for each.")
+      description = "Column with keys. Load is summed into one series per segment.")
   @Nullable String key;
 
   @Option(
       names = "--segments",
       paramLabel = "N",
       defaultValue = "16",
-      description = "Segments that keys are summed by. Default: ${DEFAULT-VALUE}.")
+      description = "Number of segments for --key. Default: ${DEFAULT-VALUE}.")
   int segments = 16;
 
   @Option(
@@ -39,18 +39,17 @@ public final class LoadOptions {
       defaultValue = "1h",
       converter = Span.class,
       description =
-          "Between two samples, where the file has no times: 30s, 5m, 1h. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "Sample interval if the file has no times: 30s, 5m, 1h. Default: ${DEFAULT-VALUE}.")
   Duration step = Duration.ofHours(1);
 
   @Option(
       names = "--every",
       paramLabel = "SPAN",
       converter = Span.class,
-      description = "Average the samples of so long. Default: as they are.")
+      description = "Average the samples over this interval. Default: no resampling.")
   @Nullable Duration every;
 
-  @Option(names = "--zero-is-gap", description = "No load at all means that nothing was measured.")
+  @Option(names = "--zero-is-gap", description = "Treat zero as a missing sample.")
   boolean zeroIsGap;
 
   @Mixin TableOptions format = new TableOptions();

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** A load and what is to come of it, in all the forms that are asked for. */
+/** A load series and its forecast, rendered as a table, CSV, JSON or chart. */
 record SeriesForecast(Load load, Forecast forecast) {
   /** Steps of the past that a plot shows for each one ahead. */
   private static final int PAST_SHOWN = 4;

@@ -15,7 +15,8 @@ final class Span implements ITypeConverter<Duration> {
     Matcher matcher = FORM.matcher(text);
     long count = matcher.matches() ? Long.parseLong(matcher.group(1)) : 0;
     if (count == 0) {
-      throw new TypeConversionException("'" + text + "' is no span of time: write 30s, 5m, 1h, 1d");
+      throw new TypeConversionException(
+          "'" + text + "' is not a duration: write 30s, 5m, 1h or 1d");
     }
     return switch (matcher.group(2)) {
       case "ms" -> Duration.ofMillis(count);

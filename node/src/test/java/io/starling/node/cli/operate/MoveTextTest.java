@@ -61,19 +61,20 @@ class MoveTextTest {
   void showsHowFarEachMoveIs() {
     assertEquals(
         """
-        Moves: 9 under way, 1 on probation; since the nodes started 30 done, 2 undone
-        SEGMENT  FROM      TO        WHY    PHASE    PROGRESS                RATE  LEFT
-              7  01234567  fedcba98  drain  loading  [#####-----]  50%  1.0 KiB/s   2 s
-                 120 writes behind; attempt 2; before: the stream broke off
-              7  01234567  fedcba98  drain  loading  [----------]   0%                ?
+        Moves: 9 in progress, 30 finished (1 on probation), 2 rolled back
+        SEGMENT  FROM      TO        CAUSE  PHASE    PROGRESS                 RATE  ETA
+              7  01234567  fedcba98  drain  loading  [#####------]  50%  1.0 KiB/s  2 s
+                 120 writes behind; attempt 2; last error: the stream broke off
+              7  01234567  fedcba98  drain  loading  [-----------]   0%               ?
               7  01234567  fedcba98  drain  sealed   no data
-        ... and 7 more
+        ... and 6 more
         """,
         MoveText.of(
             loads(
                 new MoveTotals(9, 1, 30, 2, false),
                 broken(move("loading", 2_000, 4_000, 1024, 2L)),
                 move("loading", 0, 4_000, 0, null),
+                move("probation", 0, 0, 0, 0L),
                 move("sealed", 0, 0, 0, 0L)),
             COLUMNS));
   }
@@ -84,5 +85,13 @@ class MoveTextTest {
     MoveText.of(loads(MoveTotals.NONE, wide), COLUMNS)
         .lines()
         .forEach(line -> assertTrue(line.length() <= COLUMNS, line));
+  }
+
+  @Test
+  void sumsUpFinishedMovesInOneLine() {
+    MoveReport finished = move("probation", 4_000, 4_000, 0, 0L);
+    assertEquals(
+        "Moves: 0 in progress, 30 finished (20 on probation), 0 rolled back\n",
+        MoveText.of(loads(new MoveTotals(0, 20, 30, 0, false), finished, finished), COLUMNS));
   }
 }

@@ -50,7 +50,7 @@ class DevClusterTest {
   void aNodeThatIsNotReadyInTimeIsNamed() throws IOException, InterruptedException {
     cluster.start(plan.nodes());
     assertEquals(
-        Optional.of("node 2 is not ready in time; see dev/node-2.log"),
+        Optional.of("timed out waiting for node 2 to be ready; see dev/node-2.log"),
         cluster.awaitReady(node -> node.number() != 2, () -> false));
   }
 
@@ -59,7 +59,7 @@ class DevClusterTest {
     cluster.start(plan.nodes());
     processes.get(1).end();
     assertEquals(
-        Optional.of("node 2 ended before it was ready; see dev/node-2.log"),
+        Optional.of("node 2 exited before it was ready; see dev/node-2.log"),
         cluster.awaitReady(node -> true, () -> true));
   }
 
@@ -70,9 +70,9 @@ class DevClusterTest {
     assertFalse(cluster.watch(false));
     assertEquals(
         """
-        node 1 ended, see dev/node-1.log
-        node 2 ended, see dev/node-2.log
-        node 3 ended, see dev/node-3.log
+        node 1 exited, see dev/node-1.log
+        node 2 exited, see dev/node-2.log
+        node 3 exited, see dev/node-3.log
         """,
         out.toString());
     assertEquals(3, processes.size());
@@ -85,7 +85,7 @@ class DevClusterTest {
     processes.get(0).end();
     assertTrue(cluster.watch(true));
     assertEquals(4, processes.size());
-    assertEquals("node 1 ended, see dev/node-1.log; starting it again\n", out.toString());
+    assertEquals("node 1 exited, see dev/node-1.log; restarting it\n", out.toString());
   }
 
   @Test

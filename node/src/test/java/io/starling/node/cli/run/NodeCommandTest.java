@@ -9,12 +9,16 @@ import io.starling.node.server.RunningNode;
 import io.starling.node.server.StartRefusedException;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.settings.Setting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NodeCommandTest {
   private final Screen screen = new Screen();
@@ -82,6 +86,26 @@ class NodeCommandTest {
     assertEquals(
         1, screen.run(new NodeCommand(refusing, Map.of(), shutdown::add), "--data", "/tmp/x"));
     assertEquals("port 6379 is in use\n", screen.err.toString());
+  }
+
+  @Test
+  void theForecastHorizonIsSetUnderEitherNameFromEverySource(@TempDir Path directory)
+      throws IOException {
+    for (String name : List.of("forecast-horizon", "foresee")) {
+      Path file = Files.writeString(directory.resolve(name), name + " = 5m");
+      assertEquals(5, horizonMinutes("--config=" + file));
+      assertEquals(6, horizonMinutes("--" + name + "=6m"));
+    }
+    environment.put("STARLING_FORESEE", "7m");
+    assertEquals(7, horizonMinutes("--zone=a"));
+    environment.put("STARLING_FORECAST_HORIZON", "8m");
+    assertEquals(8, horizonMinutes("--zone=a"));
+    assertEquals(9, horizonMinutes("--foresee=9m"));
+  }
+
+  private long horizonMinutes(String option) {
+    assertEquals(0, run("--data", "/tmp/x", option), screen::toString);
+    return launched.getLast().balance().forecastHorizon().toMinutes();
   }
 
   private int run(String... arguments) {

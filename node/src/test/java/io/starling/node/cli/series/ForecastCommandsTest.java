@@ -169,7 +169,7 @@ class ForecastCommandsTest {
   void saysThatAFolderHoldsNothingToScore() {
     Said said = run(new BacktestCommand(), folder);
     assertEquals(1, said.code());
-    assertTrue(said.err().contains("holds no file that ends in .csv"), said.err());
+    assertTrue(said.err().contains("contains no .csv"), said.err());
   }
 
   @Test

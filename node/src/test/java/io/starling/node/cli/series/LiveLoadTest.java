@@ -48,7 +48,7 @@ class LiveLoadTest {
             List.of(new NetworkShare(3_600, 0.125), new NetworkShare(86_400, 0)),
             List.of());
     assertEquals(
-        "In its own forecasts the node's network counts for 12.5 % 60 min ahead, 0.0 % 1440 min ahead.\n",
+        "Weight of the neural network in the node's own forecasts: 12.5 % 60 min ahead, 0.0 % 1440 min ahead.\n",
         LiveLoad.network(report));
   }
 
