@@ -33,7 +33,7 @@ public sealed interface Call {
   record WriteFor(String key, String value, Duration life) implements Call {
     public WriteFor {
       if (!life.isPositive()) {
-        throw new IllegalArgumentException("a value that lives for " + life);
+        throw new IllegalArgumentException("invalid time to live: " + life);
       }
     }
 

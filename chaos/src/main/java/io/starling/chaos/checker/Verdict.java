@@ -38,7 +38,7 @@ public sealed interface Verdict {
 
     /** For people: a line an operation, at most 40, the last ones. */
     public String excerpt() {
-      StringBuilder text = new StringBuilder("no order explains the answers for " + keys + ":\n");
+      StringBuilder text = new StringBuilder("history of keys " + keys + " is not linearizable:\n");
       int skipped = Math.max(0, evidence.size() - LINES_MAX);
       if (skipped > 0) {
         text.append("  (").append(skipped).append(" earlier operations)\n");

@@ -152,7 +152,7 @@ public final class Simulation {
     availability.watch();
     moves.start();
     turnover.start();
-    runUntil(this::hasSeenEnough, RUN_MAX, () -> everywhere("the clients do not come to an end"));
+    runUntil(this::hasSeenEnough, RUN_MAX, () -> everywhere("clients did not finish"));
     moves.stop();
     turnover.stop();
     faults.stop();
@@ -161,7 +161,7 @@ public final class Simulation {
     recover();
     cluster.character().rest().ifPresent(this::comeToRest);
     clients.readAll();
-    runUntil(clients::isIdle, RECOVERY_MAX, () -> everywhere("reads are not answered"));
+    runUntil(clients::isIdle, RECOVERY_MAX, () -> everywhere("reads get no reply"));
     judge();
     recover();
   }
@@ -190,7 +190,7 @@ public final class Simulation {
         throw new InvariantViolatedException(
             Invariant.I7,
             InvariantViolatedException.NO_SEGMENT,
-            "with constant load segments still change their primary or their members");
+            "segments keep moving under constant load");
       }
       step();
     }
@@ -223,7 +223,7 @@ public final class Simulation {
   private static InvariantViolatedException tooLate(@Nullable Complaint complaint) {
     return complaint == null
         ? new InvariantViolatedException(
-            Invariant.I6, InvariantViolatedException.NO_SEGMENT, "a client waits for ever")
+            Invariant.I6, InvariantViolatedException.NO_SEGMENT, "a client request never completed")
         : new InvariantViolatedException(Invariant.I6, complaint.segment(), complaint.what().get());
   }
 
@@ -233,8 +233,7 @@ public final class Simulation {
       throw new InvariantViolatedException(
           Invariant.I4,
           InvariantViolatedException.NO_SEGMENT,
-          "at level one a read found what nobody wrote, or went back behind another: "
-              + wrongAtOne);
+          "at write level one, a read was not monotonic or returned a value never written: " + wrongAtOne);
     }
     Verdict verdict = new LinearizabilityChecker(CHECKER_STEPS_MAX).check(clients.history());
     switch (verdict) {

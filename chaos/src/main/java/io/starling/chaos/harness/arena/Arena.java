@@ -129,7 +129,7 @@ public final class Arena implements AutoCloseable {
   private static IsolatedNetwork network(int nodes) throws IOException {
     Optional<String> obstacle = IsolatedNetwork.obstacle();
     if (obstacle.isPresent()) {
-      throw new IOException("a partition cannot be made here: " + obstacle.get());
+      throw new IOException("cannot inject network faults on this machine: " + obstacle.get());
     }
     return IsolatedNetwork.create(nodes);
   }

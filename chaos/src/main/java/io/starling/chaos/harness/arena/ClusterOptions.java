@@ -43,20 +43,20 @@ public final class ClusterOptions {
       defaultValue = PORT_TWO,
       converter = PortWord.class,
       description =
-          "Plain clients on port one, or cluster clients on port two. Default: ${DEFAULT-VALUE}.")
+          "port1: standalone clients. port2: Redis Cluster clients. Default: ${DEFAULT-VALUE}.")
   private ClientPort mode = ClientPort.CLUSTER;
 
   @Option(
       names = "--nodes",
       paramLabel = "N",
-      description = "Nodes of the cluster. Default: 3, or as many as what is named takes.")
+      description = "Cluster size. Default: 3, or more if the scenarios need it.")
   private @Nullable Integer nodes;
 
   @Option(
       names = "--threads",
       paramLabel = "N",
       defaultValue = "16",
-      description = "Threads that call, one call at a time each. Default: ${DEFAULT-VALUE}.")
+      description = "Client threads, each with one request in flight. Default: ${DEFAULT-VALUE}.")
   private int threads = 16;
 
   @Option(
@@ -64,51 +64,47 @@ public final class ClusterOptions {
       paramLabel = "N",
       defaultValue = "2000",
       description =
-          "Calls a second of all threads together, 0 for as many as are answered. The default"
-              + " leaves two processors time for what is to be seen. Default: ${DEFAULT-VALUE}.")
+          "Total requests per second; 0 is unlimited. Default: ${DEFAULT-VALUE}.")
   private int rate = 2000;
 
   @Option(
       names = "--timeout",
       paramLabel = "MILLIS",
       description =
-          "After which a client takes the outcome of a call as unknown. Default: 500, or as Jedis"
-              + " has it, 2000, where clients are to see no error.")
+          "Client timeout. Default: 500, or 2000 in tests that allow no client errors.")
   private @Nullable Integer timeoutMillis;
 
   @Option(
       names = "--jar",
       paramLabel = "FILE",
-      description = "The program whose nodes are run. Default: the one that runs this command.")
+      description = "Starling jar to test. Default: this one.")
   private @Nullable Path jar;
 
   @Option(
       names = "--upgrade-from",
       paramLabel = "FILE",
       description =
-          "The program that each node is started with the first time, such as the last release."
-              + " From its first restart on a node runs --jar: `rolling-restart` becomes an"
-              + " upgrade.")
+          "Jar for each node's first start, such as the last release. Restarts use --jar, so" + " `rolling-restart` tests an upgrade.")
   private @Nullable Path formerJar;
 
   @Option(
       names = "--jvm-option",
       paramLabel = "OPTION",
-      description = "Given to the JVM of each node, behind those of this one; may be repeated.")
+      description = "Extra JVM option for each node; may be repeated.")
   private List<String> jvmOptions = new ArrayList<>();
 
   @Option(
       names = "--node-option",
       paramLabel = "OPTION",
       description =
-          "Given to each node of Starling, such as --node-option=--lease=2s; may be repeated.")
+          "Extra node option, such as --node-option=--lease=2s; may be repeated.")
   private List<String> nodeOptions = new ArrayList<>();
 
   @Option(
       names = "--durability",
       paramLabel = "sync|everysec",
       defaultValue = EVERY_SECOND,
-      description = "When nodes of Starling have a write on disk. Default: ${DEFAULT-VALUE}.")
+      description = "When nodes sync writes to disk. Default: ${DEFAULT-VALUE}.")
   private String durability = EVERY_SECOND;
 
   @Option(
@@ -116,24 +112,21 @@ public final class ClusterOptions {
       paramLabel = "quorum|one|all",
       defaultValue = QUORUM,
       description =
-          "How many copies of Starling have a write when it is acknowledged. With `one` it may be"
-              + " lost until somebody has read it. Default: ${DEFAULT-VALUE}.")
+          "Replicas that must acknowledge a write. With `one`, a write may be lost until it has" + " been read. Default: ${DEFAULT-VALUE}.")
   private String writeLevel = QUORUM;
 
   @Option(
       names = "--loss-max",
       paramLabel = "MILLIS",
       description =
-          "How old an acknowledged write may be that is missing after all nodes lost power at once."
-              + " Default: what --durability promises, 1000 with everysec.")
+          "Maximum age of an acknowledged write lost when all nodes lose power. Default: 1000 with" + " everysec, 0 with sync.")
   private @Nullable Integer lossMillisMax;
 
   @Option(
       names = "--directory",
       paramLabel = "DIR",
       description =
-          "For data and logs; kept. Default: a new one for temporary files, kept only if something"
-              + " is wrong.")
+          "Directory to keep data and logs in. Default: a temporary one, kept only on failure.")
   private @Nullable Path directory;
 
   /**
@@ -145,11 +138,11 @@ public final class ClusterOptions {
   public void check(CommandSpec spec, int faults) {
     try {
       if (faults < 1) {
-        throw new IllegalArgumentException("faults: %d is not above 0".formatted(faults));
+        throw new IllegalArgumentException("the number of faults or rounds must be positive: %d".formatted(faults));
       }
       if (nodes() < 1 || nodes() > NODES_MAX) {
         throw new IllegalArgumentException(
-            "nodes: %d is not in 1 to %d".formatted(nodes(), NODES_MAX));
+            "--nodes is %d; expected 1 to %d".formatted(nodes(), NODES_MAX));
       }
       requireOneOf("--durability", durability, EVERY_SECOND, "sync");
       requireOneOf("--write-level", writeLevel, QUORUM, "one", "all");
@@ -159,14 +152,14 @@ public final class ClusterOptions {
       }
     } catch (IllegalArgumentException wrong) {
       throw new ParameterException(
-          spec.commandLine(), "There can be no such run: " + wrong.getMessage(), wrong);
+          spec.commandLine(), "Invalid options: " + wrong.getMessage(), wrong);
     }
   }
 
   private static void requireOneOf(String option, String given, String... words) {
     if (!List.of(words).contains(given)) {
       throw new IllegalArgumentException(
-          "%s is none of %s: %s".formatted(option, String.join(", ", words), given));
+          "%s must be one of %s; got %s".formatted(option, String.join(", ", words), given));
     }
   }
 
@@ -261,7 +254,7 @@ public final class ClusterOptions {
     if (result.held() && directory == null) {
       arena.forgetData();
     } else {
-      progress.println("data and logs are in " + arena.directory());
+      progress.println("Data and logs are in " + arena.directory());
       progress.flush();
     }
   }
@@ -281,7 +274,7 @@ public final class ClusterOptions {
       return switch (word) {
         case "jedis" -> Library.JEDIS;
         case "lettuce" -> Library.LETTUCE;
-        default -> throw new TypeConversionException("it is jedis or lettuce");
+        default -> throw new TypeConversionException("expected jedis or lettuce");
       };
     }
   }
@@ -293,7 +286,7 @@ public final class ClusterOptions {
       return switch (word) {
         case PORT_ONE -> ClientPort.ANY_KEY;
         case PORT_TWO -> ClientPort.CLUSTER;
-        default -> throw new TypeConversionException("it is port1 or port2");
+        default -> throw new TypeConversionException("expected port1 or port2");
       };
     }
   }

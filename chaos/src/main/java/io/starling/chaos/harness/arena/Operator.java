@@ -82,7 +82,7 @@ public final class Operator {
    */
   public String id(ServerProcess node) throws IOException {
     return seenBy(node, /* withSegments= */ false)
-        .orElseThrow(() -> new IOException(node.server().name() + " does not answer"))
+        .orElseThrow(() -> new IOException(node.server().name() + " does not respond"))
         .nodeId();
   }
 
@@ -119,7 +119,7 @@ public final class Operator {
       String millis = client.configGet("lease").getOrDefault("lease", "").replace("ms", "");
       return Duration.ofMillis(Long.parseLong(millis));
     } catch (JedisException | NumberFormatException unknown) {
-      throw new IOException("no node tells its lease", unknown);
+      throw new IOException("no node reports its lease duration", unknown);
     }
   }
 
@@ -160,7 +160,7 @@ public final class Operator {
   public void forget(ServerProcess node, String lost, Duration timeout)
       throws IOException, InterruptedException {
     await(
-        node.server().name() + " misses " + lost,
+        node.server().name() + " detects the loss of " + lost,
         timeout,
         () ->
             seenBy(node, /* withSegments= */ true).filter(seen -> misses(seen, lost)).isPresent());
@@ -185,7 +185,7 @@ public final class Operator {
     long deadline = System.nanoTime() + timeout.toNanos();
     while (!state.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0) {
-        throw new IOException("not within " + timeout + ": " + what);
+        throw new IOException("timed out after " + timeout + " waiting until " + what);
       }
       Thread.sleep(POLL_MILLIS);
     }
@@ -262,6 +262,6 @@ public final class Operator {
     if (node.server() instanceof StarlingNode starling) {
       return starling.admin();
     }
-    throw new IllegalArgumentException(node.server().name() + " is no node of Starling");
+    throw new IllegalArgumentException(node.server().name() + " is not a Starling node");
   }
 }

@@ -20,7 +20,7 @@ public final class OtherOptions {
       if (!name.equals(mode) && !allowed.contains(name)) {
         throw new ParameterException(
             spec.commandLine(),
-            "%s changes nothing beside %s, which goes with %s"
+            "%s cannot be used with %s, which accepts only %s"
                 .formatted(name, mode, String.join(", ", allowed)));
       }
     }

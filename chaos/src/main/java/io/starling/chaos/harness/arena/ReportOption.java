@@ -13,7 +13,7 @@ public final class ReportOption {
 
   @Option(
       names = "--json",
-      description = "Prints the result as JSON; what happens meanwhile goes to standard error.")
+      description = "Print the result as JSON, and progress on standard error.")
   private boolean json;
 
   public PrintWriter progress(CommandSpec spec) {

@@ -51,7 +51,7 @@ final class DiskFaults {
   static Undo slowDown(Scene scene) throws IOException, InterruptedException {
     TamperedCalls slow =
         TamperedCalls.ofProcess(scene.node().pid(), TamperedCalls.SYNCS, "delay_enter=300000");
-    return Feeling.of(scene).until(slow::happened, slow::close, "has synced nothing");
+    return Feeling.of(scene).until(slow::happened, slow::close, "made no sync call");
   }
 
   /**
@@ -69,10 +69,10 @@ final class DiskFaults {
         goesOn = felt && !victim.awaitEnd(GIVING_UP_MAX);
       }
       if (goesOn) {
-        throw new IOException(victim.server().name() + " goes on though it could not sync");
+        throw new IOException(victim.server().name() + " kept running after a failed sync");
       }
       Scene.revive(victim);
-      Feeling.require(felt, victim, "has synced nothing");
+      Feeling.require(felt, victim, "made no sync call");
     };
   }
 
@@ -100,7 +100,7 @@ final class DiskFaults {
         felt = tampered.happened();
       }
       Scene.revive(victim);
-      Feeling.require(felt, victim, "has read no store");
+      Feeling.require(felt, victim, "did not read a store file");
     };
   }
 

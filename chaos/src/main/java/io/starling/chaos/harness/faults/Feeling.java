@@ -83,7 +83,7 @@ record Feeling(String node, IntConsumer task, Duration timeout) {
 
   private static void require(boolean felt, String node, String why) throws IOException {
     if (!felt) {
-      throw new NoEffectException(node + ' ' + why + ": nothing went wrong");
+      throw new NoEffectException(node + ' ' + why + ": the fault had no effect");
     }
   }
 }

@@ -66,7 +66,7 @@ final class Insider {
           .toCompletableFuture()
           .get(CONNECT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException refused) {
-      throw new IOException("who knows the secret was not let in", refused);
+      throw new IOException("a peer with the correct secret was rejected", refused);
     }
   }
 

@@ -54,7 +54,7 @@ public enum Means {
       String unused = HostCommand.run(command, "--version");
       return Optional.empty();
     } catch (IOException absent) {
-      return Optional.of("there is no " + command);
+      return Optional.of("command not found: " + command);
     }
   }
 }

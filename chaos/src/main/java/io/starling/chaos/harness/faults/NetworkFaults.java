@@ -162,6 +162,6 @@ final class NetworkFaults {
   private static Undo untilFelt(Scene scene, long before, Undo healing) {
     IsolatedNetwork network = scene.network();
     return Feeling.of(scene)
-        .until(() -> network.hits() > before, healing, "had every packet as ever");
+        .until(() -> network.hits() > before, healing, "had no packets affected");
   }
 }

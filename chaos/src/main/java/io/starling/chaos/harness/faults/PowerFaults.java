@@ -27,7 +27,7 @@ final class PowerFaults {
     while (load.bulkBytes() < bytes) {
       if (System.nanoTime() - until > 0) {
         throw new IOException(
-            "no journal file would fill: within %s clients wrote %,d B of %,d"
+            "could not fill a journal file: within %s clients wrote %,d B of %,d"
                 .formatted(FILLING_MAX, load.bulkBytes(), bytes));
       }
       Thread.sleep(POLL_MILLIS);

@@ -42,7 +42,7 @@ final class ProcessFaults {
     ServerProcess victim = scene.node();
     if (!victim.terminate(END_TIMEOUT)) {
       String name = victim.server().name();
-      throw new IOException(name + " did not end within " + END_TIMEOUT + " of SIGTERM");
+      throw new IOException(name + " did not exit within " + END_TIMEOUT + " of SIGTERM");
     }
     return () -> Scene.revive(victim);
   }
@@ -133,7 +133,7 @@ final class ProcessFaults {
         limit(process, before);
       }
       Scene.revive(victim);
-      Feeling.require(felt, victim, "had files enough");
+      Feeling.require(felt, victim, "did not run out of file descriptors");
     };
   }
 
@@ -153,7 +153,7 @@ final class ProcessFaults {
       boolean felt = limit.refusals() > 0;
       limit.close();
       Scene.revive(victim);
-      Feeling.require(felt, victim, "had memory enough");
+      Feeling.require(felt, victim, "did not reach its memory limit");
     };
   }
 

@@ -27,7 +27,7 @@ public record Scenario(State state, List<Fault> faults, Duration hold) {
   public Scenario {
     faults = List.copyOf(faults);
     if (faults.stream().filter(fault -> fault.means() == Means.NETWORK).count() > 1) {
-      throw new IllegalArgumentException("only one fault of the network can happen at a time");
+      throw new IllegalArgumentException("only one network fault can be active at a time");
     }
   }
 
@@ -59,7 +59,7 @@ public record Scenario(State state, List<Fault> faults, Duration hold) {
   public Optional<String> obstacle() {
     return isPossible()
         ? faults.stream().flatMap(fault -> fault.means().obstacle().stream()).findFirst()
-        : Optional.of("with a zone each segment has lost what it can do without");
+        : Optional.of("segments cannot tolerate another failure during a zone loss");
   }
 
   /** Whether a cluster can be asked to withstand it, on whatever machine. */

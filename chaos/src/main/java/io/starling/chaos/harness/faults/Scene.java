@@ -54,7 +54,7 @@ public record Scene(
   IsolatedNetwork network() {
     return cluster()
         .network()
-        .orElseThrow(() -> new IllegalStateException("the nodes have no network of their own"));
+        .orElseThrow(() -> new IllegalStateException("the nodes are not in network namespaces"));
   }
 
   /** That of the node that it happens to. */
@@ -62,7 +62,7 @@ public record Scene(
     String name = node().server().name();
     return ground
         .disk(name)
-        .orElseThrow(() -> new IllegalStateException(name + " has no disk of its own"));
+        .orElseThrow(() -> new IllegalStateException(name + " has no dedicated disk"));
   }
 
   /** Those that the node sees that it happens to. */

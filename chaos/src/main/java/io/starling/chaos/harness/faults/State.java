@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 
 /** What a cluster is busy with when something goes wrong. */
 public enum State {
-  IDLE("nobody calls until all is well again"),
+  IDLE("clients send nothing until the cluster has recovered"),
   WRITING("clients read and write"),
   MOVING("segments move from node to node"),
-  JOINING("another node has just joined, and is being filled"),
-  DRAINING("a node is being emptied, and leaves then"),
-  FAILING_OVER("another node has died a moment ago"),
-  UPGRADING("another node has just started again, as in a rolling upgrade");
+  JOINING("a new node is receiving replicas"),
+  DRAINING("a node is being drained and removed"),
+  FAILING_OVER("another node has just been killed"),
+  UPGRADING("another node has just restarted, as in a rolling upgrade");
 
   private final String description;
 

@@ -53,7 +53,7 @@ final class States {
     }
     if (ordered == 0
         && operator.nodes().stream().anyMatch(node -> node.health() == NodeHealth.AILING)) {
-      throw new NoEffectException("the node that could take a copy fears to fail");
+      throw new NoEffectException("the target node is degraded");
     }
     if (ordered == 0) {
       throw new IOException("no segment could be moved");
@@ -88,7 +88,7 @@ final class States {
   static void awaitMoves(Scene scene) throws IOException, InterruptedException {
     Operator operator = scene.operator();
     operator.await(
-        "all moves have ended",
+        "all moves have finished",
         TIMEOUT,
         () -> operator.nodes().stream().noneMatch(node -> node.load().moveTotals().underWay() > 0));
   }
@@ -101,7 +101,7 @@ final class States {
     // It is there for a while before the others count on it, and only then it is filled.
     Operator operator = scene.operator();
     operator.await(
-        "copies are on their way to the newcomer",
+        "replicas are moving to the new node",
         TIMEOUT,
         () -> operator.nodes().stream().anyMatch(node -> node.load().moveTotals().underWay() > 0));
     Thread.sleep(scene.random().nextInt(FILLING_MILLIS_MAX));
@@ -123,7 +123,7 @@ final class States {
     }
     Operator operator = scene.operator();
     operator.await(
-        newcomer.server().name() + " has copies",
+        newcomer.server().name() + " holds replicas",
         TIMEOUT,
         () -> operator.self(newcomer).map(self -> self.copies() > 0).orElse(false));
     scene.cluster().awaitReady(TIMEOUT);

@@ -75,7 +75,7 @@ final class Strangers {
     List<Address> ports = server.allPorts();
     int files = ports.size() * CONNECTIONS_PER_PORT + CLIENTS + FILES_KEPT;
     if (ProcessUsage.filesMax(ProcessHandle.current().pid()) < files) {
-      throw new IOException("a flood takes " + files + " open files: see ulimit -n");
+      throw new IOException("the flood fault needs " + files + " open files: see ulimit -n");
     }
     List<Socket> open = new ArrayList<>();
     for (Address port : ports) {
@@ -89,7 +89,7 @@ final class Strangers {
       }
       if (clients.size() < CLIENTS) {
         throw new IOException(
-            "%s took only %,d connections of clients".formatted(server.name(), clients.size()));
+            "%s accepted only %,d client connections".formatted(server.name(), clients.size()));
       }
     };
   }

@@ -48,14 +48,14 @@ final class ZoneFaults {
     lost.forEach(ServerProcess::kill);
     return () -> {
       try {
-        String what = "segments have all copies without ";
+        String what = "segments are fully replicated without ";
         await(scene, others, what, REPLACING_MAX, ZoneFaults::isReplaced);
       } finally {
         for (ServerProcess node : lost) {
           Scene.revive(node);
         }
       }
-      String what = "segments have copies again in ";
+      String what = "segments have replicas again in ";
       await(scene, members, what, SPREADING_MAX, ZoneFaults::isFilled);
     };
   }

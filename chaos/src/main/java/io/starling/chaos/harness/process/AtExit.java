@@ -35,7 +35,7 @@ public final class AtExit {
    */
   static synchronized void add(Runnable action) throws IOException {
     if (begun) {
-      throw new IOException("this program was told to end");
+      throw new IOException("shutdown is in progress");
     }
     if (action instanceof Borrowed thing) {
       if (!looked) {
@@ -72,7 +72,7 @@ public final class AtExit {
         action.run();
       } catch (RuntimeException failed) {
         isAllUndone = false;
-        System.err.println("left behind: " + failed.getMessage());
+        System.err.println("Cleanup failed: " + failed.getMessage());
       }
     }
     if (isAllUndone) {

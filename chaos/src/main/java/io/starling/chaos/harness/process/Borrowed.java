@@ -29,7 +29,7 @@ record Borrowed(Kind kind, String name) implements Runnable {
    */
   Borrowed {
     if (name.indexOf('\n') >= 0) {
-      throw new IllegalArgumentException("a name of two lines: " + name);
+      throw new IllegalArgumentException("resource name contains a line break: " + name);
     }
   }
 

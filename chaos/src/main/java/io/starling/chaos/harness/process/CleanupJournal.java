@@ -100,13 +100,13 @@ final class CleanupJournal {
       }
       Files.delete(book);
       if (any) {
-        System.err.println("removed what a run that was killed had left behind: " + all);
+        System.err.println("Removed resources left by a killed run: " + all);
       }
     } catch (UncheckedIOException inUse) {
       StringBuilder lines = new StringBuilder();
       left.descendingIterator().forEachRemaining(each -> lines.append(line(TAKEN, each)));
       Files.writeString(book, lines);
-      System.err.println("left behind by a run that was killed: " + inUse.getMessage());
+      System.err.println("Cannot clean up after a killed run: " + inUse.getMessage());
     }
   }
 
@@ -135,7 +135,7 @@ final class CleanupJournal {
     try {
       write(RETURNED, thing);
     } catch (IOException refused) {
-      throw new UncheckedIOException("cannot be written: " + file, refused);
+      throw new UncheckedIOException("cannot write " + file, refused);
     }
   }
 

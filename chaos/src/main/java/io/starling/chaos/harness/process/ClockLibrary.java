@@ -34,7 +34,7 @@ public final class ClockLibrary {
       new ClockLibrary(attempt.path()).install();
       return Optional.empty();
     } catch (IOException refused) {
-      return Optional.of("no library can be made (package gcc): " + refused.getMessage());
+      return Optional.of("cannot compile the clock shim (needs gcc): " + refused.getMessage());
     }
   }
 
@@ -64,7 +64,7 @@ public final class ClockLibrary {
     Path source = directory.resolve(SOURCE);
     try (InputStream text = ClockLibrary.class.getResourceAsStream(SOURCE)) {
       if (text == null) {
-        throw new IOException("the program has no " + SOURCE);
+        throw new IOException("missing resource " + SOURCE);
       }
       Files.copy(text, source, StandardCopyOption.REPLACE_EXISTING);
     }

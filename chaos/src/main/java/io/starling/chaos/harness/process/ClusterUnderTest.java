@@ -111,7 +111,7 @@ public final class ClusterUnderTest implements AutoCloseable {
   public void leave(ServerProcess process, Duration timeout)
       throws IOException, InterruptedException {
     if (!process.terminate(timeout)) {
-      throw failure(process, "did not end within " + timeout + " of SIGTERM");
+      throw failure(process, "did not exit within " + timeout + " of SIGTERM");
     }
     running.remove(process);
   }

@@ -26,7 +26,7 @@ public final class Connections {
       HostCommand.run("ss", "-V");
       return Optional.empty();
     } catch (IOException absent) {
-      return Optional.of("there is no ss: " + absent.getMessage());
+      return Optional.of("cannot run ss: " + absent.getMessage());
     }
   }
 

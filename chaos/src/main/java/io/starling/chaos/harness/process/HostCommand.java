@@ -95,9 +95,9 @@ public final class HostCommand {
       String printed = output.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
       return new Ended(process.exitValue(), printed);
     } catch (TimeoutException late) {
-      throw new IOException(String.join(" ", command) + " did not end in time", late);
+      throw new IOException(String.join(" ", command) + " timed out", late);
     } catch (ExecutionException unreadable) {
-      throw new IOException(String.join(" ", command) + " cannot be read", unreadable);
+      throw new IOException(String.join(" ", command) + ": cannot read its output", unreadable);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IOException(String.join(" ", command) + " was interrupted", interrupted);

@@ -46,13 +46,13 @@ public final class IsolatedNetwork implements AutoCloseable {
         return Optional.of("network namespaces need root");
       }
       if (!Files.exists(Path.of(Tunnel.DEVICE))) {
-        return Optional.of("there is no " + Tunnel.DEVICE);
+        return Optional.of("missing device " + Tunnel.DEVICE);
       }
       HostCommand.run("ip", "-V");
       HostCommand.run("unshare", "--net", "true");
       return Optional.empty();
     } catch (IOException refused) {
-      return Optional.of("network namespaces are not to be had: " + refused.getMessage());
+      return Optional.of("cannot create network namespaces: " + refused.getMessage());
     }
   }
 
@@ -62,7 +62,7 @@ public final class IsolatedNetwork implements AutoCloseable {
       HostCommand.run(tokenBucket(List.of("unshare", "--net"), "lo", 1_000_000));
       return obstacle();
     } catch (IOException refused) {
-      return obstacle().or(() -> Optional.of("tc does not do it: " + refused.getMessage()));
+      return obstacle().or(() -> Optional.of("cannot configure tc: " + refused.getMessage()));
     }
   }
 
@@ -72,7 +72,7 @@ public final class IsolatedNetwork implements AutoCloseable {
    */
   public static IsolatedNetwork create(int servers) throws IOException {
     if (servers < 1 || servers > SERVERS_MAX) {
-      throw new IllegalArgumentException(servers + " servers, of at most " + SERVERS_MAX);
+      throw new IllegalArgumentException(servers + " servers exceed the limit of " + SERVERS_MAX);
     }
     long pid = ProcessHandle.current().pid();
     int number = MADE.getAndIncrement() % SIDE_BY_SIDE_MAX;

@@ -54,7 +54,7 @@ public final class Machine {
     String told = Files.readString(Path.of(PROCESSORS));
     Matcher line = STOLEN.matcher(told);
     if (!line.find()) {
-      throw new IOException(PROCESSORS + " does not tell what was stolen");
+      throw new IOException(PROCESSORS + " does not report CPU steal time");
     }
     stolenAt = line.end(1);
     Files.writeString(processors, line.group(1) + ticks(0) + told.substring(line.end()));

@@ -22,7 +22,7 @@ public final class MemoryLimit implements AutoCloseable {
       limit(attempt, 1 << 30);
       return Optional.empty();
     } catch (IOException refused) {
-      return Optional.of("a control group cannot be made: " + refused.getMessage());
+      return Optional.of("cannot create a cgroup: " + refused.getMessage());
     }
   }
 

@@ -55,7 +55,7 @@ public final class MemoryPressure implements AutoCloseable {
             && Files.isReadable(ROOT.resolve(UNIFIED).resolve("memory.pressure"));
     return possible
         ? Optional.empty()
-        : Optional.of("no control groups that limit memory (version 1) and tell of it (version 2)");
+        : Optional.of("needs cgroup v1 memory limits and cgroup v2 pressure statistics");
   }
 
   /**

@@ -46,7 +46,7 @@ public final class OwnDisk implements AutoCloseable {
       disk.losePower();
       return Optional.empty();
     } catch (IOException refused) {
-      return Optional.of("a disk is not to be had: " + refused.getMessage());
+      return Optional.of("cannot mount a test disk: " + refused.getMessage());
     }
   }
 
@@ -96,7 +96,7 @@ public final class OwnDisk implements AutoCloseable {
     int answer = LIBC.ioctl(file, SHUT_DOWN, how);
     int unused = LIBC.close(file);
     if (answer < 0) {
-      throw new IOException(directory + " cannot be cut off");
+      throw new IOException(directory + ": file system shutdown failed");
     }
   }
 

@@ -48,7 +48,7 @@ public final class OwnProgram {
     } catch (URISyntaxException unnamed) {
       // As good as not being in a jar.
     }
-    throw new IOException("this command does not run from a jar: name one with --jar");
+    throw new IOException("not running from a jar: specify one with --jar");
   }
 
   /** The options of this JVM, without agents, which would take each other's ports and files. */

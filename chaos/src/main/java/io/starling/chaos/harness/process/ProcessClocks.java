@@ -63,7 +63,7 @@ public final class ProcessClocks {
     ByteBuffer value = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.nativeOrder());
     int read = told.read(value, at);
     if (read != Long.BYTES) {
-      throw new IOException("nothing but " + read + " B at " + at);
+      throw new IOException("short read of " + read + " B at offset " + at);
     }
     return value.getLong(0);
   }

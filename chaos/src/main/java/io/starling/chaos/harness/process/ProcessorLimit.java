@@ -24,7 +24,7 @@ public final class ProcessorLimit implements AutoCloseable {
       limit(attempt, 1);
       return Optional.empty();
     } catch (IOException refused) {
-      return Optional.of("a control group cannot be made: " + refused.getMessage());
+      return Optional.of("cannot create a cgroup: " + refused.getMessage());
     }
   }
 

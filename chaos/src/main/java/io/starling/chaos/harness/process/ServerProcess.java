@@ -60,7 +60,7 @@ public final class ServerProcess implements AutoCloseable {
    */
   public void start() throws IOException {
     if (isRunning()) {
-      throw new IllegalStateException(server.name() + " runs already");
+      throw new IllegalStateException(server.name() + " is already running");
     }
     Files.createDirectories(server.data());
     List<String> command = new ArrayList<>(prefix);
@@ -98,7 +98,7 @@ public final class ServerProcess implements AutoCloseable {
   /** The process that runs, or ran last. */
   public long pid() {
     if (process == null) {
-      throw new IllegalStateException(server.name() + " never ran");
+      throw new IllegalStateException(server.name() + " was never started");
     }
     return process.pid();
   }
@@ -162,7 +162,7 @@ public final class ServerProcess implements AutoCloseable {
   /** Deletes its data. Only while it does not run. The directory stays: it may be a disk. */
   public void wipe() throws IOException {
     if (isRunning()) {
-      throw new IllegalStateException(server.name() + " still runs");
+      throw new IllegalStateException(server.name() + " is still running");
     }
     Directories.empty(server.data());
   }
@@ -172,7 +172,7 @@ public final class ServerProcess implements AutoCloseable {
    */
   public ProcessUsage usage() throws IOException {
     if (process == null) {
-      throw new IOException(server.name() + " never ran");
+      throw new IOException(server.name() + " was never started");
     }
     return ProcessUsage.of(process.pid());
   }
@@ -195,7 +195,7 @@ public final class ServerProcess implements AutoCloseable {
     try {
       return Long.parseLong(sum.split("\\s", 2)[0]);
     } catch (NumberFormatException refused) {
-      throw new IOException("du says: " + sum, refused);
+      throw new IOException("unexpected output from du: " + sum, refused);
     }
   }
 

@@ -134,7 +134,7 @@ public final class StarlingNode implements ServerUnderTest {
     if (node instanceof StarlingNode starling) {
       return starling.place.admin();
     }
-    throw new IllegalArgumentException(node.name() + " is no node of Starling");
+    throw new IllegalArgumentException(node.name() + " is not a Starling node");
   }
 
   /** What fails together with a node; empty if it does not say. */
@@ -147,7 +147,7 @@ public final class StarlingNode implements ServerUnderTest {
     if (node instanceof StarlingNode starling) {
       return starling.place.peers();
     }
-    throw new IllegalArgumentException(node.name() + " is no node of Starling");
+    throw new IllegalArgumentException(node.name() + " is not a Starling node");
   }
 
   @Override

@@ -34,7 +34,7 @@ public final class TamperedCalls implements AutoCloseable {
       String unused = HostCommand.run("strace", "--output=/dev/null", "true");
       return Optional.empty();
     } catch (IOException refused) {
-      return Optional.of("no process can be traced (package strace): " + refused.getMessage());
+      return Optional.of("cannot trace processes (needs strace): " + refused.getMessage());
     }
   }
 
@@ -83,7 +83,7 @@ public final class TamperedCalls implements AutoCloseable {
     }
     // It ends with 0 if the process has ended: that may come of the first call already.
     if (!tracer.isAlive() && tracer.exitValue() != 0) {
-      throw new IOException(String.join(" ", command) + " is refused");
+      throw new IOException(String.join(" ", command) + " failed");
     }
     return new TamperedCalls(tracer, record);
   }

@@ -44,7 +44,7 @@ final class Tunnel implements AutoCloseable {
     request[NAME_BYTES + 1] = (byte) (FLAGS >>> Byte.SIZE);
     if (LIBC.ioctl(file, SET_INTERFACE, request) < 0) {
       int unused = LIBC.close(file);
-      throw new IOException("no interface " + name + " can be made");
+      throw new IOException("cannot create network interface " + name);
     }
     return new Tunnel(file);
   }

@@ -106,7 +106,7 @@ final class Bulk {
     if (value == null) {
       return null;
     }
-    return value.equals(whole(key)) ? key : "(not whole, %,d B)".formatted(value.length());
+    return value.equals(whole(key)) ? key : "(corrupt value, %,d B)".formatted(value.length());
   }
 
   private static String whole(String key) {

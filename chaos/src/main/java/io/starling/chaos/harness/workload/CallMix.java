@@ -37,7 +37,7 @@ public record CallMix(
   public CallMix {
     int sum = reads + writes + sessions + increments + appends + locks + deletes + batchWrites;
     if (sum > 100) {
-      throw new IllegalArgumentException("the parts of a mix add up to " + sum + " %");
+      throw new IllegalArgumentException("the request mix must add up to 100, not " + sum);
     }
   }
 

@@ -60,7 +60,7 @@ interface Commands {
   }
 
   private static IllegalArgumentException noCommand(Call call) {
-    return new IllegalArgumentException("there is no such command: " + call);
+    return new IllegalArgumentException("unsupported command: " + call);
   }
 
   private static Outcome condition(boolean held) {

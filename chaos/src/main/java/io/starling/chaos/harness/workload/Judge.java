@@ -74,7 +74,7 @@ final class Judge {
 
   private synchronized void add(List<Operation> wrongReads) {
     contradictions += wrongReads.isEmpty() ? 0 : 1;
-    wrongReads.stream().limit(1).forEach(read -> keepExample("older than what was seen: " + read));
+    wrongReads.stream().limit(1).forEach(read -> keepExample("stale read: " + read));
   }
 
   private synchronized void add(LostWrites losses) {

@@ -113,13 +113,13 @@ public final class Workload {
     workers.forEach(Worker::stop);
     for (Thread thread : threads) {
       if (!thread.join(STOP_TIMEOUT)) {
-        throw new IllegalStateException(thread.getName() + " did not end in " + STOP_TIMEOUT);
+        throw new IllegalStateException(thread.getName() + " did not stop within " + STOP_TIMEOUT);
       }
     }
     Throwable why = broken.get();
     if (why != null) {
       // Workers judge as well: what this one has seen was not looked at.
-      throw new IllegalStateException("a worker broke off", why);
+      throw new IllegalStateException("a client thread failed", why);
     }
   }
 

@@ -31,17 +31,17 @@ public record WorkloadSettings(
     within("lanes", lanes, 256);
     within("operations per generation", operationsPerGeneration, 1_000);
     if (callsPerSecond < 0 || callsPerSecond > 1_000_000) {
-      throw new IllegalArgumentException(callsPerSecond + " calls a second");
+      throw new IllegalArgumentException(callsPerSecond + " requests per second is outside 0 to 1000000");
     }
     if (lanes < teams(threads, clientsPerKey)) {
       throw new IllegalArgumentException(
-          lanes + " lanes are too few for " + teams(threads, clientsPerKey) + " teams");
+          lanes + " key groups are too few for " + teams(threads, clientsPerKey) + " client groups");
     }
   }
 
   private static void within(String name, int value, int max) {
     if (value < 1 || value > max) {
-      throw new IllegalArgumentException(name + ": " + value + " is not in 1 to " + max);
+      throw new IllegalArgumentException(name + ": " + value + " is outside 1 to " + max);
     }
   }
 

@@ -70,12 +70,12 @@ final class CalmRun {
       gusty = gusts.judge(more.clients().getFirst());
     }
     List<String> failings = new ArrayList<>();
-    lookout.ailing().forEach(node -> failings.add("was well, and has left: " + node));
+    lookout.ailing().forEach(node -> failings.add("healthy node was marked degraded: " + node));
     if (gusty.errorCount() > 0 || !gusty.findings().isClean()) {
-      failings.add("clients that came in gusts: " + gusty.errors() + gusty.findings());
+      failings.add("burst clients failed: " + gusty.errors() + gusty.findings());
     }
     String story =
-        "%,d s, and %,d calls in gusts; the highest risk of a node was %.3f"
+        "%,d s, %,d requests in bursts; highest failure risk %.3f"
             .formatted(time.toSeconds(), gusty.operations(), lookout.riskMax());
     return DeclineReport.of(
         cluster.setting("starling"), List.of(story), failings, usual.judge(clients.getFirst()));
@@ -108,7 +108,7 @@ final class CalmRun {
       double risk = lookout.risk(arena.cluster().members());
       if (step % STEPS_TO_SAY == 0) {
         progress.printf(
-            "%,6d s  risk at most %.3f now, %.3f so far; %d nodes have left%n",
+            "%,6d s  highest risk %.3f now, %.3f so far; %d nodes degraded%n",
             (System.nanoTime() - began) / 1_000_000_000,
             risk,
             lookout.riskMax(),

@@ -57,16 +57,16 @@ final class Decline implements AutoCloseable {
     List<String> now = new ArrayList<>();
     if (troubles.contains(Trouble.DISK)) {
       disk.delay(Duration.ofMillis(millis));
-      now.add("each sync takes %,d ms more".formatted(millis));
+      now.add("syncs delayed by %,d ms".formatted(millis));
     }
     if (troubles.contains(Trouble.MEMORY)) {
       containers.getLast().worsen();
-      now.add("%d neighbours want its memory".formatted(steps));
+      now.add("%d processes compete for memory".formatted(steps));
     }
     if (troubles.contains(Trouble.STEAL)) {
       double share = Math.min(SHARE_MAX, SHARE_A_STEP * steps);
       processors.take(share);
-      now.add("others take %.0f %% of its processors".formatted(100 * share));
+      now.add("CPU steal at %.0f%%".formatted(100 * share));
     }
     return String.join(", ", now);
   }

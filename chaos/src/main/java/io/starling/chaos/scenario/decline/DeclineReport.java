@@ -72,7 +72,7 @@ record DeclineReport(
   @Override
   public String text() {
     List<String> lines = new ArrayList<>(story);
-    lines.add("%,d calls, %,d errors, %,d lost writes".formatted(operations, errors, lostWrites));
+    lines.add("%,d requests, %,d errors, %,d lost writes".formatted(operations, errors, lostWrites));
     failings.forEach(failing -> lines.add("WRONG: " + failing));
     lines.add(held ? "it held" : "it did not hold");
     return String.join("\n", lines);

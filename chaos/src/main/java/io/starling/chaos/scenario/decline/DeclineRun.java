@@ -71,7 +71,7 @@ final class DeclineRun {
     }
     List<String> others = lookout.ailing().stream().filter(node -> !node.equals(id)).toList();
     if (!others.isEmpty()) {
-      failings.add("nodes that were well have left: " + others);
+      failings.add("healthy nodes were marked degraded: " + others);
     }
     return DeclineReport.of(
         cluster.setting("starling"), story, failings, workload.judge(clients.getFirst()));
@@ -81,7 +81,7 @@ final class DeclineRun {
   private void moveToSharedHost() throws IOException, InterruptedException {
     victim.machine().shareHost();
     if (!victim.terminate(RESTART_TIMEOUT)) {
-      throw new IOException("it did not end within " + RESTART_TIMEOUT + " of SIGTERM");
+      throw new IOException("the node did not exit within " + RESTART_TIMEOUT + " of SIGTERM");
     }
     victim.start();
     arena.cluster().awaitReady(RESTART_TIMEOUT);
@@ -93,11 +93,11 @@ final class DeclineRun {
         tell(decline.worsen());
         watch(id, step, decline::pass);
       }
-      tell("it dies, and is primary of %d segments".formatted(primaries));
+      tell("killing the node, which is primary of %d segments".formatted(primaries));
       victim.kill();
     }
     if (primaries > 0) {
-      failings.add("it died before it had handed over %d segments".formatted(primaries));
+      failings.add("the node was still primary of %d segments when killed".formatted(primaries));
     }
   }
 
@@ -119,10 +119,10 @@ final class DeclineRun {
   private void seen(NodeReport node) {
     if (node.health() == NodeHealth.AILING != ails) {
       ails = !ails;
-      tell(ails ? "it fears to fail, and leaves" : "it says that it is well again");
+      tell(ails ? "node is degraded and starts evacuating" : "node is healthy again");
     }
     if (node.primaries() == 0 && primaries > 0) {
-      tell("it has handed over its last primary role");
+      tell("node has handed over its last primary role");
     }
     primaries = node.primaries();
   }

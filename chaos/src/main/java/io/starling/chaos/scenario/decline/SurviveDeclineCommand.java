@@ -25,23 +25,20 @@ import picocli.CommandLine.Spec;
 /** {@code starling survive-decline}. */
 @Command(
     name = "survive-decline",
-    header = "Let a node get worse until it dies, and see that it has left before.",
+    header = "Check that a degrading node is evacuated before it fails.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nRuns a cluster on this machine under a mixed load. The disk of its last node gets slower"
-          + " and slower, its container runs short of memory, and others take its processors; then"
-          + " the node dies (needs root and strace).",
-      "%nIt holds if the node had handed over all its primary roles by then, no other node left, no"
-          + " client saw an error, and every answer was right.",
-      "%nWith --calm nothing goes wrong, but the load comes in gusts: it holds if no node leaves."
+      "%nRuns a local cluster under mixed load. The last node suffers growing disk latency," + " memory pressure and CPU steal, and is then killed. Needs root and strace.",
+      "%nPasses if that node has handed over all primary roles by then, no other node was" + " marked degraded, and clients saw no errors or wrong replies.",
+      "%nWith --healthy the load is bursty, no fault is injected, and no node may be marked" + " degraded."
     },
     footer = {
       "%nExamples:",
       "    starling survive-decline --rate 1000",
       "    starling survive-decline --rate 1000 --only steal",
-      "    starling survive-decline --rate 1000 --calm 3600",
-      "%nExit codes: 0 it held, 1 it did not, 2 wrong command line."
+      "    starling survive-decline --rate 1000 --healthy 3600",
+      "%nExit codes: 0 passed, 1 failed, 2 invalid arguments."
     })
 public final class SurviveDeclineCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -50,20 +47,20 @@ public final class SurviveDeclineCommand implements Callable<Integer> {
       names = "--step",
       paramLabel = "SECONDS",
       defaultValue = "18",
-      description = "How long each of eight steps lasts. Default: ${DEFAULT-VALUE}.")
+      description = "Duration of each of the eight steps. Default: ${DEFAULT-VALUE}.")
   private int stepSeconds = 18;
 
   @Option(
       names = "--only",
       paramLabel = "disk|memory|steal",
-      description = "Lets the node suffer from nothing else. Default: all of them.")
+      description = "Inject only this kind of degradation. Default: all.")
   private @Nullable Trouble only;
 
   @Option(
       names = "--calm",
       paramLabel = "SECONDS",
       defaultValue = "0",
-      description = "Lets nothing go wrong for so long.")
+      description = "Test for false alarms: run this long without faults.")
   private int calmSeconds;
 
   @Option(
@@ -104,7 +101,7 @@ public final class SurviveDeclineCommand implements Callable<Integer> {
             case STEAL -> ProcessorLimit.obstacle();
           };
       if (obstacle.isPresent()) {
-        throw new IOException("a node cannot be made worse here: " + obstacle.get());
+        throw new IOException("cannot degrade a node on this machine: " + obstacle.get());
       }
     }
   }

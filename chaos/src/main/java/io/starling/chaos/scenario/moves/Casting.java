@@ -68,7 +68,7 @@ final class Casting {
       SegmentReport segment, String id, ServerProcess target, ServerProcess third) {
     ServerProcess source = byId.get(segment.primary());
     if (source == null) {
-      throw new IllegalStateException("a primary that nobody knows: " + segment.primary());
+      throw new IllegalStateException("unknown primary: " + segment.primary());
     }
     return new Parties(segment.segment(), segment.epoch(), source, target, id, third);
   }

@@ -88,14 +88,14 @@ final class MoveTrials {
     for (int cast = 0; cast < CASTS_MAX; cast++) {
       Optional<Parties> parties = casting.draw(roleOnly, target);
       if (parties.isEmpty()) {
-        say(trial, "no segment can be moved so");
+        say(trial, "no suitable segment to move");
         return;
       }
       if (isRun(trial, parties.get(), roleOnly)) {
         return;
       }
     }
-    say(trial, "each of %d segments changed its primary of itself".formatted(CASTS_MAX));
+    say(trial, "all %d candidate segments changed primary before the move".formatted(CASTS_MAX));
   }
 
   /** False if the segment changed its primary before its move could be ordered. */
@@ -113,7 +113,7 @@ final class MoveTrials {
         tripwire.release();
         End end = awaitEnd(parties, roleOnly);
         records.add(TrialRecord.spared(trial, parties.segment(), roleOnly, end));
-        say(trial, "segment %3d did not come so far in time: %s".formatted(parties.segment(), end));
+        say(trial, "segment %3d did not reach the phase in time: %s".formatted(parties.segment(), end));
         return true;
       }
       MovePhase phase = strike(trial, parties, log);
@@ -232,7 +232,7 @@ final class MoveTrials {
   }
 
   private OwnDisk ownDisk() {
-    return disk.orElseThrow(() -> new IllegalStateException("no node has a disk of its own"));
+    return disk.orElseThrow(() -> new IllegalStateException("no node has a dedicated disk"));
   }
 
   /** Waits until nothing is under way for the segment any more. */
@@ -286,7 +286,7 @@ final class MoveTrials {
     records.add(record);
     say(
         trial,
-        "segment %3d, hit while %s (%s%s): %s, all well after %,d ms"
+        "segment %3d, fault in phase %s (%s%s): %s, recovered after %,d ms"
             .formatted(
                 parties.segment(),
                 MigrationFault.word(phase),

@@ -81,7 +81,7 @@ record MovesReport(
       List<String> failings = new ArrayList<>(registers.examples());
       List<String> missed = Trial.missed(plan, records).stream().map(Trial::word).toList();
       if (!missed.isEmpty()) {
-        failings.add("no such blow fell in such a phase: " + String.join(", ", missed));
+        failings.add("phase/fault combinations not covered: " + String.join(", ", missed));
       }
       if (workload.answersPerSecond() < WorkloadReport.ANSWERS_PER_SECOND_MIN) {
         failings.add(
@@ -96,13 +96,13 @@ record MovesReport(
       }
       for (TrialRecord each : records) {
         if (each.end() == End.UNFINISHED) {
-          failings.add("a move came to no end: " + each);
+          failings.add("a move did not finish: " + each);
         }
       }
       if (verification.exitCode() != 0) {
         failings.add("starling verify: " + verification.printed().strip());
       }
-      reserves.forEach(reserve -> failings.add("a reserve is not empty: " + reserve));
+      reserves.forEach(reserve -> failings.add("migration reserve not released: " + reserve));
       return failings;
     }
   }

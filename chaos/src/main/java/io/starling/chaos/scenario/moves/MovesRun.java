@@ -88,7 +88,7 @@ final class MovesRun {
   }
 
   private void fill() throws IOException, InterruptedException {
-    say("waiting until the primary roles have spread ...");
+    say("waiting for primaries to be balanced ...");
     operator.awaitSpread(SPREAD_CALM, SPREAD_TIMEOUT);
     Entries entries = registers.entries();
     say("writing %,d entries of %,d B ...".formatted(entries.large(), entries.largeSize()));
@@ -101,7 +101,7 @@ final class MovesRun {
   private MovesReport report(
       List<Trial> plan, List<TrialRecord> records, Workload workload, List<StoreClient> clients)
       throws IOException, InterruptedException {
-    say("reading every key again ...");
+    say("reading back all keys ...");
     WorkloadReport judged = workload.judge(clients.getFirst());
     long unread = new Filling(registers, clients).read();
     say("starling verify ...");

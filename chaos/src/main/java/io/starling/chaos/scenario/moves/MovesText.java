@@ -18,9 +18,9 @@ final class MovesText {
 
   static String of(MovesReport report) {
     StringBuilder text = new StringBuilder("\n");
-    text.append("Blows that fell, by the phase in which the move was then;\n");
+    text.append("Faults injected in each move phase");
     text.append(
-        "in brackets, how many of these moves came to their end, and how many were undone.\n\n");
+        " (moves completed, moves rolled back):\n\n");
     text.append(table(report)).append('\n').append(totals(report));
     report.failings().forEach(failing -> text.append("\n! ").append(failing.strip()));
     return text.append(report.held() ? "\nit held" : "\n\nIT DID NOT HOLD").toString();
@@ -44,7 +44,7 @@ final class MovesText {
             .map(row -> "| " + String.join(" | ", row) + " |\n")
             .collect(Collectors.toCollection(ArrayList::new));
     lines.add(1, "| --- |" + " ---: |".repeat(MigrationFault.values().length) + "\n");
-    return "%s\nCommit: %s. Of %s acknowledged writes %s were lost; %s.\n"
+    return "%s\nCommit: %s. Acknowledged writes: %s, lost: %s. %s.\n"
         .formatted(
             String.join("", lines),
             commit,
@@ -88,16 +88,16 @@ final class MovesText {
     String setting = "<" + report.setting().client() + ", " + report.setting().mode();
     TextTable table = new TextTable(setting, ">");
     long hit = report.records().stream().filter(TrialRecord::wasHit).count();
-    table.row("blows that were planned", number(report.trials()));
-    table.row("moves that were hit", number(hit));
-    table.row("moves that did not come so far", number(report.records().size() - hit));
-    table.row("slowest end of a move, once healed, ms", number(slowest(report)));
+    table.row("faults planned", number(report.trials()));
+    table.row("faults injected", number(hit));
+    table.row("moves that missed the phase", number(report.records().size() - hit));
+    table.row("longest recovery, ms", number(slowest(report)));
     table.row("operations", number(report.operations()));
     table.row("acknowledged writes", number(report.acknowledgedWrites()));
-    table.row("of these lost", number(report.lostWrites()));
+    table.row("lost writes", number(report.lostWrites()));
     table.row("wrong reads", number(report.wrongReads() + report.wrongEntries()));
     table.row("undecided", number(report.undecided()));
-    table.row("keys that could not be read", number(report.unreadKeys()));
+    table.row("unreadable keys", number(report.unreadKeys()));
     table.row("starling verify", report.verified());
     return table;
   }

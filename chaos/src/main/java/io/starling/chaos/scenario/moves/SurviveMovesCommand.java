@@ -32,33 +32,25 @@ import picocli.CommandLine.Spec;
 /** {@code starling survive-moves}. */
 @Command(
     name = "survive-moves",
-    header = "Hit nodes in each phase of a move, and see that nothing is lost.",
+    header = "Inject faults in each phase of a segment move.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nRuns a cluster on this machine under a mixed load, moves one segment after the other, and"
-          + " in the phase that is aimed at",
-      "  source, target, third   kills (-9) the primary that hands over, the node that takes over,",
-      "                          or another member",
-      "  two                     kills two of these three at once",
-      "  disk                    lets the target's disk be full (needs root, to mount it)",
-      "  cut                     resets the connections between source and target, six times in a"
-          + " row",
+      "%nRuns a local cluster under mixed load, moves one segment at a time, and injects:",
+      "  source, target, third   SIGKILL to the old primary, the new primary",
+      "                          or another replica",
+      "  two                     SIGKILL to two of these at once",
+      "  disk                    a full disk on the target (needs root)",
+      "  cut                     six connection resets between source and target",
       "                          (needs root)",
-      "%nThe phases: offered, loading, verifying, ramping, sealed, switching, probation. Some last"
-          + " for milliseconds: where a blow fell says the log of the source, and that is what is"
-          + " counted. At the seal, which may take no time at all, the source is held until the blow"
-          + " has fallen; so it is when a blow has missed a short phase and is tried again.",
-      "%nIt holds if each blow has hit each phase, no acknowledged write is lost, every answer was"
-          + " right (linearizability), every move was completed or undone by itself within a"
-          + " minute, `starling verify` finds all copies equal, and no node has anything in its"
-          + " reserve."
+      "%nPhases: offered, loading, verifying, ramping, sealed, switching, probation. Some last" + " only milliseconds, so the source's log decides which phase a fault counts for." + " The source waits for the fault in the sealed phase, and when a missed short" + " phase is retried.",
+      "%nPasses if every fault was injected in each of its phases, no acknowledged write is" + " lost, the history is linearizable, every move completes or rolls back within a" + " minute, `starling verify` finds all replicas equal, and all migration reserves" + " are released."
     },
     footer = {
       "%nExamples:",
       "    starling survive-moves --nodes 5",
-      "    starling survive-moves --phases sealed,switching --blows source,target --rounds 5",
-      "%nExit codes: 0 it held, 1 it did not, 2 wrong command line."
+      "    starling survive-moves --phases sealed,switching --faults source,target --rounds 5",
+      "%nExit codes: 0 passed, 1 failed, 2 invalid arguments."
     })
 public final class SurviveMovesCommand implements Callable<Integer> {
   /** How long former holders keep their copies here: a run shall see the end of it. */
@@ -83,14 +75,14 @@ public final class SurviveMovesCommand implements Callable<Integer> {
       names = "--phases",
       paramLabel = "PHASE",
       split = ",",
-      description = "Those that are aimed at. Default: all.")
+      description = "Phases to test. Default: all.")
   private List<String> phases = MigrationFault.PHASES.stream().map(MigrationFault::word).toList();
 
   @Option(
       names = "--blows",
-      paramLabel = "BLOW",
+      paramLabel = "FAULT",
       split = ",",
-      description = "What is done: source, target, third, two, disk, cut. Default: all.")
+      description = "Faults to inject: source, target, third, two, disk, cut. Default: all.")
   private List<String> blows =
       Arrays.stream(MigrationFault.values()).map(MigrationFault::word).toList();
 
@@ -98,35 +90,35 @@ public final class SurviveMovesCommand implements Callable<Integer> {
       names = "--rounds",
       paramLabel = "N",
       defaultValue = "1",
-      description = "How often each blow is aimed at each phase. Default: ${DEFAULT-VALUE}.")
+      description = "Trials per fault and phase. Default: ${DEFAULT-VALUE}.")
   private int rounds = 1;
 
   @Option(
       names = "--count",
       paramLabel = "N",
       defaultValue = "0",
-      description = "Of all these, only so many; 0: all. Default: ${DEFAULT-VALUE}.")
+      description = "Maximum number of planned trials; 0 is unlimited. Default: ${DEFAULT-VALUE}.")
   private int count;
 
   @Option(
       names = "--duration",
       paramLabel = "SECONDS",
       defaultValue = "3600",
-      description = "No move begins later than this. Default: ${DEFAULT-VALUE}.")
+      description = "Start no move after this time. Default: ${DEFAULT-VALUE}.")
   private int seconds = 3600;
 
   @Option(
       names = "--entries",
       paramLabel = "N",
       defaultValue = "256",
-      description = "What the segments are filled with. Default: ${DEFAULT-VALUE}.")
+      description = "Number of entries to preload. Default: ${DEFAULT-VALUE}.")
   private int entries = 256;
 
   @Option(
       names = "--entry-size",
       paramLabel = "KIB",
       defaultValue = "1024",
-      description = "Size of each in KiB. Default: ${DEFAULT-VALUE}.")
+      description = "Size of each entry in KiB. Default: ${DEFAULT-VALUE}.")
   private int entryKib = 1024;
 
   @Option(
@@ -134,8 +126,7 @@ public final class SurviveMovesCommand implements Callable<Integer> {
       paramLabel = "SIZE",
       defaultValue = "10m",
       description =
-          "What a move ships in a second: it should last long enough to be hit. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "Move bandwidth per second; a low value leaves time for the fault. Default:" + " ${DEFAULT-VALUE}.")
   private String bandwidth = "10m";
 
   @Option(
@@ -148,8 +139,7 @@ public final class SurviveMovesCommand implements Callable<Integer> {
   @Option(
       names = "--record",
       description =
-          "Replaces the table of chaos/README.md, which is of all phases and blows. To be called"
-              + " where the source is.")
+          "Update the table in docs/fault-results.md. Run from the repository root.")
   private boolean record;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
@@ -210,7 +200,7 @@ public final class SurviveMovesCommand implements Callable<Integer> {
 
   private void requireNodes() {
     if (cluster.nodes() < 4) {
-      throw new IllegalArgumentException("to move a copy, at least 4 nodes are needed: --nodes 4");
+      throw new IllegalArgumentException("moving a replica needs at least 4 nodes: use --nodes 4");
     }
   }
 
@@ -218,7 +208,7 @@ public final class SurviveMovesCommand implements Callable<Integer> {
     if (wanted.contains(MigrationFault.CUT)) {
       Optional<String> obstacle = Connections.obstacle();
       if (obstacle.isPresent()) {
-        throw new IOException("connections cannot be cut here: " + obstacle.get());
+        throw new IOException("cannot reset connections on this machine: " + obstacle.get());
       }
     }
   }

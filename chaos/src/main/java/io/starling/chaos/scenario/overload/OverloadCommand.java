@@ -41,7 +41,7 @@ import picocli.CommandLine.TypeConversionException;
       "%nExamples:",
       "    starling overload set:100k:1x4000 append:2mb:1x1000",
       "    starling overload --resize --with-secret set:8mb:4x10:tag",
-      "%nExit codes: 0 all loads passed, 1 one failed, 2 wrong command line."
+      "%nExit codes: 0 all loads passed, 1 a load failed, 2 invalid arguments."
     })
 public final class OverloadCommand implements Callable<Integer> {
   private static final int NODES = 3;

@@ -61,7 +61,7 @@ record Cell(String scenario, Result result, List<Long> recoveries, String commit
       case OPEN -> "";
       case SUSPECT -> "?";
       case FAILED -> "**NO**";
-      case IMPOSSIBLE -> "not here";
+      case IMPOSSIBLE -> "unsupported";
       case HELD -> distribution(recoveries);
     };
   }

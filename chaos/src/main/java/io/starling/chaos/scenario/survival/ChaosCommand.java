@@ -30,29 +30,21 @@ import picocli.CommandLine.Spec;
 /** {@code starling chaos}. */
 @Command(
     name = "chaos",
-    header = "See what a cluster of this build survives, before you rely on it.",
+    header = "Inject faults into a local cluster and check its guarantees.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nRuns a cluster on this machine under a mixed load of a public client library, lets one"
-          + " thing after the other go wrong, puts each right again, and says whether everything"
-          + " held: no acknowledged write lost, every answer right, all copies equal, nothing"
-          + " leaked.",
-      "%nA scenario is STATE/FAULT, such as moving/kill: what the cluster is busy with, and what"
-          + " happens then. FAULT alone happens while clients write; either may be `all`;"
-          + " FAULT+FAULT happen at once, to different nodes, at most one of them of the network."
-          + " They come in the order in which they are named. Without any, all that this machine can"
-          + " do is tried, in an order that the seed says, while time lasts."
+      "%nRuns a local cluster under mixed load from Jedis or Lettuce, and injects and heals" + " one fault at a time. Passes if no acknowledged write is lost, the history is" + " linearizable, all replicas are equal and no resources leak.",
+      "%nA scenario is STATE/FAULT, such as moving/kill; either part may be `all`. The default" + " state is `writing`. FAULT+FAULT injects both at once on different nodes; at most" + " one may be a network fault. Scenarios run in the order given. If none is given," + " all that this machine supports run in random order until the time limit."
     },
     footer = {
       "%nExamples:",
-      "    starling chaos                           five minutes of what comes first of everything",
+      "    starling chaos                           five minutes of random scenarios",
       "    starling chaos kill partition --count 20",
-      "    starling chaos joining/kill+loss         two things at once",
+      "    starling chaos joining/kill+loss         two faults at once",
       "    starling chaos moving/all --nodes 4 --client lettuce --mode port1",
-      "    starling chaos kill --server redis --nodes 6    the same to a Redis Cluster",
-      "%nExit codes: 0 it held, 1 it did not, or what was asked for cannot be had here, 2 wrong"
-          + " command line."
+      "    starling chaos kill --server redis --nodes 6    test Redis Cluster",
+      "%nExit codes: 0 passed, 1 failed or unsupported on this machine, 2 invalid arguments."
     })
 public final class ChaosCommand implements Callable<Integer> {
   /** All cells are of one setting, or nobody could compare them. */
@@ -63,7 +55,7 @@ public final class ChaosCommand implements Callable<Integer> {
 
   @Mixin private WantedScenarios scenarios = new WantedScenarios();
 
-  @Option(names = "--list", description = "Shows states and faults, and what this machine lacks.")
+  @Option(names = "--list", description = "List states, faults and missing prerequisites.")
   private boolean list;
 
   @Option(
@@ -78,8 +70,7 @@ public final class ChaosCommand implements Callable<Integer> {
       names = "--duration",
       paramLabel = "SECONDS",
       description =
-          "No fault begins later than this. Default: 300, or 3600 if it is said what is to happen:"
-              + " then it holds only if there was time for all of it.")
+          "Start no fault after this time. Default: 300. With scenarios or --count the default is" + " 3600, and running out of time fails the test.")
   private @Nullable Integer seconds;
 
   @Option(
@@ -87,14 +78,13 @@ public final class ChaosCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "0",
       description =
-          "Faults, one after the other; 0: each scenario once. Default: ${DEFAULT-VALUE}.")
+          "Number of faults; 0 runs each scenario once. Default: ${DEFAULT-VALUE}.")
   private int count;
 
   @Option(
       names = "--matrix",
       description =
-          "Goes on with the matrix of all faults in all states, in chaos/README.md of the source,"
-              + " until the time is over.")
+          "Extend the fault matrix in docs/fault-results.md. Run from the repository root.")
   private boolean matrix;
 
   @Mixin private ReportFiles files = new ReportFiles();
@@ -146,7 +136,7 @@ public final class ChaosCommand implements Callable<Integer> {
     OtherOptions.refuse(spec, "--matrix", BESIDE_MATRIX);
     if (!Scenario.all().containsAll(scenarios.all())) {
       throw new ParameterException(
-          spec.commandLine(), "--matrix is of single faults, in states in which they are possible");
+          spec.commandLine(), "--matrix accepts only single faults in states that support them");
     }
     return new MatrixRun(acceptance, program())
         .run(scenarios.all(), scenarios.areNamed(), seed, timeMax(/* asked= */ false));
@@ -162,7 +152,7 @@ public final class ChaosCommand implements Callable<Integer> {
     try {
       return server.redis().isPresent() ? "redis-server" : Origin.describe(program());
     } catch (IOException classes) {
-      return "the classes of this command";
+      return "the current class path";
     }
   }
 
@@ -176,11 +166,11 @@ public final class ChaosCommand implements Callable<Integer> {
   }
 
   private static String list() {
-    TextTable states = new TextTable("<state", "<of the cluster");
+    TextTable states = new TextTable("<state", "<description");
     for (State state : State.values()) {
       states.row(state.word(), state.description());
     }
-    TextTable faults = new TextTable("<fault", "<what happens", "<not here");
+    TextTable faults = new TextTable("<fault", "<description", "<missing prerequisite");
     for (Fault fault : Fault.values()) {
       faults.row(fault.word(), fault.description(), fault.means().obstacle().orElse(""));
     }

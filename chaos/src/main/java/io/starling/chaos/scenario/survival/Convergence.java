@@ -39,13 +39,13 @@ final class Convergence {
     Ended verification = arena.verify();
     checks.add(
         new Check(
-            "all copies are equal (starling verify)",
+            "all replicas are equal (starling verify)",
             verification.exitCode() == 0,
             verification.lastLine()));
     List<String> reserves = operator.awaitEmptyReserves(TIMEOUT);
     checks.add(
         new Check(
-            "no room is held for moves that are over",
+            "finished moves release their reserved space",
             reserves.isEmpty(),
             reserves.isEmpty() ? "all reserves are empty" : String.join("; ", reserves)));
     checks.add(nothingLeft(operator));
@@ -54,10 +54,10 @@ final class Convergence {
 
   /** Who has passed a segment on keeps its copy for a while, and nobody looks for it later. */
   private Check nothingLeft(Operator operator) throws InterruptedException {
-    String what = "nodes have files only of segments whose members they are";
+    String what = "nodes keep files only for their own segments";
     try {
       operator.await(what, TIMEOUT, () -> filesOfOthers(operator).isEmpty());
-      return new Check(what, true, "they do");
+      return new Check(what, true, "yes");
     } catch (IOException late) {
       return new Check(what, false, String.join("; ", filesOfOthers(operator)));
     }
@@ -69,7 +69,7 @@ final class Convergence {
       String name = node.server().name();
       Optional<StatusReport> seen = operator.seenBy(node, /* withSegments= */ true);
       if (seen.isEmpty()) {
-        found.add(name + " does not answer");
+        found.add(name + " does not respond");
         continue;
       }
       List<String> files = filesOfOthers(node.server().data(), seen.get());
@@ -109,9 +109,9 @@ final class Convergence {
     String what = "all nodes see the same members and primaries, and every segment is open";
     try {
       operator.await(what, TIMEOUT, () -> isOneView(operator));
-      return new Check(what, true, "they do");
+      return new Check(what, true, "yes");
     } catch (IOException late) {
-      return new Check(what, false, "not within " + TIMEOUT);
+      return new Check(what, false, "timed out after " + TIMEOUT);
     }
   }
 

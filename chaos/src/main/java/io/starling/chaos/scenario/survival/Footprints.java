@@ -41,7 +41,7 @@ record Footprints(long files, long threads, long mebibytes) {
     return new Check(
         "no node has leaked files, threads or memory",
         same,
-        "at most %d, before %d files; %d, %d threads; %,d, %,d MiB of its own"
+        "highest per node: %d files (was %d), %d threads (was %d), %,d MiB (was %,d)"
             .formatted(files, before.files, threads, before.threads, mebibytes, before.mebibytes));
   }
 

@@ -48,7 +48,7 @@ final class Leaks {
     THREADS("threads", 0.5),
     HEAP("MiB of heap", 1),
     /** Buffers and what libraries take; the code that the virtual machine compiles is here, too. */
-    NATIVE("MiB beside the heap", 8),
+    NATIVE("MiB off heap", 8),
     /** Entries come and go, and tables grow in steps. */
     DISK("MiB on disk", 32);
 
@@ -118,20 +118,20 @@ final class Leaks {
 
   /** What is to be said at the end. */
   Check check() {
-    String what = "no node holds more files, threads, memory or disk after each round";
+    String what = "file, thread, memory and disk use is stable across rounds";
     EnumMap<Thing, Double> growths = new EnumMap<>(Thing.class);
     for (Thing thing : Thing.values()) {
       growths.put(thing, growth(thing));
     }
     if (growths.containsValue(Double.NaN)) {
-      return Check.open(what, "too few rounds to tell: no node lived through enough of them");
+      return Check.open(what, "too few rounds without a node restart");
     }
     boolean held =
         growths.entrySet().stream().allMatch(each -> each.getValue() <= each.getKey().perRoundMax);
     String found =
         growths.entrySet().stream()
             .map(each -> text(each.getValue(), each.getKey()))
-            .collect(Collectors.joining(", ", "a round adds ", ""));
+            .collect(Collectors.joining(", ", "growth per round: ", ""));
     return new Check(what, held, found);
   }
 

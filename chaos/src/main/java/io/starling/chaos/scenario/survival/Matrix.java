@@ -192,7 +192,7 @@ final class Matrix {
             .distinct()
             .sorted()
             .collect(Collectors.joining(", "));
-    return "%d runs held, %d did not. Scenarios: %s. Commits: %s.%n"
+    return "%d runs passed, %d failed. Scenarios: %s. Commits: %s.%n"
         .formatted(runs, failures.size(), counts, commits);
   }
 

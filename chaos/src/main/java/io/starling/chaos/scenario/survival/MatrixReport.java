@@ -22,7 +22,7 @@ record MatrixReport(boolean held, List<Cell> cells, List<Failure> failures) impl
 
   @Override
   public String text() {
-    TextTable table = new TextTable("<state/fault", "<result", "<seconds: median, longest (runs)");
+    TextTable table = new TextTable("<state/fault", "<result", "<recovery, s: median, max (runs)");
     for (Cell cell : cells) {
       String result = cell.result().name().toLowerCase(Locale.ROOT);
       table.row(cell.scenario(), result, cell.result() == Result.HELD ? cell.text(0) : cell.note());

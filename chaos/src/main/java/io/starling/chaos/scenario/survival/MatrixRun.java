@@ -50,7 +50,7 @@ final class MatrixRun {
   MatrixRun(Acceptance acceptance, Path program) throws IOException, CommandFailedException {
     if (!Files.isRegularFile(README)) {
       throw new CommandFailedException(
-          "The matrix is part of the source: run this in its directory, where " + README + " is.");
+          "Cannot find " + README + ": run --matrix from the repository root.");
     }
     this.acceptance = acceptance;
     this.commit = SourceCommit.of(program);
@@ -128,7 +128,7 @@ final class MatrixRun {
       SurvivalReport report = acceptance.run(plan, seed, left);
       int begun = report.outages().size() + (report.recovered() ? 0 : 1);
       shown.addAll(next.subList(0, Math.min(next.size(), begun)));
-      say(report.held() ? "%d held".formatted(report.faults()) : report.text());
+      say(report.held() ? "%d passed".formatted(report.faults()) : report.text());
       return matrix.enter(next, report, commit);
     } catch (IOException broken) {
       // No cluster came up, or it could not even be asked whether all is well.

@@ -38,7 +38,7 @@ record Origin(String command, String program, String at, String tried, List<Stri
         command,
         program,
         Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-        "%d of %d scenarios were tried"
+        "Ran %d of %d scenarios"
             .formatted(tried, wanted.stream().map(Scenario::word).distinct().count()),
         notHere);
   }
@@ -63,7 +63,7 @@ record Origin(String command, String program, String at, String tried, List<Stri
 
   /** For people. */
   String text() {
-    String here = notHere.isEmpty() ? "" : " Not tried: " + String.join("; ", notHere) + ".";
-    return "%s.%s It was run with %s, and over at %s.".formatted(tried, here, program, at);
+    String here = notHere.isEmpty() ? "" : " Skipped: " + String.join("; ", notHere) + ".";
+    return "%s.%s Tested %s; finished at %s.".formatted(tried, here, program, at);
   }
 }

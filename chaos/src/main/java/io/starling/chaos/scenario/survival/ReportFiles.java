@@ -21,8 +21,7 @@ final class ReportFiles {
       paramLabel = "DIR",
       defaultValue = "chaos-report",
       description =
-          "For report.html, which opens without a network, and report.json. Default:"
-              + " ${DEFAULT-VALUE}.")
+          "Directory for report.html and report.json. Default: ${DEFAULT-VALUE}.")
   private Path directory = Path.of("chaos-report");
 
   void write(SurvivalReport report, Origin origin, PrintWriter progress) throws IOException {
@@ -32,7 +31,7 @@ final class ReportFiles {
     DurableFiles.write(
         directory.resolve("report.json"), PRETTY.asString(new Kept(origin, report)) + "\n");
     progress.println(origin.text());
-    progress.println("the report is in " + page);
+    progress.println("Report written to " + page);
     progress.flush();
   }
 }

@@ -23,11 +23,9 @@ import picocli.CommandLine.Spec;
     name = "rolling-restart",
     mixinStandardHelpOptions = true,
     description = {
-      "Runs a cluster on this machine under a mixed load while each node in turn is told to end"
-          + " (SIGTERM) and started again.",
-      "On port one the clients are set up as by people who restart their servers: they know all"
-          + " nodes, Jedis tests a connection before it uses it, Lettuce is as it comes.",
-      "Ends with 0 only if nothing was lost or wrong and no client saw an error."
+      "%nRuns a local cluster under mixed load and restarts each node in turn with SIGTERM.",
+      "%nWith --mode port1, clients know all nodes; Jedis tests connections before use and" + " Lettuce uses its defaults.",
+      "%nExits with 0 only if no write was lost and clients saw no errors or wrong replies."
     })
 public final class RollingRestartCommand implements Callable<Integer> {
   private static final Duration TIME_MAX = Duration.ofMinutes(30);
@@ -41,7 +39,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
       names = "--rounds",
       paramLabel = "N",
       defaultValue = "1",
-      description = "How often each node is restarted. Default: ${DEFAULT-VALUE}.")
+      description = "Restarts per node. Default: ${DEFAULT-VALUE}.")
   private int rounds = 1;
 
   @Option(

@@ -20,8 +20,7 @@ final class ServerOption {
       defaultValue = "starling",
       converter = ServerWord.class,
       description =
-          "What is put to the test. Redis with replicas loses acknowledged writes, Redis with a"
-              + " synced file loses none: they show what this run sees. Default: ${DEFAULT-VALUE}.")
+          "Server to test. The Redis modes validate the checks: redis (replicated) can lose" + " acknowledged writes, redis-file (synced to disk) does not. Default:" + " ${DEFAULT-VALUE}.")
   private String server = "starling";
 
   /** A word of the command line. */
@@ -29,7 +28,7 @@ final class ServerOption {
     @Override
     public String convert(String word) {
       if (!List.of("starling", "redis", "redis-file").contains(word)) {
-        throw new TypeConversionException("it is starling, redis or redis-file");
+        throw new TypeConversionException("expected starling, redis or redis-file");
       }
       return word;
     }
@@ -48,7 +47,7 @@ final class ServerOption {
             || scenario.needs(Means.CLOCKS)
             || scenario.needs(Means.ZONES);
     return operated && redis().isPresent()
-        ? Optional.of("it takes nodes of Starling")
+        ? Optional.of("needs Starling nodes")
         : Optional.empty();
   }
 

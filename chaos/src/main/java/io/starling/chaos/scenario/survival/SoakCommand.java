@@ -22,17 +22,14 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nWhat `starling chaos` does, on one cluster, round after round: after each round everything"
-          + " is checked, also that nothing deleted a round before has come back and that no node"
-          + " holds a little more each time. Then the keys are deleted, and it goes on. It needs no"
-          + " more memory after days than after minutes.",
-      "%nEnds with the first round that does not hold; the data and logs of that are kept."
+      "%nRepeats `starling chaos` in rounds on one cluster. Each round also checks that" + " deleted keys stay deleted and that resource use does not grow. Keys are deleted" + " after each round, so the test can run for days.",
+      "%nStops at the first failed round and keeps its data and logs."
     },
     footer = {
       "%nExamples:",
-      "    starling soak --duration 28800      a night of everything that this machine can do",
+      "    starling soak --duration 28800      eight hours of all supported scenarios",
       "    starling soak all/kill all/partition --faults 20",
-      "%nExit codes: 0 it held, 1 it did not, or nothing can be had here, 2 wrong command line."
+      "%nExit codes: 0 passed, 1 failed or unsupported on this machine, 2 invalid arguments."
     })
 public final class SoakCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -43,16 +40,14 @@ public final class SoakCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "3600",
       description =
-          "No round begins later than this. From 180 on the run holds only if everything could be"
-              + " judged: if faults ended all nodes too often to tell whether they leak, up to six"
-              + " calm rounds follow. Default: ${DEFAULT-VALUE}.")
+          "Start no round after this time. At 180 or more, every check must be conclusive; up to" + " six rounds without restarts are added if the leak check needs them. Default:" + " ${DEFAULT-VALUE}.")
   private int seconds = 3600;
 
   @Option(
       names = "--faults",
       paramLabel = "N",
       defaultValue = "6",
-      description = "In a round, one after the other. Default: ${DEFAULT-VALUE}.")
+      description = "Faults per round. Default: ${DEFAULT-VALUE}.")
   private int faults = 6;
 
   @Option(

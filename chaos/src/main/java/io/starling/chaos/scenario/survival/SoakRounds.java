@@ -68,11 +68,11 @@ final class SoakRounds implements Soak.Round {
   static Check stillGone(List<String> deleted, StoreClient client) {
     List<String> back = deleted.stream().filter(key -> isThere(key, client)).toList();
     return new Check(
-        "what was deleted a round ago is still gone",
+        "keys deleted in the previous round stay deleted",
         back.isEmpty(),
         back.isEmpty()
-            ? "all %,d keys are".formatted(deleted.size())
-            : "%,d of %,d keys are back or cannot be read, such as %s"
+            ? "%,d keys checked".formatted(deleted.size())
+            : "%,d of %,d keys reappeared or are unreadable, such as %s"
                 .formatted(back.size(), deleted.size(), back.getFirst()));
   }
 

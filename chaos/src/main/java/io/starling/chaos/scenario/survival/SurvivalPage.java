@@ -25,7 +25,7 @@ final class SurvivalPage {
         new HtmlPage(report.held() ? "It held" : "It did not hold")
             .verdict(
                 report.held(),
-                "%d of %d things that must be so are so, after %d faults."
+                "%d of %d checks passed after %d faults."
                     .formatted(
                         report.checks().size() - broken.size(),
                         report.checks().size(),
@@ -34,22 +34,20 @@ final class SurvivalPage {
     page.text(origin.text())
         .text(SurvivalText.setting(report))
         .picture(picture(report))
-        .heading("What went wrong, and for how long clients noticed")
+        .heading("Outage per fault")
         .text(
-            "The numbers are those of the picture. Times in milliseconds, from the beginning of"
-                + " each fault; it lasts for some seconds itself, and its node is ready after that"
-                + " at the earliest.")
+            "Faults are numbered as in the chart. Times are in milliseconds; recovery time includes" + " the duration of the fault.")
         .table(
             List.of(
                 "",
                 "second",
                 "state/fault",
                 "node",
-                "without any write",
-                "without an answer in" + " some slot",
-                "until all are ready"),
+                "write outage",
+                "longest slot outage",
+                "recovery time"),
             outages(report))
-        .heading("How it is spread")
+        .heading("Outage distribution")
         .table(
             List.of(
                 "state/fault",
@@ -61,16 +59,16 @@ final class SurvivalPage {
                 "p99",
                 "longest"),
             SurvivalText.outageRows(report))
-        .heading("What was checked")
+        .heading("Checks")
         .table(
             List.of("what must be so", "what was seen", ""),
             report.checks().stream()
                 .map(check -> List.of(check.what(), check.found(), check.mark()))
                 .toList())
-        .heading("Errors that clients saw")
+        .heading("Client errors")
         .table(List.of("error", "the call was", "times"), errors(report));
     report.examples().forEach(page::verbatim);
-    return page.heading("The same again").verbatim(origin.command()).text();
+    return page.heading("Command to reproduce").verbatim(origin.command()).text();
   }
 
   private static List<List<String>> errors(SurvivalReport report) {
@@ -100,7 +98,7 @@ final class SurvivalPage {
   private static Picture picture(SurvivalReport report) {
     Panel calls =
         new Panel(
-            "calls a second",
+            "requests per second",
             Scale.LINEAR,
             List.of(
                 line(report, "answered", "#27ae60", LoadSecond::answered),
@@ -112,7 +110,7 @@ final class SurvivalPage {
             List.of(
                 line(report, "p99", "#e67e22", LoadSecond::p99Millis),
                 line(report, "p50", "#2980b9", LoadSecond::medianMillis)));
-    return new Picture("Faults are tinted", "seconds", List.of(calls, latency), spans(report));
+    return new Picture("Client load (faults are shaded)", "seconds", List.of(calls, latency), spans(report));
   }
 
   private static Line line(

@@ -53,7 +53,7 @@ record SurvivalReport(
     List<String> examples)
     implements Verdict {
   /** What must be so after each fault; the run ends with the first after which it is not. */
-  static final String RECOVERED = "after each fault all nodes are ready again";
+  static final String RECOVERED = "all nodes recover after each fault";
 
   /**
    * How often clients saw an error.
@@ -105,10 +105,10 @@ record SurvivalReport(
         new Check(
             "every key can be read and deleted at the end",
             workload.unreadKeys() == 0,
-            "%,d cannot".formatted(workload.unreadKeys())));
+            "%,d keys failed".formatted(workload.unreadKeys())));
     checks.add(
         new Check(
-            "clients were answered at least %d times a second"
+            "throughput is at least %d replies per second"
                 .formatted(WorkloadReport.ANSWERS_PER_SECOND_MIN),
             perSecond >= WorkloadReport.ANSWERS_PER_SECOND_MIN,
             "%,d".formatted(perSecond)));
@@ -119,9 +119,9 @@ record SurvivalReport(
     if (findings.promise() == Promise.LASTING_ONCE_SEEN) {
       return List.of(
           new Check(
-              "no value that was read is followed by an older one",
+              "reads are monotonic",
               findings.contradictions() == 0,
-              "%,d groups of keys are wrong".formatted(findings.contradictions())));
+              "%,d key groups failed".formatted(findings.contradictions())));
     }
     return List.of(
         new Check(
@@ -129,9 +129,9 @@ record SurvivalReport(
             findings.lostWrites() == 0,
             "%,d of %,d".formatted(findings.lostWrites(), acknowledged)),
         new Check(
-            "one order explains all answers; nothing deleted comes back",
+            "history is linearizable; deleted keys stay deleted",
             findings.contradictions() == 0 && findings.undecided() == 0,
-            "%,d groups of keys are wrong, %,d could not be decided"
+            "%,d key groups failed, %,d undecided"
                 .formatted(findings.contradictions(), findings.undecided())));
   }
 
@@ -163,9 +163,9 @@ record SurvivalReport(
     return faults < planned && recovered()
         ? with(
             new Check(
-                "there was time for all that was asked for",
+                "all planned faults ran within the time limit",
                 false,
-                "%d of %d; give it a longer --duration".formatted(faults, planned)))
+                "%d of %d; increase --duration".formatted(faults, planned)))
         : this;
   }
 
@@ -180,9 +180,9 @@ record SurvivalReport(
         ? this
         : with(
             new Check(
-                "everything could be judged in this time",
+                "all checks are conclusive",
                 false,
-                "not whether " + String.join("; ", unjudged())));
+                "inconclusive: " + String.join("; ", unjudged())));
   }
 
   /** The same, if everything was asked for by name: it held only if this machine can do it. */
@@ -191,7 +191,7 @@ record SurvivalReport(
         ? this
         : with(
             new Check(
-                "this machine can do what was asked for", false, String.join("; ", obstacles)));
+                "this machine supports the requested scenarios", false, String.join("; ", obstacles)));
   }
 
   /** What did not hold, in a line. */
@@ -205,7 +205,7 @@ record SurvivalReport(
   /** The same, judged more strictly: it held only if no client saw an error either. */
   SurvivalReport withoutErrors() {
     long seen = errors.stream().mapToLong(ErrorCount::count).sum();
-    return with(new Check("no client sees an error", seen == 0, "%,d did".formatted(seen)));
+    return with(new Check("no client sees an error", seen == 0, "%,d errors".formatted(seen)));
   }
 
   /**

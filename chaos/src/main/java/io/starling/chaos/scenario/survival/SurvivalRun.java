@@ -74,11 +74,11 @@ final class SurvivalRun {
     }
     long end = System.nanoTime();
     if (isWell && arena.runsStarling()) {
-      say("comparing all copies ...");
+      say("comparing all replicas ...");
       checks.addAll(new Convergence(arena).checks());
       checks.add(Footprints.of(cluster.members()).comparedWith(before));
     }
-    say("reading every key again ...");
+    say("reading back all keys ...");
     WorkloadReport judged = workload.judge(clients.getFirst());
     deleted = workload.deleted();
     List<Outage> outages = Outage.Past.all(past, passedOverAt, judged.answered(), start, end);
@@ -121,9 +121,9 @@ final class SurvivalRun {
       if (past.isEmpty()) {
         checks.add(
             new Check(
-                "something went wrong",
+                "at least one fault was injected",
                 false,
-                passedOverAt.isEmpty() ? "there was no time for it" : "nothing had an effect"));
+                passedOverAt.isEmpty() ? "time limit reached" : "no fault had an effect"));
       }
       return true;
     } catch (IOException broken) {
@@ -164,7 +164,7 @@ final class SurvivalRun {
     scenario.state().settle(scene);
     past.add(new Outage.Past(fault, primaries, preparedAt, begunAt, readyAt));
     say(
-        "primary of %3d segments; all ready after %,7d ms; %,11d calls so far"
+        "primary of %3d segments; all ready after %,7d ms; %,11d requests so far"
             .formatted(
                 primaries,
                 Duration.ofNanos(readyAt - begunAt).toMillis(),
@@ -179,7 +179,7 @@ final class SurvivalRun {
     scene.load().writeBulk(false);
     cluster.awaitReady(READY_TIMEOUT);
     scenario.state().settle(scene);
-    say("does not count: " + none.getMessage());
+    say("skipped: " + none.getMessage());
   }
 
   private void say(String line) {

@@ -27,9 +27,9 @@ final class SurvivalText {
     Setting setting = report.setting();
     String rate =
         setting.callsPerSecond() == 0
-            ? "as fast as they were answered"
-            : "%,d times a second".formatted(setting.callsPerSecond());
-    return "%d threads called %s by %s, %s, %s: %,d calls in %,d seconds, %,d acknowledged writes."
+            ? "unlimited rate"
+            : "%,d requests/s".formatted(setting.callsPerSecond());
+    return "%d client threads on %s (%s, %s, %s): %,d requests in %,d s, %,d acknowledged writes."
         .formatted(
             setting.threads(),
             setting.server(),
@@ -42,7 +42,7 @@ final class SurvivalText {
   }
 
   private static TextTable checks(SurvivalReport report) {
-    TextTable table = new TextTable("<", "<what must be so", "<what was seen");
+    TextTable table = new TextTable("<", "<check", "<observed");
     for (Check check : report.checks()) {
       table.row(check.mark(), check.what(), check.found());
     }
@@ -53,7 +53,7 @@ final class SurvivalText {
     if (report.errors().isEmpty()) {
       return "no client saw an error\n";
     }
-    TextTable table = new TextTable("<error", "<the call was", ">times");
+    TextTable table = new TextTable("<error", "<outcome", ">times");
     for (ErrorCount error : report.errors()) {
       table.row(error.code(), error.outcome(), number(error.count()));
     }
@@ -65,7 +65,7 @@ final class SurvivalText {
         new TextTable(
             "<state/fault",
             ">times",
-            ">of primaries",
+            ">on primaries",
             "<milliseconds",
             ">median",
             ">p90",
@@ -84,9 +84,9 @@ final class SurvivalText {
       String times = number(scenario.faults());
       List<String> first = List.of(scenario.scenario(), times, number(scenario.ofPrimaries()));
       List<String> none = List.of("", "", "");
-      rows.add(row(first, "without any write", scenario.anyWrite()));
-      rows.add(row(none, "without an answer in some slot", scenario.slot()));
-      rows.add(row(none, "until all are ready", scenario.recovery()));
+      rows.add(row(first, "write outage", scenario.anyWrite()));
+      rows.add(row(none, "longest slot outage", scenario.slot()));
+      rows.add(row(none, "recovery time", scenario.recovery()));
     }
     return rows;
   }

@@ -25,9 +25,8 @@ import picocli.CommandLine.TypeConversionException;
     name = "survive",
     mixinStandardHelpOptions = true,
     description = {
-      "What `starling chaos` does, for faults that follow each other in turn while clients write,"
-          + " and without a report in files.",
-      "Ends with 0 only if everything held."
+      "%nLike `starling chaos`, but cycles through --faults while clients write, and writes no" + " report files.",
+      "%nExits with 0 only if all checks pass."
     })
 public final class SurviveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -41,7 +40,7 @@ public final class SurviveCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "kill",
       converter = FaultWord.class,
-      description = "Taken in turn, see `starling chaos --list`. Default: ${DEFAULT-VALUE}.")
+      description = "Faults to cycle through; see `starling chaos --list`. Default: ${DEFAULT-VALUE}.")
   private List<Fault> faults = List.of(Fault.KILL);
 
   /** A word of the command line. */
@@ -60,21 +59,21 @@ public final class SurviveCommand implements Callable<Integer> {
       names = "--count",
       paramLabel = "N",
       defaultValue = "20",
-      description = "Faults, one after the other. Default: ${DEFAULT-VALUE}.")
+      description = "Number of faults. Default: ${DEFAULT-VALUE}.")
   private int count = 20;
 
   @Option(
       names = "--hold",
       paramLabel = "SECONDS",
       description =
-          "How long each fault lasts. Default: 3 for kill, 25 for stop, 10 for partition, and so on.")
+          "Duration of each fault. The default varies: kill 3, stop 25, partition 10.")
   private @Nullable Integer holdSeconds;
 
   @Option(
       names = "--duration",
       paramLabel = "SECONDS",
       defaultValue = "1800",
-      description = "No fault begins later than this. Default: ${DEFAULT-VALUE}.")
+      description = "Start no fault after this time. Default: ${DEFAULT-VALUE}.")
   private int seconds = 1800;
 
   @Option(
@@ -102,7 +101,7 @@ public final class SurviveCommand implements Callable<Integer> {
       return new Scenario(State.WRITING, fault);
     }
     if (holdSeconds < 0) {
-      throw new ParameterException(spec.commandLine(), "--hold: give 0 seconds or more");
+      throw new ParameterException(spec.commandLine(), "--hold must not be negative");
     }
     return new Scenario(State.WRITING, List.of(fault), Duration.ofSeconds(holdSeconds));
   }

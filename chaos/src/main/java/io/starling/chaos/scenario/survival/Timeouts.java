@@ -42,12 +42,12 @@ record Timeouts(int nodes, Duration lease, Duration timeout) {
       longest = Math.max(longest, waited);
       if (waited > limit) {
         tooLong.add(
-            "%s: %s, which explains %s"
+            "%s: %s (limit %s)"
                 .formatted(outage.scenario(), seconds(waited), seconds(limit)));
       }
     }
     return new Check(
-        "clients wait for no longer than a fault explains",
+        "outages stay within the limit for each fault",
         tooLong.isEmpty(),
         tooLong.isEmpty() ? "at most " + seconds(longest) : String.join("; ", tooLong));
   }

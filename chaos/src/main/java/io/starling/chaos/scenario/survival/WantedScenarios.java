@@ -92,7 +92,7 @@ final class WantedScenarios {
               why -> lacking.computeIfAbsent(why, none -> new ArrayList<>()).add(scenario.word()),
               () -> possible.add(scenario));
     }
-    lacking.forEach((why, words) -> obstacles.add(some(words) + " cannot be had here: " + why));
+    lacking.forEach((why, words) -> obstacles.add(some(words) + " cannot run: " + why));
     return possible;
   }
 
@@ -105,7 +105,7 @@ final class WantedScenarios {
 
   private static Optional<String> lonely(Scenario scenario, int nodes) {
     return nodes < scenario.nodesMin()
-        ? Optional.of("it takes %d nodes".formatted(scenario.nodesMin()))
+        ? Optional.of("needs %d nodes".formatted(scenario.nodesMin()))
         : Optional.empty();
   }
 }

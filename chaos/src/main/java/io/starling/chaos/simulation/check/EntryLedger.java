@@ -92,7 +92,7 @@ public final class EntryLedger {
     Map.Entry<Version, Entry> next = known(segment, key).written.higherEntry(version);
     if (next == null) {
       throw new InvariantViolatedException(
-          Invariant.I3, segment, "a write of " + key + " is acknowledged and in no journal");
+          Invariant.I3, segment, "an acknowledged write of " + key + " is in no journal");
     }
     return new Write.Put(next.getKey(), List.of(new KeyedEntry(key, next.getValue())));
   }
@@ -127,7 +127,7 @@ public final class EntryLedger {
       throw new InvariantViolatedException(
           Invariant.I3,
           segment,
-          "%s at %s is acknowledged as held by all, and %s has held no more than %s"
+          "%s at %s was acknowledged at write level all, but %s only reached %s"
               .formatted(written.key(), written.entry().version(), member, held));
     }
   }

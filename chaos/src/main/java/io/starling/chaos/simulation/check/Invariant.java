@@ -2,19 +2,19 @@ package io.starling.chaos.simulation.check;
 
 /** The invariants of ARCHITECTURE.md 4 that a run is judged by. */
 public enum Invariant {
-  I1("at most one configuration is decided for a segment and an epoch"),
-  I2("at most one node evaluates the commands of a segment at any time"),
-  I3("what is acknowledged survives, with durability sync the loss of power as well"),
-  I4("histories are linearizable; nothing acknowledged is lost, removed or refused and yet there"),
-  I6("after faults stop, within a bound, all is open, whole and equal again"),
-  I7("with constant load what moves comes to rest, and nothing moves twice within its freeze"),
+  I1("at most one configuration is decided per segment and epoch"),
+  I2("at most one node executes a segment's commands at any time"),
+  I3("acknowledged writes survive; with durability sync, also after power loss"),
+  I4("histories are linearizable: no lost writes, resurrected keys or applied rejected writes"),
+  I6("after faults stop, segments become available, fully replicated and equal in bounded time"),
+  I7("under constant load moves stop, and no segment moves twice within its cooldown"),
   I9("no move leaves a segment with fewer live members than when it was proposed"),
   I10("no two different entries of a segment share a version"),
-  I11("a primary that opens holds every committed entry"),
-  I12("a segment is served soon while a majority of its members is well"),
-  I13("no node goes back behind an epoch in which it has said something that others rely on"),
-  I14("no request goes round in a circle, whatever nodes believe of who leads"),
-  CODE("no node fails by itself");
+  I11("a primary holds every committed entry when it starts serving"),
+  I12("a segment becomes available in bounded time while a majority of its replicas is healthy"),
+  I13("no node forgets an epoch in which it sent a message that others rely on"),
+  I14("requests are never forwarded in a loop, even with stale routing"),
+  CODE("no node throws an unexpected exception");
 
   private final String statement;
 

@@ -30,7 +30,7 @@ public final class LeaseLedger {
 
     @Override
     public String toString() {
-      return primary + " counts its lease in epoch " + epoch;
+      return primary + " holds a lease in epoch " + epoch;
     }
   }
 

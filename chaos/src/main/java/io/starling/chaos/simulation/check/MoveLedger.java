@@ -89,7 +89,7 @@ public final class MoveLedger {
       throw new InvariantViolatedException(
           Invariant.I7,
           segment,
-          "moved with epoch %d, and with epoch %d again %d ms later, within its freeze of %d ms"
+          "moved in epoch %d, and again in epoch %d after %d ms, within its cooldown of %d ms"
               .formatted(before.epoch, epoch, afterNanos / 1_000_000, freezeNanos / 1_000_000));
     }
   }

@@ -32,7 +32,7 @@ public final class ServingLedger {
     Server before = servers.put(segment, now);
     if (before != null && !before.equals(now) && before.epoch >= epoch) {
       throw new InvariantViolatedException(
-          Invariant.I2, segment, now + " serves although " + before + " has served");
+          Invariant.I2, segment, now + " is serving after " + before + " has served");
     }
   }
 }

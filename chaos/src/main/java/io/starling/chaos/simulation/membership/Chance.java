@@ -35,7 +35,7 @@ final class Chance {
       return MethodHandles.privateLookupIn(Thread.class, MethodHandles.lookup())
           .findVarHandle(Thread.class, "threadLocalRandomSeed", long.class);
     } catch (ReflectiveOperationException otherJdk) {
-      throw new IllegalStateException("this JDK draws in another way", otherJdk);
+      throw new IllegalStateException("cannot seed ThreadLocalRandom on this JDK", otherJdk);
     }
   }
 

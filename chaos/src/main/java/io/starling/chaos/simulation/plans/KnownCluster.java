@@ -71,9 +71,9 @@ final class KnownCluster {
       return found.getFirst();
     }
     throw new CommandFailedException(
-        "%s called \"%s\"; there are %s"
+        "%s \"%s\"; live nodes: %s"
             .formatted(
-                found.isEmpty() ? "no node that is there is" : "several nodes are",
+                found.isEmpty() ? "no live node matches" : "several nodes match",
                 name,
                 String.join(", ", nodes.keySet().stream().map(KnownCluster::shortened).toList())));
   }

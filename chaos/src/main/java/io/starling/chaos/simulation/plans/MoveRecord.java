@@ -38,7 +38,7 @@ final class MoveRecord {
       tookNanos.add(fate.tookNanos());
       Collections.sort(tookNanos);
     } else {
-      obstacles.add(fate.lastError().isEmpty() ? "it never began" : fate.lastError());
+      obstacles.add(fate.lastError().isEmpty() ? "never started" : fate.lastError());
     }
   }
 

@@ -54,8 +54,8 @@ final class PlanCheck {
     Placement<String> now = now(entry.segment());
     if (entry.to().isEmpty()) {
       throw new CommandFailedException(
-          "it names no node to go to, and would take away %s: a plan moves copies"
-              .formatted(now.members().size() == 1 ? "the last copy" : "a copy"));
+          "no target node is given; a plan cannot remove %s"
+              .formatted(now.members().size() == 1 ? "the last replica" : "a replica"));
     }
     String to = cluster.called(entry.to());
     String from = entry.from().isEmpty() ? now.primary() : cluster.called(entry.from());
@@ -72,17 +72,17 @@ final class PlanCheck {
     if (now == null) {
       throw new CommandFailedException(
           placements.isEmpty()
-              ? "the node that was asked knows no segment yet"
-              : "there is none; the last one is " + placements.lastKey());
+              ? "the queried node knows no segments yet"
+              : "no such segment; the highest is " + placements.lastKey());
     }
     if (!cluster.isWhole(Objects.requireNonNull(cluster.placements().get(segment)))) {
       throw new CommandFailedException(
-          "not all of its %d copies are there now: wait until they are, or see `starling status`"
+          "not all of its %d replicas are available; see `starling status`"
               .formatted(cluster.replicas()));
     }
     if (moves.merge(segment, 1, Integer::sum) > MOVES_OF_A_SEGMENT_MAX) {
       throw new CommandFailedException(
-          "it has moved %d times by then: say where it is to end"
+          "the plan already moves it %d times; give only its final placement"
               .formatted(MOVES_OF_A_SEGMENT_MAX));
     }
     return now;
@@ -92,11 +92,11 @@ final class PlanCheck {
       throws CommandFailedException {
     if (!now.members().contains(from)) {
       throw new CommandFailedException(
-          "%s has no copy of it then; %s".formatted(KnownCluster.shortened(from), holders(now)));
+          "%s has no replica of it at this step; %s".formatted(KnownCluster.shortened(from), holders(now)));
     }
     if (now.members().contains(to)) {
       throw new CommandFailedException(
-          "%s has a copy already, so that %d of %d would be left"
+          "%s already has a replica, so only %d of %d would remain"
               .formatted(
                   KnownCluster.shortened(to), now.members().size() - 1, now.members().size()));
     }
@@ -111,12 +111,12 @@ final class PlanCheck {
       throws CommandFailedException {
     if (!now.members().contains(to)) {
       throw new CommandFailedException(
-          "%s has no copy of it, and cannot be its primary without one; %s"
+          "%s has no replica of it and cannot become its primary; %s"
               .formatted(KnownCluster.shortened(to), holders(now)));
     }
     if (now.primary().equals(to) || !now.primary().equals(from)) {
       throw new CommandFailedException(
-          "its primary is %s then".formatted(KnownCluster.shortened(now.primary())));
+          "its primary at this step is %s".formatted(KnownCluster.shortened(now.primary())));
     }
     refuseLeaver(to);
     return new Placement<>(to, now.members());
@@ -126,14 +126,13 @@ final class PlanCheck {
     NodeReport node = Objects.requireNonNull(cluster.nodes().get(to));
     if (node.health() != NodeHealth.ALIVE) {
       throw new CommandFailedException(
-          "%s is %s, and takes nothing"
+          "%s is %s and accepts no segments"
               .formatted(
                   KnownCluster.shortened(to), node.health().name().toLowerCase(Locale.ROOT)));
     }
   }
 
   private static String holders(Placement<String> now) {
-    return "copies are on "
-        + String.join(", ", now.members().stream().map(KnownCluster::shortened).toList());
+    return "replicas are on " + String.join(", ", now.members().stream().map(KnownCluster::shortened).toList());
   }
 }

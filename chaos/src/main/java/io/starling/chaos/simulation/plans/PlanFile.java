@@ -37,10 +37,10 @@ record PlanFile(List<Entry> moves) {
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       throw new CommandFailedException(
-          "the plan is no JSON object such as %s: %s".formatted(EXAMPLE, reason));
+          "the plan must be a JSON object such as %s: %s".formatted(EXAMPLE, reason));
     }
     if (!(moves instanceof List<?> list)) {
-      throw new CommandFailedException("the plan has no list of moves, such as " + EXAMPLE);
+      throw new CommandFailedException("the plan needs a list of moves, such as " + EXAMPLE);
     }
     List<Entry> entries = new ArrayList<>();
     for (Object each : list) {

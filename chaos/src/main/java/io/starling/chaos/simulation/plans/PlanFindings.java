@@ -33,8 +33,8 @@ final class PlanFindings implements PlanValidator.Findings {
               failure.invariant().statement(),
               failure.what(),
               withoutThePlanToo
-                  ? "Something is violated without the plan as well: it is not to blame."
-                  : "Without the plan nothing is violated.");
+                  ? "This seed also fails without the plan."
+                  : "This seed passes without the plan.");
     }
   }
 
@@ -80,8 +80,7 @@ final class PlanFindings implements PlanValidator.Findings {
     text.append(
         String.format(
             Locale.ROOT,
-            "%,d runs, %,d faults, %,d operations of clients. Times are virtual, and those of small"
-                + " copies.%n",
+            "%,d runs, %,d faults, %,d client operations. Times are simulated, with small segments.%n",
             runs,
             faults,
             operations));
@@ -91,8 +90,8 @@ final class PlanFindings implements PlanValidator.Findings {
     risks.forEach(risk -> text.append("RISK: ").append(risk).append('\n'));
     text.append(
         held()
-            ? "The plan is sound: every move came to its end, and no invariant was violated.\n"
-            : "The plan is NOT sound.\n");
+            ? "The plan passed: every move completed and no invariant was violated.\n"
+            : "The plan FAILED validation.\n");
     return text.toString();
   }
 
@@ -112,7 +111,7 @@ final class PlanFindings implements PlanValidator.Findings {
     for (MoveRecord move : moves.values()) {
       table.row(move.cells());
       if (!move.alwaysArrived()) {
-        table.note("         did not arrive: " + move.obstacle());
+        table.note("         did not complete: " + move.obstacle());
       }
     }
     return table;

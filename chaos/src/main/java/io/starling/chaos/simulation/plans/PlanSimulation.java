@@ -85,7 +85,7 @@ final class PlanSimulation {
   private void open() {
     journeys.forEach(Journey::stay);
     stage.open();
-    stage.await("placed as told", () -> journeys.stream().allMatch(Journey::isAtItsBeginning));
+    stage.await("the initial placement", () -> journeys.stream().allMatch(Journey::isAtItsBeginning));
   }
 
   private Report carryOut(Faults faults) {

@@ -40,7 +40,7 @@ final class Risks {
           String zone = decisiveZone(after);
           if (!zone.isEmpty() && decisiveZone(before(segment)).isEmpty()) {
             found.add(
-                "segment %d would have most of its copies in %s: nobody serves it while that is away"
+                "segment %d would have a majority of its replicas in %s, a single point of failure"
                     .formatted(segment, zone));
           }
         });
@@ -89,7 +89,7 @@ final class Risks {
     double free = capacity * (1 - node.load().utilisation(room));
     if (capacity > 0 && bytes > free) {
       found.add(
-          "%s would get %s more than it gives, and has %s of %s left"
+          "%s would grow by %s but has only %s of %s free"
               .formatted(
                   KnownCluster.shortened(node.id()),
                   Quantity.bytes(bytes),

@@ -83,12 +83,12 @@ public final class SimulatingPlanValidator implements PlanValidator {
       return "Nothing is simulated: the plan moves nothing.";
     }
     if (excerpts.size() > 1) {
-      return "Simulated in %d parts, each with some of the moves and of the %s."
+      return "Simulated in %d parts, each with a subset of the moves and of the %s."
           .formatted(excerpts.size(), all);
     }
     Excerpt only = excerpts.getFirst();
     long moving = only.segments().stream().filter(part -> !part.steps().isEmpty()).count();
-    return "Simulated: %d nodes and %d segments, %d of which the plan moves, of %s."
+    return "Simulated %d nodes and %d segments (%d moved by the plan) out of %s."
         .formatted(only.nodes().size(), only.segments().size(), moving, all);
   }
 
@@ -110,7 +110,7 @@ public final class SimulatingPlanValidator implements PlanValidator {
       if (done % Math.max(1, all / PROGRESS_LINES) == 0) {
         progress.accept(
             "%d of %d runs, %s"
-                .formatted(done, all, failed == 0 ? "all well" : failed + " failed"));
+                .formatted(done, all, failed == 0 ? "none failed" : failed + " failed"));
       }
     }
   }

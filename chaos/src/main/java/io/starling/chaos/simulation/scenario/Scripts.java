@@ -165,7 +165,7 @@ final class Scripts {
       Machine newcomer = stage.outsider(SEGMENT);
       long before = stage.latest(SEGMENT).epoch();
       stage.replace(SEGMENT, stage.primary(SEGMENT), newcomer);
-      stage.await("on its way", () -> stage.isHalfWay(SEGMENT) || hasMoved(stage, before));
+      stage.await("the transfer to start", () -> stage.isHalfWay(SEGMENT) || hasMoved(stage, before));
       stage.isolate(List.of(newcomer));
       stage.pass(LONG.multipliedBy(2));
       stage.heal();
@@ -180,7 +180,7 @@ final class Scripts {
 
   static void losePowerBeforeAFailOver(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
-      stage.await("in sync", () -> stage.health().whyNotInSync() == null);
+      stage.await("replicas to sync", () -> stage.health().whyNotInSync() == null);
       List<Machine> backups = stage.backups(SEGMENT);
       Machine primary = stage.primary(SEGMENT);
       stage.isolate(List.of(backups.getLast()));
@@ -212,7 +212,7 @@ final class Scripts {
     if (decisions
         > (DECISIONS_MAX + renewals) * stage.cluster().character().layout().segmentCount()) {
       throw new InvariantViolatedException(
-          Invariant.I12, SEGMENT, decisions + " decisions in a minute because one member is deaf");
+          Invariant.I12, SEGMENT, decisions + " configuration changes in a minute because one replica cannot receive");
     }
     stage.heal();
   }
@@ -220,7 +220,7 @@ final class Scripts {
   /** What the successor says takes long, so that the seal does as well. */
   static void passTheRoleToWhoMissesAWrite(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
-      stage.await("in sync", () -> stage.health().whyNotInSync() == null);
+      stage.await("replicas to sync", () -> stage.health().whyNotInSync() == null);
       Machine primary = stage.primary(SEGMENT);
       Machine next = stage.backups(SEGMENT).get(i % 2);
       AtomicBoolean isSealed = new AtomicBoolean();
@@ -244,7 +244,7 @@ final class Scripts {
   /** The former primary knows first, and its clients go on asking it. */
   static void passTheRoleToWhoHearsOfItLate(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
-      stage.await("in sync", () -> stage.health().whyNotInSync() == null);
+      stage.await("replicas to sync", () -> stage.health().whyNotInSync() == null);
       Machine primary = stage.primary(SEGMENT);
       Machine next = stage.backups(SEGMENT).get(i % 2);
       long before = stage.latest(SEGMENT).epoch();

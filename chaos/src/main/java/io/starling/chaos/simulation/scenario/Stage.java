@@ -154,7 +154,7 @@ public final class Stage {
     while (!reached.getAsBoolean()) {
       if (queue.nowNanos() > deadline) {
         throw new InvariantViolatedException(
-            Invariant.I6, InvariantViolatedException.NO_SEGMENT, "not " + what + " in time");
+            Invariant.I6, InvariantViolatedException.NO_SEGMENT, "timed out waiting for " + what);
       }
       pass(STEP);
     }
@@ -163,8 +163,8 @@ public final class Stage {
   /** Clients stop, and the cluster must become whole. */
   public void settle() {
     clients.stop();
-    await("at rest", clients::isIdle);
-    await("whole again", () -> health.whyNotWhole() == null);
+    await("a stable placement", clients::isIdle);
+    await("recovery", () -> health.whyNotWhole() == null);
   }
 
   /** All keys are read, and the history is judged. */
@@ -180,7 +180,7 @@ public final class Stage {
       throw new InvariantViolatedException(
           Invariant.I4,
           InvariantViolatedException.NO_SEGMENT,
-          "it takes too long to judge the answers for " + undecided.keys());
+          "linearizability check exceeded its limit for " + undecided.keys());
     }
   }
 

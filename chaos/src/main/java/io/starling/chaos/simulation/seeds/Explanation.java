@@ -22,14 +22,14 @@ record Explanation(boolean minimise, boolean trace, boolean steps, PrintWriter o
       Minimum minimum = new Minimiser(told, first).minimise();
       setup = minimum.setup();
       out.printf(
-          "seed %d fails with %,d of the %,d things that are done to it (found in %,d runs)%n",
+          "seed %d still fails with %,d of its %,d injected events (minimised in %,d runs)%n",
           setup.seed(), minimum.incidents(), minimum.incidentsBefore(), minimum.runs());
     }
     if (trace || steps) {
       RunReport report = Simulation.run(setup.traced(steps ? Detail.MESSAGES : Detail.EVENTS));
       RunReport.Failure failure = report.failure();
       if (failure == null) {
-        out.printf("seed %d, which holds:%n", setup.seed());
+        out.printf("seed %d (passed):%n", setup.seed());
         report.trace().forEach(out::println);
       } else {
         out.printf("seed %d, before %s:%n", setup.seed(), failure.invariant());

@@ -20,14 +20,13 @@ import picocli.CommandLine.Spec;
 /** {@code starling judge-speed}. */
 @Command(
     name = "judge-speed",
-    header = "Measure how fast the history of a run is judged.",
+    header = "Measure the speed of the linearizability checker.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nMakes up what clients of a correct store would see, and has it judged as the histories of"
-          + " `chaos` and `simulate-faults` are: once as it is, and once with one wrong answer."
+      "%nGenerates a correct history and checks it twice: unchanged, and with one wrong reply."
     },
-    footer = "%nExit codes: 0 both verdicts were right, 1 one was wrong, 2 wrong command line.")
+    footer = "%nExit codes: 0 both verdicts correct, 1 a wrong verdict, 2 invalid arguments.")
 public final class JudgeSpeedCommand implements Callable<Integer> {
   /** Keys that are written together, and for how long they are used, as {@code chaos} does it. */
   private static final int KEYS = 2;
@@ -40,28 +39,28 @@ public final class JudgeSpeedCommand implements Callable<Integer> {
       names = "--operations",
       paramLabel = "N",
       defaultValue = "1000000",
-      description = "Calls of clients. Default: ${DEFAULT-VALUE}.")
+      description = "Operations in the history. Default: ${DEFAULT-VALUE}.")
   private int operations = 1_000_000;
 
   @Option(
       names = "--clients",
       paramLabel = "N",
       defaultValue = "4",
-      description = "That use a key at a time. Default: ${DEFAULT-VALUE}.")
+      description = "Concurrent clients per key. Default: ${DEFAULT-VALUE}.")
   private int clients = 4;
 
   @Option(
       names = "--unknown",
       paramLabel = "PERCENT",
       defaultValue = "1",
-      description = "Of calls whose outcome nobody knows. Default: ${DEFAULT-VALUE}.")
+      description = "Share of operations with an unknown outcome. Default: ${DEFAULT-VALUE}.")
   private int percentUnknown = 1;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
       defaultValue = "1",
-      description = "Of the calls. Default: ${DEFAULT-VALUE}.")
+      description = "Random seed. Default: ${DEFAULT-VALUE}.")
   private long seed = 1;
 
   @Override
@@ -72,7 +71,7 @@ public final class JudgeSpeedCommand implements Callable<Integer> {
     say(
         String.format(
             Locale.ROOT,
-            "%,d operations, %,d of unknown outcome, %d clients a key",
+            "%,d operations, %,d with unknown outcome, %d clients per key",
             operations,
             unknown,
             clients));
@@ -103,14 +102,14 @@ public final class JudgeSpeedCommand implements Callable<Integer> {
     double seconds = (System.nanoTime() - begunNanos) / 1e9;
     String word =
         switch (verdict) {
-          case Verdict.Linearizable fine -> "in order";
-          case Verdict.NotLinearizable wrong -> "a wrong answer is among them";
+          case Verdict.Linearizable fine -> "linearizable";
+          case Verdict.NotLinearizable wrong -> "not linearizable";
           case Verdict.Undecided unclear -> "undecided";
         };
     say(
         String.format(
             Locale.ROOT,
-            "%s: judged in %.1f s, %,.0f a second",
+            "%s: checked in %.1f s, %,.0f operations/s",
             word,
             seconds,
             operations / seconds));

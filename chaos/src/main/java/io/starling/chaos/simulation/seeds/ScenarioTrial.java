@@ -43,7 +43,7 @@ public record ScenarioTrial(long first, int seeds) {
           scenario.published(),
           scenario.story(),
           scenario.bug().story(),
-          right == null ? "**no**" : "in play " + seedsToFind + ", by " + right.invariant());
+          right == null ? "**no**" : "in run " + seedsToFind + ", by " + right.invariant());
     }
 
     /** For people: one line. */
@@ -58,8 +58,8 @@ public record ScenarioTrial(long first, int seeds) {
           wrong == null ? "holds" : "VIOLATES " + wrong.invariant() + ": " + wrong.what(),
           scenario.bug(),
           right == null
-              ? "NOTHING is found in " + seedsToFind + " plays"
-              : right.invariant() + " is violated in play " + seedsToFind);
+              ? "NO violation is found in " + seedsToFind + " runs"
+              : right.invariant() + " is violated in run " + seedsToFind);
     }
   }
 

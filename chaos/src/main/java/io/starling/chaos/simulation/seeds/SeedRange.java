@@ -21,7 +21,7 @@ public record SeedRange(long first, int count) {
 
   public SeedRange {
     if (count < 1) {
-      throw new IllegalArgumentException("at least one seed, not " + count);
+      throw new IllegalArgumentException("--seeds must be at least 1, not " + count);
     }
   }
 

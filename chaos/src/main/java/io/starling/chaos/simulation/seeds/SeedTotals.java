@@ -109,8 +109,7 @@ public final class SeedTotals {
     text.append(
         String.format(
             Locale.ROOT,
-            "moves of copies: %,d turned away, %,d begun, %,d undone, %,d changes of members;"
-                + " for balance: %,d decisions came true, backups asked %,d times%n",
+            "replica moves: %,d declined, %,d started, %,d rolled back, %,d membership changes;" + " balancing: %,d decisions applied, %,d requests from backups%n",
             moves.turnedAway(),
             moves.begun(),
             moves.undone(),
@@ -122,8 +121,7 @@ public final class SeedTotals {
     text.append(
         String.format(
             Locale.ROOT,
-            "longest time unserved while a majority was well: %.1f s%n"
-                + "of %d kinds of messages, transitions and refusals %d never happened%s%n",
+            "longest outage with a healthy majority: %.1f s%ncoverage: %d kinds of messages," + " transitions and rejections, %d not reached%s%n",
             unservedNanosMax / 1e9,
             reached.size(),
             neverReached().size(),
@@ -132,10 +130,10 @@ public final class SeedTotals {
         (seed, report) ->
             text.append(String.format("VIOLATED by seed %d: %s%n", seed, what(report))));
     differed.forEach(
-        seed -> text.append(String.format("DIFFERED: seed %d ran twice, unlike%n", seed)));
+        seed -> text.append(String.format("NONDETERMINISTIC: two runs of seed %d differ%n", seed)));
     undecided.forEach(
-        seed -> text.append(String.format("UNDECIDED: the history of seed %d%n", seed)));
-    text.append(held() ? "No invariant was violated." : "NOT all is well.");
+        seed -> text.append(String.format("UNDECIDED: history check of seed %d hit its limit%n", seed)));
+    text.append(held() ? "No invariant was violated." : "FAILED");
     return text.toString();
   }
 

@@ -30,20 +30,12 @@ import picocli.CommandLine.Spec;
 /** {@code starling simulate-faults}. */
 @Command(
     name = "simulate-faults",
-    header = "Run a cluster in virtual time while everything goes wrong.",
+    header = "Test the protocols in a deterministic fault simulator.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "%nEach seed is a cluster of 3 to 12 nodes in one thread, with at least 1,000 operations of"
-          + " clients and 10 faults: crashes, power loss, wiped, damaged, slow and failing disks,"
-          + " pauses, partitions of every kind, lost, repeated and reordered messages, clocks that"
-          + " drift and jump. The seed first draws which of them there are. In some runs the"
-          + " cluster begins as one node and grows, nodes join, are drained, die for good and come"
-          + " back late; in some it balances itself. At every step and at the end it is checked"
-          + " that nothing acknowledged is lost or wrong, that what can be served is, and that all"
-          + " becomes whole again.",
-      "%nWhether that is worth something is shown by bugs that nodes are given on purpose, and by"
-          + " scenarios from published failures of other systems."
+      "%nEach seed simulates 3 to 12 nodes in virtual time, with at least 1,000 client" + " operations and 10 faults. The seed selects among crashes, power loss, disk" + " faults, pauses, partitions, lost, duplicated and reordered messages, and clock" + " drift and jumps. Some runs also add, drain, lose and rebalance nodes. Safety and" + " availability are checked throughout, and full recovery at the end.",
+      "%nPlanted bugs, and scenarios based on published failures of other systems, test the" + " checks."
     },
     footer = {
       "%nExamples:",
@@ -51,8 +43,7 @@ import picocli.CommandLine.Spec;
       "    starling simulate-faults --seed 4711 --minimise --trace",
       "    starling simulate-faults --planted",
       "    starling simulate-faults --scenario two-replica-sets",
-      "%nExit codes: 0 all held, 1 something was violated, or a planted bug was not found, 2 wrong"
-          + " command line."
+      "%nExit codes: 0 passed, 1 a check failed or a planted bug was missed, 2 invalid" + " arguments."
     })
 public final class SimulateFaultsCommand implements Callable<Integer> {
   private static final int ENTERED_TOGETHER = 1_000;
@@ -78,60 +69,57 @@ public final class SimulateFaultsCommand implements Callable<Integer> {
       names = "--seeds",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Seeds to run, one after the other. Default: ${DEFAULT-VALUE}.")
+      description = "Number of consecutive seeds. Default: ${DEFAULT-VALUE}.")
   private int count = 1;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
       defaultValue = "1",
-      description = "The first of them. Default: ${DEFAULT-VALUE}.")
+      description = "First seed. Default: ${DEFAULT-VALUE}.")
   private long first = 1;
 
   @Option(
       names = "--minutes",
       paramLabel = "M",
-      description = "Begin no other seed after so many minutes, however many are left.")
+      description = "Start no seed after this many minutes.")
   private double minutes = Double.POSITIVE_INFINITY;
 
   @Option(
       names = "--record",
       description =
-          "Begin after the seeds of the record in chaos/README.md, and enter a thousand at a time."
-              + " With --planted, or --scenario all: replace the table of chaos/doc/simulator.md. To be"
-              + " called where the source is.")
+          "Continue after the last recorded seed and update docs/simulation-results.md every 1,000" + " seeds. With --planted or --scenario all, update that table instead. Run from the" + " repository root.")
   private boolean record;
 
   @Option(
       names = "--minimise",
-      description = "For a seed that fails, leave out what it does not need to fail.")
+      description = "Reduce a failing seed to the events it needs.")
   private boolean minimise;
 
   @Option(
       names = "--trace",
       description =
-          "For each seed that fails, print what was done last, and what nodes made of it; for a"
-              + " single seed in any case. By default for the first that fails.")
+          "Print the last events of every failing seed, or of the only seed. Default: the first" + " failing seed.")
   private boolean trace;
 
-  @Option(names = "--steps", description = "The same from the beginning, with every message.")
+  @Option(names = "--steps", description = "Print the full trace, with every message.")
   private boolean steps;
 
   @Option(
       names = "--planted",
       description =
-          "Give nodes each known bug, or only --bug, one after the other, until it is found out.")
+          "Check that each planted bug, or only --bug, is found.")
   private boolean planted;
 
   @Option(
       names = "--bug",
       paramLabel = "BUG",
-      description = "Give nodes this bug: ${COMPLETION-CANDIDATES}.")
+      description = "Plant this bug: ${COMPLETION-CANDIDATES}.")
   private @Nullable PlantedBug bug;
 
   @Option(
       names = "--scalecube",
-      description = "Let ScaleCube's own code tell nodes who is there, and not a model of it.")
+      description = "Run ScaleCube membership instead of a model.")
   private boolean scaleCube;
 
   @Option(names = "--list", description = "List the scenarios.")
@@ -140,7 +128,7 @@ public final class SimulateFaultsCommand implements Callable<Integer> {
   @Option(
       names = "--scenario",
       paramLabel = "NAME",
-      description = "Play a scenario as nodes are and with its bug; 'all' for every one.")
+      description = "Run a scenario, or 'all', with and without its planted bug.")
   private @Nullable String scenario;
 
   @Option(
@@ -255,7 +243,7 @@ public final class SimulateFaultsCommand implements Callable<Integer> {
             .toList();
     if (chosen.isEmpty()) {
       throw new ParameterException(
-          spec.commandLine(), "there is no scenario '" + named + "'; --list shows all");
+          spec.commandLine(), "unknown scenario '" + named + "'; see --list");
     }
     SearchTally tally = new SearchTally();
     List<ScenarioTrial.Result> results = new ArrayList<>();
@@ -305,7 +293,7 @@ public final class SimulateFaultsCommand implements Callable<Integer> {
     if (failure != null) {
       say("seed " + report.seed() + " violates " + failure.invariant() + ": " + failure.what());
       say(
-          "  again: starling simulate-faults --seed %d%s%s --minimise --trace"
+          "  reproduce: starling simulate-faults --seed %d%s%s --minimise --trace"
               .formatted(
                   report.seed(),
                   scaleCube ? " --scalecube" : "",

@@ -36,10 +36,10 @@ public final class EventQueue {
   /** Lets something happen later, or after all that happens now. */
   public void after(long delayNanos, Runnable event) {
     if (delayNanos < 0) {
-      throw new IllegalArgumentException("an event " + delayNanos + " ns in the past");
+      throw new IllegalArgumentException("event scheduled in the past: delay " + delayNanos + " ns");
     }
     if (events.size() == EVENTS_MAX) {
-      throw new IllegalStateException("messages beget ever more messages");
+      throw new IllegalStateException("event limit exceeded: probable message storm");
     }
     events.add(new Event(nowNanos + delayNanos, nextTicket++, event));
   }
