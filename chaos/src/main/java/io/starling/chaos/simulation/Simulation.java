@@ -233,7 +233,8 @@ public final class Simulation {
       throw new InvariantViolatedException(
           Invariant.I4,
           InvariantViolatedException.NO_SEGMENT,
-          "at write level one, a read was not monotonic or returned a value never written: " + wrongAtOne);
+          "at write level one, a read was not monotonic or returned a value never written: "
+              + wrongAtOne);
     }
     Verdict verdict = new LinearizabilityChecker(CHECKER_STEPS_MAX).check(clients.history());
     switch (verdict) {

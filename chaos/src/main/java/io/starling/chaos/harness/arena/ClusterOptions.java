@@ -55,23 +55,19 @@ public final class ClusterOptions {
   @Option(
       names = "--threads",
       paramLabel = "N",
-      defaultValue = "16",
       description = "Client threads, each with one request in flight. Default: ${DEFAULT-VALUE}.")
   private int threads = 16;
 
   @Option(
       names = "--rate",
       paramLabel = "N",
-      defaultValue = "2000",
-      description =
-          "Total requests per second; 0 is unlimited. Default: ${DEFAULT-VALUE}.")
+      description = "Total requests per second; 0 is unlimited. Default: ${DEFAULT-VALUE}.")
   private int rate = 2000;
 
   @Option(
       names = "--timeout",
       paramLabel = "MILLIS",
-      description =
-          "Client timeout. Default: 500, or 2000 in tests that allow no client errors.")
+      description = "Client timeout. Default: 500, or 2000 in tests that allow no client errors.")
   private @Nullable Integer timeoutMillis;
 
   @Option(
@@ -84,7 +80,8 @@ public final class ClusterOptions {
       names = "--upgrade-from",
       paramLabel = "FILE",
       description =
-          "Jar for each node's first start, such as the last release. Restarts use --jar, so" + " `rolling-restart` tests an upgrade.")
+          "Jar for each node's first start, such as the last release. Restarts use --jar, so"
+              + " `rolling-restart` tests an upgrade.")
   private @Nullable Path formerJar;
 
   @Option(
@@ -96,30 +93,29 @@ public final class ClusterOptions {
   @Option(
       names = "--node-option",
       paramLabel = "OPTION",
-      description =
-          "Extra node option, such as --node-option=--lease=2s; may be repeated.")
+      description = "Extra node option, such as --node-option=--lease=2s; may be repeated.")
   private List<String> nodeOptions = new ArrayList<>();
 
   @Option(
       names = "--durability",
       paramLabel = "sync|everysec",
-      defaultValue = EVERY_SECOND,
       description = "When nodes sync writes to disk. Default: ${DEFAULT-VALUE}.")
   private String durability = EVERY_SECOND;
 
   @Option(
       names = "--write-level",
       paramLabel = "quorum|one|all",
-      defaultValue = QUORUM,
       description =
-          "Replicas that must acknowledge a write. With `one`, a write may be lost until it has" + " been read. Default: ${DEFAULT-VALUE}.")
+          "Replicas that must acknowledge a write. With `one`, a write may be lost until it has"
+              + " been read. Default: ${DEFAULT-VALUE}.")
   private String writeLevel = QUORUM;
 
   @Option(
       names = "--loss-max",
       paramLabel = "MILLIS",
       description =
-          "Maximum age of an acknowledged write lost when all nodes lose power. Default: 1000 with" + " everysec, 0 with sync.")
+          "Maximum age of an acknowledged write lost when all nodes lose power. Default: 1000 with"
+              + " everysec, 0 with sync.")
   private @Nullable Integer lossMillisMax;
 
   @Option(
@@ -138,7 +134,8 @@ public final class ClusterOptions {
   public void check(CommandSpec spec, int faults) {
     try {
       if (faults < 1) {
-        throw new IllegalArgumentException("the number of faults or rounds must be positive: %d".formatted(faults));
+        throw new IllegalArgumentException(
+            "the number of faults or rounds must be positive: %d".formatted(faults));
       }
       if (nodes() < 1 || nodes() > NODES_MAX) {
         throw new IllegalArgumentException(

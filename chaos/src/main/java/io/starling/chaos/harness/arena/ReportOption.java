@@ -1,6 +1,6 @@
 package io.starling.chaos.harness.arena;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.chaos.report.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
@@ -8,23 +8,28 @@ import picocli.CommandLine.Option;
 
 /** Where a run says what it does, and what it has shown. */
 public final class ReportOption {
-  private static final JSON PRETTY =
-      JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).without(JSON.Feature.USE_FIELDS);
 
   @Option(
       names = "--json",
+      order = 1,
       description = "Print the result as JSON, and progress on standard error.")
   private boolean json;
 
   public PrintWriter progress(CommandSpec spec) {
-    return json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    PrintWriter out = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    return new PrintWriter(out, /* autoFlush= */ true);
   }
 
   /** Prints the result, and returns the exit code that goes with it. */
   public int print(CommandSpec spec, Verdict verdict) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? PRETTY.asString(verdict) : verdict.text());
-    out.flush();
+    print(spec, verdict, verdict.text());
     return verdict.held() ? 0 : 1;
+  }
+
+  /** Prints {@code data} as JSON if that was requested, and otherwise {@code text}. */
+  public void print(CommandSpec spec, Object data, String text) throws IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    out.println(json ? Json.pretty(data) : text);
+    out.flush();
   }
 }

@@ -7,4 +7,9 @@ public interface Verdict {
 
   /** The whole of it, for people. */
   String text();
+
+  /** The closing line of a text report. */
+  default String result() {
+    return held() ? "PASSED" : "FAILED";
+  }
 }

@@ -1,6 +1,7 @@
 package io.starling.chaos.harness.faults;
 
 import io.starling.chaos.harness.process.OwnDisk;
+import io.starling.chaos.harness.process.Poll;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.process.TamperedCalls;
 import java.io.IOException;
@@ -19,7 +20,6 @@ final class DiskFaults {
   private static final int FLIPS = 40;
   private static final String ERROR = "error=EIO";
   private static final Duration FILES_MAX = Duration.ofSeconds(5);
-  private static final long POLL_MILLIS = 100;
   private static final Duration GIVING_UP_MAX = Duration.ofSeconds(20);
 
   /** Most of a store is zero; where something is, a flip says more. */
@@ -79,10 +79,7 @@ final class DiskFaults {
   /** It is killed first: what runs has mapped its stores, and the kernel reads them by itself. */
   static Undo refuseReads(Scene scene) throws IOException, InterruptedException {
     ServerProcess victim = scene.node();
-    long until = System.nanoTime() + FILES_MAX.toNanos();
-    while (files(victim, "segments").isEmpty() && System.nanoTime() - until < 0) {
-      Thread.sleep(POLL_MILLIS);
-    }
+    Poll.until(FILES_MAX, () -> !files(victim, "segments").isEmpty());
     victim.kill();
     List<Path> stores = files(victim, "segments");
     victim.start();
@@ -93,11 +90,7 @@ final class DiskFaults {
     return () -> {
       boolean felt;
       try (tampered) {
-        long wait = System.nanoTime() + GIVING_UP_MAX.toNanos();
-        while (!tampered.happened() && System.nanoTime() - wait < 0) {
-          Thread.sleep(POLL_MILLIS);
-        }
-        felt = tampered.happened();
+        felt = Poll.until(GIVING_UP_MAX, tampered::happened);
       }
       Scene.revive(victim);
       Feeling.require(felt, victim, "did not read a store file");

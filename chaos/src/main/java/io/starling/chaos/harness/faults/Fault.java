@@ -9,11 +9,10 @@ import static io.starling.chaos.harness.faults.Means.SIGNALS;
 import static io.starling.chaos.harness.faults.Means.TRACING;
 import static io.starling.chaos.harness.faults.Means.ZONES;
 
+import io.starling.chaos.harness.arena.EnumNames;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.List;
 
 /** What can go wrong. */
 public enum Fault {
@@ -22,10 +21,7 @@ public enum Fault {
   HICCUP(400, SIGNALS, "pause a node for less than a lease"),
   STOP(25_000, SIGNALS, "pause a node for longer than every timeout"),
   STARVE(5_000, SIGNALS, "limit a node to 20% of its CPU time"),
-  PAUSES(
-      8_000,
-      SIGNALS,
-      "pause a node repeatedly for up to 2 s, like long GC pauses"),
+  PAUSES(8_000, SIGNALS, "pause a node repeatedly for up to 2 s, like long GC pauses"),
   WIPE(1_000, SIGNALS, "kill a node and erase its disk"),
   KILL_ALL(1_000, SIGNALS, "kill all nodes at once"),
   ZONE_LOSS(0, ZONES, "kill a zone; restart it once its replicas are replaced"),
@@ -75,7 +71,7 @@ public enum Fault {
 
   /** The word of the command line. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return EnumNames.of(this);
   }
 
   /** In a few words. */
@@ -162,21 +158,6 @@ public enum Fault {
    * @throws IllegalArgumentException if there is none of that name
    */
   public static Fault ofWord(String word) {
-    return Arrays.stream(values())
-        .filter(fault -> fault.word().equals(word))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no fault \""
-                        + word
-                        + "\"; there are "
-                        + words()
-                        + ". What has happened to other systems is played by `starling"
-                        + " simulate-faults --scenario all`"));
-  }
-
-  private static String words() {
-    return Arrays.stream(values()).map(Fault::word).collect(Collectors.joining(", "));
+    return EnumNames.parse("fault", word, List.of(values()));
   }
 }

@@ -3,6 +3,7 @@ package io.starling.chaos.harness.faults;
 import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.process.HostCommand;
 import io.starling.chaos.harness.process.MemoryLimit;
+import io.starling.chaos.harness.process.Poll;
 import io.starling.chaos.harness.process.ProcessUsage;
 import io.starling.chaos.harness.process.ServerProcess;
 import java.io.IOException;
@@ -146,11 +147,7 @@ final class ProcessFaults {
     ServerProcess victim = scene.node();
     MemoryLimit limit = MemoryLimit.of(victim.pid(), BYTES_LEFT);
     return () -> {
-      long until = System.nanoTime() + WANTS_MORE.toNanos();
-      while (limit.refusals() == 0 && System.nanoTime() - until < 0) {
-        Thread.sleep(100);
-      }
-      boolean felt = limit.refusals() > 0;
+      boolean felt = Poll.until(WANTS_MORE, () -> limit.refusals() > 0);
       limit.close();
       Scene.revive(victim);
       Feeling.require(felt, victim, "did not reach its memory limit");

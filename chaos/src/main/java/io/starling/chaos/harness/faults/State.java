@@ -1,9 +1,8 @@
 package io.starling.chaos.harness.faults;
 
+import io.starling.chaos.harness.arena.EnumNames;
 import java.io.IOException;
-import java.util.Arrays;
-import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.List;
 
 /** What a cluster is busy with when something goes wrong. */
 public enum State {
@@ -23,7 +22,7 @@ public enum State {
 
   /** The word of the command line. */
   public String word() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return EnumNames.of(this);
   }
 
   /** In a few words. */
@@ -73,14 +72,6 @@ public enum State {
    * @throws IllegalArgumentException if there is none of that name
    */
   public static State ofWord(String word) {
-    return Arrays.stream(values())
-        .filter(state -> state.word().equals(word))
-        .findFirst()
-        .orElseThrow(
-            () -> new IllegalArgumentException("no state \"" + word + "\"; there are " + words()));
-  }
-
-  private static String words() {
-    return Arrays.stream(values()).map(State::word).collect(Collectors.joining(", "));
+    return EnumNames.parse("state", word, List.of(values()));
   }
 }

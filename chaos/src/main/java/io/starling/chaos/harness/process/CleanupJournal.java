@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What this program has {@link Borrowed} of the machine, on record for the next one: if this one is
- * killed, nobody else knows.
+ * Records the host resources a run holds ({@link Borrowed}), so that the next run can release them
+ * if this one is killed.
  *
- * <p>Each program has a file, and a lock on it that the kernel takes away with the process, however
- * that ends. So a file without a lock is of one that is dead, whoever has its process id now. A
- * line is written before something is taken, and another one when it was given back.
+ * <p>Each process locks its own file. The kernel releases the lock when the process exits, so an
+ * unlocked file belongs to a dead process even if its id was reused. One line is written before a
+ * resource is acquired, and one after it is released.
  *
- * <p>Used by one thread.
+ * <p>Not thread-safe.
  */
 final class CleanupJournal {
   /** Only root can borrow what is not a file, and only root can write here. */
@@ -73,14 +73,14 @@ final class CleanupJournal {
   }
 
   private static void settleAll(Path place) throws IOException {
-    List<Path> books;
+    List<Path> journals;
     try (Stream<Path> files = Files.list(place)) {
-      books = files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+      journals = files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
     }
-    for (Path book : books) {
-      try (FileChannel lines = write(book)) {
+    for (Path journal : journals) {
+      try (FileChannel lines = write(journal)) {
         if (lines.tryLock() != null) {
-          settle(book);
+          settle(journal);
         }
       } catch (OverlappingFileLockException own) {
         // Of this very program, which lives.
@@ -89,8 +89,8 @@ final class CleanupJournal {
   }
 
   /** What cannot be given back stays on record, and nothing else: the next one tries again. */
-  private static void settle(Path book) throws IOException {
-    Deque<Borrowed> left = left(Files.readString(book));
+  private static void settle(Path journal) throws IOException {
+    Deque<Borrowed> left = left(Files.readString(journal));
     String all = left.toString();
     boolean any = !left.isEmpty();
     try {
@@ -98,14 +98,14 @@ final class CleanupJournal {
         left.element().run();
         left.remove();
       }
-      Files.delete(book);
+      Files.delete(journal);
       if (any) {
         System.err.println("Removed resources left by a killed run: " + all);
       }
     } catch (UncheckedIOException inUse) {
       StringBuilder lines = new StringBuilder();
       left.descendingIterator().forEachRemaining(each -> lines.append(line(TAKEN, each)));
-      Files.writeString(book, lines);
+      Files.writeString(journal, lines);
       System.err.println("Cannot clean up after a killed run: " + inUse.getMessage());
     }
   }

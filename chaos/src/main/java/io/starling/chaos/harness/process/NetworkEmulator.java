@@ -12,10 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Carries every packet between servers, and lets it fare as its {@link Link} says. It does what the
- * kernel's netem would, which many kernels do not have, and damages what no checksum shows.
+ * Forwards packets between servers and applies the faults of each {@link Link}. It replaces netem,
+ * which many kernels lack, and can corrupt packets while keeping checksums valid.
  *
- * <p>One thread for each server reads what that sends; one more delivers what has to wait.
+ * <p>One thread per server reads packets; one more delivers the delayed ones.
  */
 final class NetworkEmulator implements AutoCloseable {
   /** Beyond so many packets that wait, further ones are lost. */

@@ -10,8 +10,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * The cases of a run: each is heard when its generation is over, and once more at the end, for what
- * was there once may be lost later. Safe for use by many threads.
+ * Checks the history of each key group when its generation ends, and again at the end of the run to
+ * catch later data loss. Thread-safe.
  */
 final class HistoryCheckQueue {
   private static final long RETRY_PAUSE_NANOS = 50_000_000;

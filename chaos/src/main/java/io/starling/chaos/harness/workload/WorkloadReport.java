@@ -1,5 +1,6 @@
 package io.starling.chaos.harness.workload;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,5 +47,21 @@ public record WorkloadReport(
   /** Calls that ended in an error, of whatever kind. */
   public long errorCount() {
     return errors.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** The failed checks of throughput and consistency. Error replies alone are not failures. */
+  public List<String> failures() {
+    List<String> failures = new ArrayList<>();
+    if (answersPerSecond() < ANSWERS_PER_SECOND_MIN) {
+      failures.add("throughput was only %,d replies per second".formatted(answersPerSecond()));
+    }
+    if (!findings.isClean()) {
+      failures.add("the client history failed the consistency check");
+      failures.addAll(findings.examples());
+    }
+    if (unreadKeys > 0) {
+      failures.add("%,d keys were unreadable at the end".formatted(unreadKeys));
+    }
+    return failures;
   }
 }

@@ -31,11 +31,15 @@ public record WorkloadSettings(
     within("lanes", lanes, 256);
     within("operations per generation", operationsPerGeneration, 1_000);
     if (callsPerSecond < 0 || callsPerSecond > 1_000_000) {
-      throw new IllegalArgumentException(callsPerSecond + " requests per second is outside 0 to 1000000");
+      throw new IllegalArgumentException(
+          callsPerSecond + " requests per second is outside 0 to 1000000");
     }
     if (lanes < teams(threads, clientsPerKey)) {
       throw new IllegalArgumentException(
-          lanes + " key groups are too few for " + teams(threads, clientsPerKey) + " client groups");
+          lanes
+              + " key groups are too few for "
+              + teams(threads, clientsPerKey)
+              + " client groups");
     }
   }
 

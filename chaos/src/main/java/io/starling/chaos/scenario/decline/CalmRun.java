@@ -113,7 +113,6 @@ final class CalmRun {
             risk,
             lookout.riskMax(),
             lookout.ailing().size());
-        progress.flush();
       }
     }
   }

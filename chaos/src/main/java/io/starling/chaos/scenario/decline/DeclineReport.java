@@ -36,13 +36,7 @@ record DeclineReport(
     List<String> all = new ArrayList<>(failings);
     seen.errors()
         .forEach((error, times) -> all.add("clients saw %s, %,d times".formatted(error, times)));
-    if (seen.answersPerSecond() < WorkloadReport.ANSWERS_PER_SECOND_MIN) {
-      all.add("clients were answered only %,d times a second".formatted(seen.answersPerSecond()));
-    }
-    if (!seen.findings().isClean() || seen.unreadKeys() > 0) {
-      all.add("a client was told what cannot be, or some keys gave no answer at the end");
-      all.addAll(seen.findings().examples());
-    }
+    all.addAll(seen.failures());
     return new DeclineReport(
         all.isEmpty(),
         all,
@@ -72,9 +66,10 @@ record DeclineReport(
   @Override
   public String text() {
     List<String> lines = new ArrayList<>(story);
-    lines.add("%,d requests, %,d errors, %,d lost writes".formatted(operations, errors, lostWrites));
-    failings.forEach(failing -> lines.add("WRONG: " + failing));
-    lines.add(held ? "it held" : "it did not hold");
+    lines.add(
+        "%,d requests, %,d errors, %,d lost writes".formatted(operations, errors, lostWrites));
+    failings.forEach(failing -> lines.add("Failed check: " + failing));
+    lines.add(result());
     return String.join("\n", lines);
   }
 }

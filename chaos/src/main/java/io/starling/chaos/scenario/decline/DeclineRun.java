@@ -131,6 +131,5 @@ final class DeclineRun {
     String line = "%4d s  %s".formatted((System.nanoTime() - beganNanos) / 1_000_000_000, what);
     story.add(line);
     progress.printf("%s; risk %.2f%n", line, lookout.risk(List.of(victim)));
-    progress.flush();
   }
 }

@@ -2,36 +2,33 @@ package io.starling.chaos.scenario.decline;
 
 import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.ClusterOptions;
-import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.arena.Staging;
 import io.starling.chaos.harness.faults.Means;
 import io.starling.chaos.harness.process.MemoryPressure;
 import io.starling.chaos.harness.process.ProcessorLimit;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code starling survive-decline}. */
 @Command(
     name = "survive-decline",
     header = "Check that a degrading node is evacuated before it fails.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
-      "%nRuns a local cluster under mixed load. The last node suffers growing disk latency," + " memory pressure and CPU steal, and is then killed. Needs root and strace.",
-      "%nPasses if that node has handed over all primary roles by then, no other node was" + " marked degraded, and clients saw no errors or wrong replies.",
-      "%nWith --healthy the load is bursty, no fault is injected, and no node may be marked" + " degraded."
+      "%nRuns a local cluster under mixed load. The last node suffers growing disk latency,"
+          + " memory pressure and CPU steal, and is then killed. Needs root and strace.",
+      "%nPasses if that node has handed over all primary roles by then, no other node was"
+          + " marked degraded, and clients saw no errors or wrong replies.",
+      "%nWith --healthy the load is bursty, no fault is injected, and no node may be marked"
+          + " degraded."
     },
     footer = {
       "%nExamples:",
@@ -40,13 +37,11 @@ import picocli.CommandLine.Spec;
       "    starling survive-decline --rate 1000 --healthy 3600",
       "%nExit codes: 0 passed, 1 failed, 2 invalid arguments."
     })
-public final class SurviveDeclineCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class SurviveDeclineCommand extends ScenarioCommand {
 
   @Option(
       names = "--step",
       paramLabel = "SECONDS",
-      defaultValue = "18",
       description = "Duration of each of the eight steps. Default: ${DEFAULT-VALUE}.")
   private int stepSeconds = 18;
 
@@ -57,25 +52,18 @@ public final class SurviveDeclineCommand implements Callable<Integer> {
   private @Nullable Trouble only;
 
   @Option(
-      names = "--calm",
+      names = {"--healthy", "--calm"},
       paramLabel = "SECONDS",
-      defaultValue = "0",
       description = "Test for false alarms: run this long without faults.")
   private int calmSeconds;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      defaultValue = "1",
-      description = "Of calls and gusts; not of their timing. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seed", paramLabel = "N", description = SEED_HELP)
   private long seed = 1;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
-  @Mixin private ReportOption report = new ReportOption();
 
   @Override
   public Integer call() throws Exception {
-    PrintWriter progress = report.progress(spec);
     Set<Trouble> troubles = only == null ? EnumSet.allOf(Trouble.class) : EnumSet.of(only);
     if (calmSeconds == 0) {
       requireMeans(troubles);
@@ -84,11 +72,11 @@ public final class SurviveDeclineCommand implements Callable<Integer> {
     try (Arena arena = Arena.open(cluster, staging)) {
       DeclineReport result =
           calmSeconds > 0
-              ? new CalmRun(arena, cluster, progress).run(Duration.ofSeconds(calmSeconds), seed)
-              : new DeclineRun(arena, cluster, troubles, progress)
+              ? new CalmRun(arena, cluster, progress()).run(Duration.ofSeconds(calmSeconds), seed)
+              : new DeclineRun(arena, cluster, troubles, progress())
                   .run(Duration.ofSeconds(stepSeconds), seed);
-      cluster.settle(arena, result, progress);
-      return report.print(spec, result);
+      cluster.settle(arena, result, progress());
+      return print(result);
     }
   }
 

@@ -1,12 +1,11 @@
 package io.starling.chaos.scenario.moves;
 
+import io.starling.chaos.harness.arena.EnumNames;
 import io.starling.gossip.status.MovePhase;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
 
-/** What goes wrong while a segment moves. */
+/** A fault injected while a segment moves. */
 enum MigrationFault {
   /** SIGKILL to the primary that hands over. */
   SOURCE,
@@ -21,7 +20,7 @@ enum MigrationFault {
   /** The connections between source and target are reset, some times in a row. */
   CUT;
 
-  /** The phases in which it makes sense: only a copy that loads needs a stream, or room. */
+  /** The phases in which it makes sense: only a copy that loads needs a stream or disk space. */
   List<MovePhase> phases() {
     return switch (this) {
       case SOURCE, TARGET, THIRD, TWO -> PHASES;
@@ -39,7 +38,7 @@ enum MigrationFault {
 
   /** The word of the command line. */
   String word() {
-    return name().toLowerCase(Locale.ROOT);
+    return EnumNames.of(this);
   }
 
   /**
@@ -47,15 +46,7 @@ enum MigrationFault {
    * @throws IllegalArgumentException if there is none of that name
    */
   static MigrationFault ofWord(String word) {
-    return Arrays.stream(values())
-        .filter(blow -> blow.word().equals(word))
-        .findFirst()
-        .orElseThrow(
-            () -> new IllegalArgumentException("no blow \"" + word + "\"; there are " + words()));
-  }
-
-  private static String words() {
-    return Arrays.stream(values()).map(MigrationFault::word).collect(Collectors.joining(", "));
+    return EnumNames.parse("fault", word, List.of(values()));
   }
 
   /**
@@ -64,21 +55,10 @@ enum MigrationFault {
    * @throws IllegalArgumentException if there is none of that name
    */
   static MovePhase phaseOfWord(String word) {
-    return PHASES.stream()
-        .filter(phase -> word(phase).equals(word))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "no phase \""
-                        + word
-                        + "\"; there are "
-                        + PHASES.stream()
-                            .map(MigrationFault::word)
-                            .collect(Collectors.joining(", "))));
+    return EnumNames.parse("phase", word, PHASES);
   }
 
   static String word(MovePhase phase) {
-    return phase.name().toLowerCase(Locale.ROOT);
+    return EnumNames.of(phase);
   }
 }

@@ -5,6 +5,7 @@ import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.Connections;
 import io.starling.chaos.harness.process.OwnDisk;
+import io.starling.chaos.harness.process.Poll;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.scenario.moves.TrialRecord.End;
 import io.starling.gossip.status.MovePhase;
@@ -113,7 +114,9 @@ final class MoveTrials {
         tripwire.release();
         End end = awaitEnd(parties, roleOnly);
         records.add(TrialRecord.spared(trial, parties.segment(), roleOnly, end));
-        say(trial, "segment %3d did not reach the phase in time: %s".formatted(parties.segment(), end));
+        say(
+            trial,
+            "segment %3d did not reach the phase in time: %s".formatted(parties.segment(), end));
         return true;
       }
       MovePhase phase = strike(trial, parties, log);
@@ -177,15 +180,13 @@ final class MoveTrials {
 
   /** Whether the epoch of the cast ends, as the nodes tell it, which takes gossip a moment. */
   private boolean isOver(Parties parties) throws InterruptedException {
-    long deadline = System.nanoTime() + NEWS_TIMEOUT.toNanos();
-    while (System.nanoTime() - deadline < 0) {
-      Optional<SegmentReport> now = casting.segment(parties.segment());
-      if (now.isPresent() && now.get().epoch() > parties.epoch()) {
-        return true;
-      }
-      Thread.sleep(POLL_MILLIS);
-    }
-    return false;
+    return Poll.until(
+        NEWS_TIMEOUT,
+        () ->
+            casting
+                .segment(parties.segment())
+                .filter(now -> now.epoch() > parties.epoch())
+                .isPresent());
   }
 
   /** Returns the phase in which the blow fell; if one began just then, the later one. */
@@ -300,6 +301,5 @@ final class MoveTrials {
     progress.printf(
         "%3d  %-9s %-6s  %s%n",
         records.size(), MigrationFault.word(trial.phase()), trial.blow().word(), what);
-    progress.flush();
   }
 }

@@ -83,16 +83,9 @@ record MovesReport(
       if (!missed.isEmpty()) {
         failings.add("phase/fault combinations not covered: " + String.join(", ", missed));
       }
-      if (workload.answersPerSecond() < WorkloadReport.ANSWERS_PER_SECOND_MIN) {
-        failings.add(
-            "clients were answered only %,d times a second".formatted(workload.answersPerSecond()));
-      }
-      if (!workload.findings().isClean()) {
-        failings.add("a client was told what cannot be, see above");
-        failings.addAll(workload.findings().examples());
-      }
-      if (workload.unreadKeys() + unreadEntries > 0) {
-        failings.add("some keys gave no answer at the end");
+      failings.addAll(workload.failures());
+      if (unreadEntries > 0) {
+        failings.add("%,d preloaded keys were unreadable at the end".formatted(unreadEntries));
       }
       for (TrialRecord each : records) {
         if (each.end() == End.UNFINISHED) {

@@ -88,10 +88,11 @@ final class MovesRun {
   }
 
   private void fill() throws IOException, InterruptedException {
-    say("waiting for primaries to be balanced ...");
+    progress.println("waiting for primaries to be balanced ...");
     operator.awaitSpread(SPREAD_CALM, SPREAD_TIMEOUT);
     Entries entries = registers.entries();
-    say("writing %,d entries of %,d B ...".formatted(entries.large(), entries.largeSize()));
+    progress.println(
+        "writing %,d entries of %,d B ...".formatted(entries.large(), entries.largeSize()));
     try (ClientPool writers =
         arena.clients(arena.cluster().addresses(ClientPort.ANY_KEY), ClientPort.ANY_KEY, FILLERS)) {
       new Filling(registers, writers.clients()).write();
@@ -101,10 +102,10 @@ final class MovesRun {
   private MovesReport report(
       List<Trial> plan, List<TrialRecord> records, Workload workload, List<StoreClient> clients)
       throws IOException, InterruptedException {
-    say("reading back all keys ...");
+    progress.println("reading back all keys ...");
     WorkloadReport judged = workload.judge(clients.getFirst());
     long unread = new Filling(registers, clients).read();
-    say("starling verify ...");
+    progress.println("starling verify ...");
     Ended verification = arena.verify();
     List<String> reserves = operator.awaitEmptyReserves(RESERVE_TIMEOUT);
     return new MovesReport.Findings(
@@ -117,10 +118,5 @@ final class MovesRun {
             verification,
             reserves)
         .report();
-  }
-
-  private void say(String line) {
-    progress.println(line);
-    progress.flush();
   }
 }

@@ -2,9 +2,8 @@ package io.starling.chaos.scenario.moves;
 
 import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.ClusterOptions;
-import io.starling.chaos.harness.arena.OtherOptions;
 import io.starling.chaos.harness.arena.OwnDisks;
-import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.arena.Staging;
 import io.starling.chaos.harness.arena.Staging.Flags;
 import io.starling.chaos.harness.entries.Entries;
@@ -15,26 +14,20 @@ import io.starling.chaos.harness.workload.Connecting.Recovery;
 import io.starling.chaos.report.Readme;
 import io.starling.gossip.status.MovePhase;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code starling survive-moves}. */
 @Command(
     name = "survive-moves",
     header = "Inject faults in each phase of a segment move.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "%nRuns a local cluster under mixed load, moves one segment at a time, and injects:",
       "  source, target, third   SIGKILL to the old primary, the new primary",
@@ -43,8 +36,14 @@ import picocli.CommandLine.Spec;
       "  disk                    a full disk on the target (needs root)",
       "  cut                     six connection resets between source and target",
       "                          (needs root)",
-      "%nPhases: offered, loading, verifying, ramping, sealed, switching, probation. Some last" + " only milliseconds, so the source's log decides which phase a fault counts for." + " The source waits for the fault in the sealed phase, and when a missed short" + " phase is retried.",
-      "%nPasses if every fault was injected in each of its phases, no acknowledged write is" + " lost, the history is linearizable, every move completes or rolls back within a" + " minute, `starling verify` finds all replicas equal, and all migration reserves" + " are released."
+      "%nPhases: offered, loading, verifying, ramping, sealed, switching, probation. Some last"
+          + " only milliseconds, so the source's log decides which phase a fault counts for."
+          + " The source waits for the fault in the sealed phase, and when a missed short"
+          + " phase is retried.",
+      "%nPasses if every fault was injected in each of its phases, no acknowledged write is"
+          + " lost, the history is linearizable, every move completes or rolls back within a"
+          + " minute, `starling verify` finds all replicas equal, and all migration reserves"
+          + " are released."
     },
     footer = {
       "%nExamples:",
@@ -52,24 +51,19 @@ import picocli.CommandLine.Spec;
       "    starling survive-moves --phases sealed,switching --faults source,target --rounds 5",
       "%nExit codes: 0 passed, 1 failed, 2 invalid arguments."
     })
-public final class SurviveMovesCommand implements Callable<Integer> {
+public final class SurviveMovesCommand extends ScenarioCommand {
   /** How long former holders keep their copies here: a run shall see the end of it. */
   static final String PROBATION = "8s";
 
   /** Where the source is: the table is part of it. */
-  private static final Path README = Path.of("chaos", "README.md");
+  private static final Path PAGE = Path.of("docs", "fault-results.md");
 
   private static final String TABLE = "moves";
-
-  private static final List<String> BESIDE_RECORD =
-      List.of("--nodes", "--rounds", "--seed", "--client", "--mode", "--node-option", "--json");
 
   private static final int KIB = 1 << 10;
 
   /** More segments make a cluster slower to come back, and moves too short to be hit. */
   private static final String SEGMENTS = "16";
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--phases",
@@ -79,87 +73,84 @@ public final class SurviveMovesCommand implements Callable<Integer> {
   private List<String> phases = MigrationFault.PHASES.stream().map(MigrationFault::word).toList();
 
   @Option(
-      names = "--blows",
+      names = {"--faults", "--blows"},
       paramLabel = "FAULT",
       split = ",",
       description = "Faults to inject: source, target, third, two, disk, cut. Default: all.")
-  private List<String> blows =
+  private List<String> faults =
       Arrays.stream(MigrationFault.values()).map(MigrationFault::word).toList();
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      defaultValue = "1",
       description = "Trials per fault and phase. Default: ${DEFAULT-VALUE}.")
   private int rounds = 1;
 
   @Option(
       names = "--count",
       paramLabel = "N",
-      defaultValue = "0",
       description = "Maximum number of planned trials; 0 is unlimited. Default: ${DEFAULT-VALUE}.")
   private int count;
 
   @Option(
       names = "--duration",
       paramLabel = "SECONDS",
-      defaultValue = "3600",
       description = "Start no move after this time. Default: ${DEFAULT-VALUE}.")
   private int seconds = 3600;
 
   @Option(
       names = "--entries",
       paramLabel = "N",
-      defaultValue = "256",
       description = "Number of entries to preload. Default: ${DEFAULT-VALUE}.")
   private int entries = 256;
 
   @Option(
       names = "--entry-size",
       paramLabel = "KIB",
-      defaultValue = "1024",
       description = "Size of each entry in KiB. Default: ${DEFAULT-VALUE}.")
   private int entryKib = 1024;
 
   @Option(
       names = "--move-bandwidth",
       paramLabel = "SIZE",
-      defaultValue = "10m",
       description =
-          "Move bandwidth per second; a low value leaves time for the fault. Default:" + " ${DEFAULT-VALUE}.")
+          "Move bandwidth per second; a low value leaves time for the fault. Default:"
+              + " ${DEFAULT-VALUE}.")
   private String bandwidth = "10m";
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      defaultValue = "1",
-      description = "Of calls, order and victims; not of their timing. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seed", paramLabel = "N", description = SEED_HELP)
   private long seed = 1;
 
   @Option(
       names = "--record",
-      description =
-          "Update the table in docs/fault-results.md. Run from the repository root.")
+      description = "Update the table in docs/fault-results.md. Run from the repository root.")
   private boolean record;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
-  @Mixin private ReportOption report = new ReportOption();
 
   @Override
   public Integer call() throws Exception {
     if (!record) {
-      return report.print(spec, run());
+      return print(run());
     }
-    OtherOptions.refuse(spec, "--record", BESIDE_RECORD);
+    allowOnly(
+        "--record",
+        "--nodes",
+        "--rounds",
+        "--seed",
+        "--client",
+        "--mode",
+        "--node-option",
+        "--json");
     String commit = SourceCommit.of(OwnProgram.jar());
     MovesReport result = run();
-    int exitCode = report.print(spec, result);
-    Readme.replace(README, TABLE, MovesText.markdown(result, commit));
+    int exitCode = print(result);
+    Readme.replace(PAGE, TABLE, MovesText.markdown(result, commit));
     return exitCode;
   }
 
   private MovesReport run() throws IOException, InterruptedException {
-    List<MigrationFault> wanted = blows.stream().map(MigrationFault::ofWord).toList();
+    List<MigrationFault> wanted = faults.stream().map(MigrationFault::ofWord).toList();
     List<MovePhase> aimed = phases.stream().map(MigrationFault::phaseOfWord).toList();
     requireNodes();
     requireMeans(wanted);
@@ -170,7 +161,6 @@ public final class SurviveMovesCommand implements Callable<Integer> {
 
   private MovesReport run(List<Trial> plan, Tripwire tripwire)
       throws IOException, InterruptedException {
-    PrintWriter progress = report.progress(spec);
     String last = "node" + cluster.nodes();
     OwnDisks ground = new OwnDisks(List.of(last));
     Staging staging =
@@ -178,9 +168,9 @@ public final class SurviveMovesCommand implements Callable<Integer> {
     boolean needsDisk = plan.stream().anyMatch(trial -> trial.blow() == MigrationFault.DISK);
     try (Arena arena = Arena.open(cluster, needsDisk ? staging.withGround(ground) : staging)) {
       Entries filling = new Entries(1, Entries.SIZE_MIN, entries, entryKib * KIB);
-      MovesRun run = new MovesRun(arena, cluster, filling, ground.disk(last), seed, progress);
+      MovesRun run = new MovesRun(arena, cluster, filling, ground.disk(last), seed, progress());
       MovesReport result = run.run(plan, tripwire, Duration.ofSeconds(seconds));
-      cluster.settle(arena, result, progress);
+      cluster.settle(arena, result, progress());
       return result;
     }
   }

@@ -1,7 +1,7 @@
 package io.starling.chaos.scenario.overload;
 
 import io.starling.chaos.harness.arena.Operator;
-import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.process.ServerProcess;
@@ -15,25 +15,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code starling overload}. */
 @Command(
     name = "overload",
     header = "Check that bulk loads slow clients down and never fail them.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description =
         "%nStarts three nodes with default settings and runs each load as fast as they take it. A load"
             + " passes if every reply is right, no segment fails over, and other clients are served.",
@@ -43,12 +36,10 @@ import picocli.CommandLine.TypeConversionException;
       "    starling overload --resize --with-secret set:8mb:4x10:tag",
       "%nExit codes: 0 all loads passed, 1 a load failed, 2 invalid arguments."
     })
-public final class OverloadCommand implements Callable<Integer> {
+public final class OverloadCommand extends ScenarioCommand {
   private static final int NODES = 3;
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration MOVE_TIMEOUT = Duration.ofMinutes(15);
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
       arity = "1..*",
@@ -89,12 +80,10 @@ public final class OverloadCommand implements Callable<Integer> {
       description = "Passed to each node, such as --node-option=--io-uring=never; may be repeated.")
   private List<String> nodeOptions = new ArrayList<>();
 
-  @Mixin private ReportOption report = new ReportOption();
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (seconds < 1) {
-      throw new ParameterException(spec.commandLine(), "--duration must be at least 1");
+      throw usageError("--duration must be at least 1");
     }
     String secret = withSecret ? UUID.randomUUID().toString() : null;
     List<String> entry = jar == null ? OwnProgram.entry() : OwnProgram.entry(jar);
@@ -119,9 +108,9 @@ public final class OverloadCommand implements Callable<Integer> {
       directory.close();
     } else {
       directory.keep();
-      say("Data and logs are in " + directory.path());
+      progress().println("Data and logs are in " + directory.path());
     }
-    return report.print(spec, result);
+    return print(result);
   }
 
   private OverloadReport runLoads(ClusterUnderTest cluster, @Nullable String secret)
@@ -140,7 +129,7 @@ public final class OverloadCommand implements Callable<Integer> {
       rows.add(
           new OverloadRun(cluster.members(), secret, load)
               .run(meanwhile, () -> failovers(cluster)));
-      say(rows.getLast().line());
+      progress().println(rows.getLast().line());
     }
     return OverloadReport.of(rows);
   }
@@ -165,20 +154,16 @@ public final class OverloadCommand implements Callable<Integer> {
                 .self(newcomer)
                 .filter(node -> node.copies() >= share * 9 / 10 && node.primaries() > 0)
                 .isPresent());
-    say(
-        "The fourth node was filled in "
-            + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds()
-            + " s.");
-    say(operator.tell(newcomer, "drain", Map.of()).strip());
+    progress()
+        .println(
+            "The fourth node was filled in "
+                + Duration.ofNanos(System.nanoTime() - startNanos).toSeconds()
+                + " s.");
+    progress().println(operator.tell(newcomer, "drain", Map.of()).strip());
     operator.await(
         "the drained node is empty",
         MOVE_TIMEOUT,
         () -> operator.self(newcomer).filter(node -> node.copies() == 0).isPresent());
-  }
-
-  private void say(String line) {
-    report.progress(spec).println(line);
-    report.progress(spec).flush();
   }
 
   static final class LoadConverter implements ITypeConverter<BulkLoad> {

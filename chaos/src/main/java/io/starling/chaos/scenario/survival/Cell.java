@@ -1,5 +1,6 @@
 package io.starling.chaos.scenario.survival;
 
+import io.starling.chaos.harness.arena.EnumNames;
 import io.starling.chaos.harness.faults.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,16 @@ record Cell(String scenario, Result result, List<Long> recoveries, String commit
     SUSPECT,
     FAILED,
     /** The machine cannot do it. */
-    IMPOSSIBLE
+    IMPOSSIBLE;
+
+    String label() {
+      return switch (this) {
+        case OPEN -> "not run";
+        case HELD -> "passed";
+        case IMPOSSIBLE -> "unsupported";
+        case SUSPECT, FAILED -> EnumNames.of(this);
+      };
+    }
   }
 
   Cell {
@@ -60,7 +70,7 @@ record Cell(String scenario, Result result, List<Long> recoveries, String commit
     return switch (result) {
       case OPEN -> "";
       case SUSPECT -> "?";
-      case FAILED -> "**NO**";
+      case FAILED -> "**failed**";
       case IMPOSSIBLE -> "unsupported";
       case HELD -> distribution(recoveries);
     };

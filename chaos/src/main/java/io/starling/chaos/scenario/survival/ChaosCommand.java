@@ -1,8 +1,7 @@
 package io.starling.chaos.scenario.survival;
 
 import io.starling.chaos.harness.arena.ClusterOptions;
-import io.starling.chaos.harness.arena.OtherOptions;
-import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.faults.Fault;
 import io.starling.chaos.harness.faults.PlannedFault;
 import io.starling.chaos.harness.faults.Scenario;
@@ -18,24 +17,23 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code starling chaos}. */
 @Command(
     name = "chaos",
     header = "Inject faults into a local cluster and check its guarantees.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
-      "%nRuns a local cluster under mixed load from Jedis or Lettuce, and injects and heals" + " one fault at a time. Passes if no acknowledged write is lost, the history is" + " linearizable, all replicas are equal and no resources leak.",
-      "%nA scenario is STATE/FAULT, such as moving/kill; either part may be `all`. The default" + " state is `writing`. FAULT+FAULT injects both at once on different nodes; at most" + " one may be a network fault. Scenarios run in the order given. If none is given," + " all that this machine supports run in random order until the time limit."
+      "%nRuns a local cluster under mixed load from Jedis or Lettuce, and injects and heals"
+          + " one fault at a time. Passes if no acknowledged write is lost, the history is"
+          + " linearizable, all replicas are equal and no resources leak.",
+      "%nA scenario is STATE/FAULT, such as moving/kill; either part may be `all`. The default"
+          + " state is `writing`. FAULT+FAULT injects both at once on different nodes; at most"
+          + " one may be a network fault. Scenarios run in the order given. If none is given,"
+          + " all that this machine supports run in random order until the time limit."
     },
     footer = {
       "%nExamples:",
@@ -46,39 +44,28 @@ import picocli.CommandLine.Spec;
       "    starling chaos kill --server redis --nodes 6    test Redis Cluster",
       "%nExit codes: 0 passed, 1 failed or unsupported on this machine, 2 invalid arguments."
     })
-public final class ChaosCommand implements Callable<Integer> {
-  /** All cells are of one setting, or nobody could compare them. */
-  private static final List<String> BESIDE_MATRIX =
-      List.of("--seed", "--duration", "--jar", "--directory", "--json");
-
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class ChaosCommand extends ScenarioCommand {
 
   @Mixin private WantedScenarios scenarios = new WantedScenarios();
 
   @Option(names = "--list", description = "List states, faults and missing prerequisites.")
   private boolean list;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      defaultValue = "1",
-      description =
-          "Of order, victims, pauses and calls; not of their timing. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seed", paramLabel = "N", description = SEED_HELP)
   private long seed = 1;
 
   @Option(
       names = "--duration",
       paramLabel = "SECONDS",
       description =
-          "Start no fault after this time. Default: 300. With scenarios or --count the default is" + " 3600, and running out of time fails the test.")
+          "Start no fault after this time. Default: 300. With scenarios or --count the default is"
+              + " 3600, and running out of time fails the test.")
   private @Nullable Integer seconds;
 
   @Option(
       names = "--count",
       paramLabel = "N",
-      defaultValue = "0",
-      description =
-          "Number of faults; 0 runs each scenario once. Default: ${DEFAULT-VALUE}.")
+      description = "Number of faults; 0 runs each scenario once. Default: ${DEFAULT-VALUE}.")
   private int count;
 
   @Option(
@@ -90,7 +77,6 @@ public final class ChaosCommand implements Callable<Integer> {
   @Mixin private ReportFiles files = new ReportFiles();
   @Mixin private ClusterOptions cluster = new ClusterOptions();
   @Mixin private ServerOption server = new ServerOption();
-  @Mixin private ReportOption report = new ReportOption();
 
   @Override
   public Integer call() throws Exception {
@@ -101,14 +87,13 @@ public final class ChaosCommand implements Callable<Integer> {
       return 0;
     }
     cluster.check(spec, count == 0 ? 1 : count);
-    PrintWriter progress = report.progress(spec);
-    Acceptance acceptance = new Acceptance(cluster, server, Recovery.BY_CALLER, progress);
+    Acceptance acceptance = new Acceptance(cluster, server, Recovery.BY_CALLER, progress());
     if (matrix) {
-      return report.print(spec, goOnWithMatrix(acceptance));
+      return print(goOnWithMatrix(acceptance));
     }
     List<String> obstacles = new ArrayList<>();
     List<Scenario> wanted = scenarios.possible(server, cluster, obstacles);
-    obstacles.forEach(progress::println);
+    obstacles.forEach(progress()::println);
     if (wanted.isEmpty()) {
       return 1;
     }
@@ -128,15 +113,15 @@ public final class ChaosCommand implements Callable<Integer> {
     files.write(
         result,
         Origin.of(commandLine(), ofProgram(), result, scenarios.all(), obstacles),
-        progress);
-    return report.print(spec, result);
+        progress());
+    return print(result);
   }
 
   private MatrixReport goOnWithMatrix(Acceptance acceptance) throws Exception {
-    OtherOptions.refuse(spec, "--matrix", BESIDE_MATRIX);
+    // All cells use the same settings, so that they are comparable.
+    allowOnly("--matrix", "--seed", "--duration", "--jar", "--directory", "--json");
     if (!Scenario.all().containsAll(scenarios.all())) {
-      throw new ParameterException(
-          spec.commandLine(), "--matrix accepts only single faults in states that support them");
+      throw usageError("--matrix accepts only single faults in states that support them");
     }
     return new MatrixRun(acceptance, program())
         .run(scenarios.all(), scenarios.areNamed(), seed, timeMax(/* asked= */ false));

@@ -23,6 +23,6 @@ record Check(String what, boolean held, boolean judged, String found) {
     if (!judged) {
       return "?";
     }
-    return held ? "ok" : "NO";
+    return held ? "ok" : "FAILED";
   }
 }

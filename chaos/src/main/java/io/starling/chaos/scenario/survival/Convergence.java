@@ -3,6 +3,7 @@ package io.starling.chaos.scenario.survival;
 import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.process.HostCommand.Ended;
+import io.starling.chaos.harness.process.Poll;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
@@ -55,12 +56,8 @@ final class Convergence {
   /** Who has passed a segment on keeps its copy for a while, and nobody looks for it later. */
   private Check nothingLeft(Operator operator) throws InterruptedException {
     String what = "nodes keep files only for their own segments";
-    try {
-      operator.await(what, TIMEOUT, () -> filesOfOthers(operator).isEmpty());
-      return new Check(what, true, "yes");
-    } catch (IOException late) {
-      return new Check(what, false, String.join("; ", filesOfOthers(operator)));
-    }
+    boolean passed = Poll.until(TIMEOUT, () -> filesOfOthers(operator).isEmpty());
+    return new Check(what, passed, passed ? "yes" : String.join("; ", filesOfOthers(operator)));
   }
 
   private List<String> filesOfOthers(Operator operator) {
@@ -107,12 +104,8 @@ final class Convergence {
 
   private Check oneView(Operator operator) throws InterruptedException {
     String what = "all nodes see the same members and primaries, and every segment is open";
-    try {
-      operator.await(what, TIMEOUT, () -> isOneView(operator));
-      return new Check(what, true, "yes");
-    } catch (IOException late) {
-      return new Check(what, false, "timed out after " + TIMEOUT);
-    }
+    boolean passed = Poll.until(TIMEOUT, () -> isOneView(operator));
+    return new Check(what, passed, passed ? "yes" : "timed out after " + TIMEOUT);
   }
 
   private boolean isOneView(Operator operator) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.chaos.harness.faults.Fault;
 import io.starling.chaos.harness.faults.Scenario;
 import io.starling.chaos.harness.faults.State;
+import io.starling.chaos.report.Json;
+import io.starling.chaos.report.Table;
 import io.starling.chaos.scenario.survival.Cell.Result;
 import io.starling.storage.directory.DurableFiles;
 import java.io.IOException;
@@ -13,7 +15,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -22,8 +23,6 @@ import java.util.stream.Collectors;
  * Every fault in every state, and what came of it: kept in a file, so that it can be gone on with.
  */
 final class Matrix {
-  private static final JSON PRETTY =
-      JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).without(JSON.Feature.USE_FIELDS);
 
   private final TreeMap<String, Cell> cells = new TreeMap<>();
   private final List<Failure> failures = new ArrayList<>();
@@ -50,7 +49,7 @@ final class Matrix {
   void write(Path file) throws IOException {
     List<Cell> known =
         cells.values().stream().filter(cell -> cell.result() != Result.OPEN).toList();
-    DurableFiles.write(file, PRETTY.asString(new Kept(known, failures)) + "\n");
+    DurableFiles.write(file, Json.pretty(new Kept(known, failures)) + "\n");
   }
 
   Cell cell(Scenario scenario) {
@@ -155,9 +154,10 @@ final class Matrix {
    */
   String text() {
     List<State> states = List.of(State.values());
-    String names = states.stream().map(State::word).collect(Collectors.joining(" | "));
-    StringBuilder text = new StringBuilder("| fault | what happens | " + names + " | in all |\n");
-    text.append("| --- | --- |").append(" ---: |".repeat(states.size() + 1)).append('\n');
+    List<String> headings = new ArrayList<>(List.of("<fault", "<description"));
+    states.forEach(state -> headings.add(">" + state.word()));
+    headings.add(">all states");
+    Table table = new Table(headings.toArray(String[]::new));
     for (Fault fault : Fault.values()) {
       List<String> row = new ArrayList<>(List.of("`" + fault.word() + "`", fault.description()));
       List<Long> recoveries = new ArrayList<>();
@@ -167,9 +167,9 @@ final class Matrix {
         recoveries.addAll(cell == null ? List.of() : cell.recoveries());
       }
       row.add(recoveries.isEmpty() ? "" : Cell.distribution(recoveries));
-      text.append("| ").append(String.join(" | ", row)).append(" |\n");
+      table.row(row.toArray());
     }
-    return text + "\n" + totals() + notes();
+    return table.markdown() + "\n" + totals() + notes();
   }
 
   private String text(Cell cell) {
@@ -182,7 +182,7 @@ final class Matrix {
   private String totals() {
     String counts =
         Arrays.stream(Result.values())
-            .map(result -> count(result) + " " + result.name().toLowerCase(Locale.ROOT))
+            .map(result -> count(result) + " " + result.label())
             .collect(Collectors.joining(", "));
     long runs = cells.values().stream().mapToLong(cell -> cell.recoveries().size()).sum();
     String commits =
@@ -206,6 +206,17 @@ final class Matrix {
             .filter(cell -> !cell.note().isEmpty())
             .map(cell -> "- `%s`: %s%n".formatted(cell.scenario(), cell.note()))
             .collect(Collectors.joining("", "\n", ""));
-    return obstacles + failures.stream().map(Failure::text).collect(Collectors.joining());
+    return obstacles
+        + failures.stream()
+            .filter(this::isCurrent)
+            .map(Failure::text)
+            .collect(Collectors.joining());
+  }
+
+  /** Whether one of the failure's scenarios has yet to pass on another commit. */
+  private boolean isCurrent(Failure failure) {
+    return cells.values().stream()
+        .filter(cell -> failure.scenarios().contains(cell.scenario()))
+        .anyMatch(cell -> cell.result() != Result.HELD || cell.commit().equals(failure.commit()));
   }
 }

@@ -4,7 +4,6 @@ import io.starling.chaos.harness.arena.Verdict;
 import io.starling.chaos.scenario.survival.Cell.Result;
 import io.starling.node.text.TextTable;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
@@ -24,11 +23,11 @@ record MatrixReport(boolean held, List<Cell> cells, List<Failure> failures) impl
   public String text() {
     TextTable table = new TextTable("<state/fault", "<result", "<recovery, s: median, max (runs)");
     for (Cell cell : cells) {
-      String result = cell.result().name().toLowerCase(Locale.ROOT);
+      String result = cell.result().label();
       table.row(cell.scenario(), result, cell.result() == Result.HELD ? cell.text(0) : cell.note());
     }
     return table
         + failures.stream().map(Failure::text).collect(Collectors.joining("", "\n", "\n"))
-        + (held ? "it held" : "IT DID NOT HOLD");
+        + result();
   }
 }

@@ -25,9 +25,9 @@ import java.util.Set;
  */
 final class MatrixRun {
   /** Where the source is: matrix and table are part of it. */
-  private static final Path README = Path.of("chaos", "README.md");
+  private static final Path PAGE = Path.of("docs", "fault-results.md");
 
-  private static final Path FILE = Path.of("chaos", "doc", "matrix.json");
+  private static final Path FILE = Path.of("docs", "data", "matrix.json");
   private static final String TABLE = "chaos-matrix";
   private static final int SCENARIOS_PER_CLUSTER = 24;
 
@@ -48,9 +48,9 @@ final class MatrixRun {
    * @throws CommandFailedException if there is no source here
    */
   MatrixRun(Acceptance acceptance, Path program) throws IOException, CommandFailedException {
-    if (!Files.isRegularFile(README)) {
+    if (!Files.isRegularFile(PAGE)) {
       throw new CommandFailedException(
-          "Cannot find " + README + ": run --matrix from the repository root.");
+          "Cannot find " + PAGE + ": run --matrix from the repository root.");
     }
     this.acceptance = acceptance;
     this.commit = SourceCommit.of(program);
@@ -116,7 +116,7 @@ final class MatrixRun {
 
   private static void keep(Matrix matrix) throws IOException {
     matrix.write(FILE);
-    Readme.replace(README, TABLE, matrix.text());
+    Readme.replace(PAGE, TABLE, matrix.text());
   }
 
   private boolean enter(Matrix matrix, List<Scenario> next, long seed, Duration left)
@@ -128,19 +128,16 @@ final class MatrixRun {
       SurvivalReport report = acceptance.run(plan, seed, left);
       int begun = report.outages().size() + (report.recovered() ? 0 : 1);
       shown.addAll(next.subList(0, Math.min(next.size(), begun)));
-      say(report.held() ? "%d passed".formatted(report.faults()) : report.text());
+      acceptance
+          .progress()
+          .println(report.held() ? "%d passed".formatted(report.faults()) : report.text());
       return matrix.enter(next, report, commit);
     } catch (IOException broken) {
       // No cluster came up, or it could not even be asked whether all is well.
       shown.addAll(next);
-      say(String.valueOf(broken.getMessage()));
+      acceptance.progress().println(String.valueOf(broken.getMessage()));
       matrix.fail(next, String.valueOf(broken.getMessage()), commit);
       return false;
     }
-  }
-
-  private void say(String text) {
-    acceptance.progress().println(text);
-    acceptance.progress().flush();
   }
 }

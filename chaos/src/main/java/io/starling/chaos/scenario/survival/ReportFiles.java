@@ -1,6 +1,6 @@
 package io.starling.chaos.scenario.survival;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.chaos.report.Json;
 import io.starling.storage.directory.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,8 +10,6 @@ import picocli.CommandLine.Option;
 
 /** Where a report is kept. */
 final class ReportFiles {
-  private static final JSON PRETTY =
-      JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).without(JSON.Feature.USE_FIELDS);
 
   /** What is in the JSON. */
   record Kept(Origin origin, SurvivalReport result) {}
@@ -19,9 +17,7 @@ final class ReportFiles {
   @Option(
       names = "--out",
       paramLabel = "DIR",
-      defaultValue = "chaos-report",
-      description =
-          "Directory for report.html and report.json. Default: ${DEFAULT-VALUE}.")
+      description = "Directory for report.html and report.json. Default: ${DEFAULT-VALUE}.")
   private Path directory = Path.of("chaos-report");
 
   void write(SurvivalReport report, Origin origin, PrintWriter progress) throws IOException {
@@ -29,9 +25,8 @@ final class ReportFiles {
     Path page = directory.resolve("report.html");
     DurableFiles.write(page, SurvivalPage.of(report, origin));
     DurableFiles.write(
-        directory.resolve("report.json"), PRETTY.asString(new Kept(origin, report)) + "\n");
+        directory.resolve("report.json"), Json.pretty(new Kept(origin, report)) + "\n");
     progress.println(origin.text());
     progress.println("Report written to " + page);
-    progress.flush();
   }
 }

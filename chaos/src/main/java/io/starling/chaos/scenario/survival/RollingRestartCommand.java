@@ -2,7 +2,7 @@ package io.starling.chaos.scenario.survival;
 
 import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.ClusterOptions;
-import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.faults.PlannedFault;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.process.StarlingNode;
@@ -10,35 +10,29 @@ import io.starling.chaos.harness.workload.Connecting.Recovery;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code starling rolling-restart}. */
 @Command(
     name = "rolling-restart",
-    mixinStandardHelpOptions = true,
+    header = "Check that a rolling restart or upgrade causes no client errors.",
     description = {
       "%nRuns a local cluster under mixed load and restarts each node in turn with SIGTERM.",
-      "%nWith --mode port1, clients know all nodes; Jedis tests connections before use and" + " Lettuce uses its defaults.",
+      "%nWith --mode port1, clients know all nodes; Jedis tests connections before use and"
+          + " Lettuce uses its defaults.",
       "%nExits with 0 only if no write was lost and clients saw no errors or wrong replies."
     })
-public final class RollingRestartCommand implements Callable<Integer> {
+public final class RollingRestartCommand extends ScenarioCommand {
   private static final Duration TIME_MAX = Duration.ofMinutes(30);
 
-  @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ClusterOptions cluster = new ClusterOptions();
   @Mixin private ServerOption server = new ServerOption();
-  @Mixin private ReportOption report = new ReportOption();
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      defaultValue = "1",
       description = "Restarts per node. Default: ${DEFAULT-VALUE}.")
   private int rounds = 1;
 
@@ -52,19 +46,18 @@ public final class RollingRestartCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     cluster.check(spec, rounds);
     if (rollback && (cluster.formerJar().isEmpty() || server.redis().isPresent())) {
-      throw new ParameterException(
-          spec.commandLine(), "--rollback needs --upgrade-from and Starling nodes.");
+      throw usageError("--rollback needs --upgrade-from and Starling nodes.");
     }
     List<PlannedFault> plan =
         PlannedFault.rollingRestart(cluster.nodes(), rollback ? 2 * rounds : rounds);
     SurvivalReport result =
-        new Acceptance(cluster, server, Recovery.BY_CLIENT, report.progress(spec))
+        new Acceptance(cluster, server, Recovery.BY_CLIENT, progress())
             .run(
                 plan.stream().map(PlannedFault::scenario).toList(),
                 (arena, run) -> restart(plan, arena, run.get()))
             .withoutErrors()
             .withAllOf(plan.size());
-    return report.print(spec, result);
+    return print(result);
   }
 
   private SurvivalReport restart(List<PlannedFault> plan, Arena arena, SurvivalRun run)

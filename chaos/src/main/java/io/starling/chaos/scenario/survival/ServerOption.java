@@ -17,10 +17,11 @@ final class ServerOption {
   @Option(
       names = "--server",
       paramLabel = "starling|redis|redis-file",
-      defaultValue = "starling",
       converter = ServerWord.class,
       description =
-          "Server to test. The Redis modes validate the checks: redis (replicated) can lose" + " acknowledged writes, redis-file (synced to disk) does not. Default:" + " ${DEFAULT-VALUE}.")
+          "Server to test. The Redis modes validate the checks: redis (replicated) can lose"
+              + " acknowledged writes, redis-file (synced to disk) does not. Default:"
+              + " ${DEFAULT-VALUE}.")
   private String server = "starling";
 
   /** A word of the command line. */
@@ -46,9 +47,7 @@ final class ServerOption {
             || scenario.faults().contains(Fault.INSIDER)
             || scenario.needs(Means.CLOCKS)
             || scenario.needs(Means.ZONES);
-    return operated && redis().isPresent()
-        ? Optional.of("needs Starling nodes")
-        : Optional.empty();
+    return operated && redis().isPresent() ? Optional.of("needs Starling nodes") : Optional.empty();
   }
 
   /** How a Redis is to keep its data; empty: it is Starling that is put to the test. */

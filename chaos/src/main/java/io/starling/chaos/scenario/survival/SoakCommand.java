@@ -1,28 +1,24 @@
 package io.starling.chaos.scenario.survival;
 
 import io.starling.chaos.harness.arena.ClusterOptions;
-import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.faults.Scenario;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code starling soak}. */
 @Command(
     name = "soak",
     header = "Keep a cluster under load and faults for hours.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
-      "%nRepeats `starling chaos` in rounds on one cluster. Each round also checks that" + " deleted keys stay deleted and that resource use does not grow. Keys are deleted" + " after each round, so the test can run for days.",
+      "%nRepeats `starling chaos` in rounds on one cluster. Each round also checks that"
+          + " deleted keys stay deleted and that resource use does not grow. Keys are deleted"
+          + " after each round, so the test can run for days.",
       "%nStops at the first failed round and keeps its data and logs."
     },
     footer = {
@@ -31,55 +27,47 @@ import picocli.CommandLine.Spec;
       "    starling soak all/kill all/partition --faults 20",
       "%nExit codes: 0 passed, 1 failed or unsupported on this machine, 2 invalid arguments."
     })
-public final class SoakCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class SoakCommand extends ScenarioCommand {
   @Mixin private WantedScenarios scenarios = new WantedScenarios();
 
   @Option(
       names = "--duration",
       paramLabel = "SECONDS",
-      defaultValue = "3600",
       description =
-          "Start no round after this time. At 180 or more, every check must be conclusive; up to" + " six rounds without restarts are added if the leak check needs them. Default:" + " ${DEFAULT-VALUE}.")
+          "Start no round after this time. At 180 or more, every check must be conclusive; up to"
+              + " six rounds without restarts are added if the leak check needs them. Default:"
+              + " ${DEFAULT-VALUE}.")
   private int seconds = 3600;
 
   @Option(
       names = "--faults",
       paramLabel = "N",
-      defaultValue = "6",
       description = "Faults per round. Default: ${DEFAULT-VALUE}.")
   private int faults = 6;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      defaultValue = "1",
-      description =
-          "Of scenarios, victims, pauses and calls; not of their timing. Default:"
-              + " ${DEFAULT-VALUE}.")
+  @Option(names = "--seed", paramLabel = "N", description = SEED_HELP)
   private long seed = 1;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();
   @Mixin private ServerOption server = new ServerOption();
-  @Mixin private ReportOption report = new ReportOption();
 
   @Override
   public Integer call() throws Exception {
     cluster.check(spec, faults);
-    PrintWriter progress = report.progress(spec);
     List<String> obstacles = new ArrayList<>();
     List<Scenario> possible = scenarios.possible(server, cluster, obstacles);
-    obstacles.forEach(progress::println);
+    obstacles.forEach(progress()::println);
     if (possible.isEmpty()) {
       return 1;
     }
     Soak soak = new Soak(possible, faults, cluster.nodes(), seed, Duration.ofSeconds(seconds));
-    Acceptance acceptance = new Acceptance(cluster, server, Recovery.BY_CALLER, progress);
+    Acceptance acceptance = new Acceptance(cluster, server, Recovery.BY_CALLER, progress());
     SurvivalReport result =
         acceptance.run(
             possible,
             (arena, runs) ->
-                soak.run(new SoakRounds(arena, runs, cluster.load(), progress), System::nanoTime));
-    return report.print(spec, scenarios.areNamed() ? result.withoutObstacles(obstacles) : result);
+                soak.run(
+                    new SoakRounds(arena, runs, cluster.load(), progress()), System::nanoTime));
+    return print(scenarios.areNamed() ? result.withoutObstacles(obstacles) : result);
   }
 }

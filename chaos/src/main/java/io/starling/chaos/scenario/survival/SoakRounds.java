@@ -42,8 +42,7 @@ final class SoakRounds implements Soak.Round {
       throws IOException, InterruptedException {
     SurvivalReport report = judged(plan, seed);
     rounds++;
-    progress.printf("round %d %s%n", rounds, report.held() ? "held" : "DID NOT HOLD");
-    progress.flush();
+    progress.printf("round %d %s%n", rounds, report.result());
     return report;
   }
 

@@ -1,7 +1,11 @@
 package io.starling.chaos.scenario.survival;
 
+import static io.starling.chaos.scenario.survival.SurvivalText.RECOVERY;
+import static io.starling.chaos.scenario.survival.SurvivalText.SLOT;
+import static io.starling.chaos.scenario.survival.SurvivalText.WRITES;
+
 import io.starling.chaos.harness.workload.LoadSecond;
-import io.starling.chaos.scenario.survival.SurvivalReport.ErrorCount;
+import io.starling.chaos.report.Table;
 import io.starling.node.chart.HtmlPage;
 import io.starling.node.chart.Picture;
 import io.starling.node.chart.Picture.Line;
@@ -22,7 +26,7 @@ final class SurvivalPage {
   static String of(SurvivalReport report, Origin origin) {
     List<Check> broken = report.checks().stream().filter(check -> !check.held()).toList();
     HtmlPage page =
-        new HtmlPage(report.held() ? "It held" : "It did not hold")
+        new HtmlPage("Fault test " + report.result())
             .verdict(
                 report.held(),
                 "%d of %d checks passed after %d faults."
@@ -30,69 +34,37 @@ final class SurvivalPage {
                         report.checks().size() - broken.size(),
                         report.checks().size(),
                         report.faults()));
-    broken.forEach(check -> page.verdict(false, "Not so: " + check.what() + ". " + check.found()));
+    broken.forEach(
+        check -> page.verdict(false, "Failed check: " + check.what() + ". " + check.found()));
     page.text(origin.text())
         .text(SurvivalText.setting(report))
         .picture(picture(report))
         .heading("Outage per fault")
         .text(
-            "Faults are numbered as in the chart. Times are in milliseconds; recovery time includes" + " the duration of the fault.")
-        .table(
-            List.of(
-                "",
-                "second",
-                "state/fault",
-                "node",
-                "write outage",
-                "longest slot outage",
-                "recovery time"),
-            outages(report))
-        .heading("Outage distribution")
-        .table(
-            List.of(
-                "state/fault",
-                "times",
-                "of primaries",
-                "milliseconds",
-                "median",
-                "p90",
-                "p99",
-                "longest"),
-            SurvivalText.outageRows(report))
-        .heading("Checks")
-        .table(
-            List.of("what must be so", "what was seen", ""),
-            report.checks().stream()
-                .map(check -> List.of(check.what(), check.found(), check.mark()))
-                .toList())
-        .heading("Client errors")
-        .table(List.of("error", "the call was", "times"), errors(report));
+            "Faults are numbered as in the chart. Times are in milliseconds; recovery time includes"
+                + " the duration of the fault.");
+    outages(report).addTo(page);
+    SurvivalText.outages(report).addTo(page.heading("Outage distribution"));
+    SurvivalText.checks(report).addTo(page.heading("Checks"));
+    SurvivalText.errors(report).addTo(page.heading("Client errors"));
     report.examples().forEach(page::verbatim);
     return page.heading("Command to reproduce").verbatim(origin.command()).text();
   }
 
-  private static List<List<String>> errors(SurvivalReport report) {
-    List<List<String>> rows = new ArrayList<>();
-    for (ErrorCount error : report.errors()) {
-      rows.add(List.of(error.code(), error.outcome(), "%,d".formatted(error.count())));
+  private static Table outages(SurvivalReport report) {
+    Table table = new Table("<fault", ">second", ">node", ">" + WRITES, ">" + SLOT, ">" + RECOVERY);
+    int number = 0;
+    for (Outage each : report.outages()) {
+      number++;
+      table.row(
+          number + ". " + each.scenario(),
+          Math.round(each.second()),
+          each.victim(),
+          each.millis(),
+          each.laneMillis(),
+          each.recoveryMillis());
     }
-    return rows;
-  }
-
-  private static List<List<String>> outages(SurvivalReport report) {
-    List<List<String>> rows = new ArrayList<>();
-    for (Outage outage : report.outages()) {
-      rows.add(
-          List.of(
-              Integer.toString(rows.size() + 1),
-              "%.0f".formatted(outage.second()),
-              outage.scenario(),
-              Integer.toString(outage.victim()),
-              "%,d".formatted(outage.millis()),
-              "%,d".formatted(outage.laneMillis()),
-              "%,d".formatted(outage.recoveryMillis())));
-    }
-    return rows;
+    return table;
   }
 
   private static Picture picture(SurvivalReport report) {
@@ -101,7 +73,7 @@ final class SurvivalPage {
             "requests per second",
             Scale.LINEAR,
             List.of(
-                line(report, "answered", "#27ae60", LoadSecond::answered),
+                line(report, "succeeded", "#27ae60", LoadSecond::answered),
                 line(report, "failed", "#c0392b", LoadSecond::failed)));
     Panel latency =
         new Panel(
@@ -110,7 +82,8 @@ final class SurvivalPage {
             List.of(
                 line(report, "p99", "#e67e22", LoadSecond::p99Millis),
                 line(report, "p50", "#2980b9", LoadSecond::medianMillis)));
-    return new Picture("Client load (faults are shaded)", "seconds", List.of(calls, latency), spans(report));
+    return new Picture(
+        "Client load (faults are shaded)", "seconds", List.of(calls, latency), spans(report));
   }
 
   private static Line line(

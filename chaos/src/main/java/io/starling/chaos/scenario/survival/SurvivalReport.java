@@ -191,7 +191,9 @@ record SurvivalReport(
         ? this
         : with(
             new Check(
-                "this machine supports the requested scenarios", false, String.join("; ", obstacles)));
+                "this machine supports the requested scenarios",
+                false,
+                String.join("; ", obstacles)));
   }
 
   /** What did not hold, in a line. */

@@ -74,11 +74,11 @@ final class SurvivalRun {
     }
     long end = System.nanoTime();
     if (isWell && arena.runsStarling()) {
-      say("comparing all replicas ...");
+      progress.println("comparing all replicas ...");
       checks.addAll(new Convergence(arena).checks());
       checks.add(Footprints.of(cluster.members()).comparedWith(before));
     }
-    say("reading back all keys ...");
+    progress.println("reading back all keys ...");
     WorkloadReport judged = workload.judge(clients.getFirst());
     deleted = workload.deleted();
     List<Outage> outages = Outage.Past.all(past, passedOverAt, judged.answered(), start, end);
@@ -127,7 +127,7 @@ final class SurvivalRun {
       }
       return true;
     } catch (IOException broken) {
-      say("");
+      progress.println("");
       checks.add(
           new Check(
               SurvivalReport.RECOVERED,
@@ -146,7 +146,6 @@ final class SurvivalRun {
         past.size() + 1,
         scenario.word(),
         fault.victim() + 1);
-    progress.flush();
     int primaries = cluster.processes().get(fault.victim()).server().primaries();
     SplittableRandom random = new SplittableRandom(fault.seed());
     Scene scene = new Scene(arena, workload, ground, fault.victim(), random);
@@ -163,7 +162,7 @@ final class SurvivalRun {
     long readyAt = System.nanoTime();
     scenario.state().settle(scene);
     past.add(new Outage.Past(fault, primaries, preparedAt, begunAt, readyAt));
-    say(
+    progress.println(
         "primary of %3d segments; all ready after %,7d ms; %,11d requests so far"
             .formatted(
                 primaries,
@@ -179,11 +178,6 @@ final class SurvivalRun {
     scene.load().writeBulk(false);
     cluster.awaitReady(READY_TIMEOUT);
     scenario.state().settle(scene);
-    say("skipped: " + none.getMessage());
-  }
-
-  private void say(String line) {
-    progress.println(line);
-    progress.flush();
+    progress.println("skipped: " + none.getMessage());
   }
 }

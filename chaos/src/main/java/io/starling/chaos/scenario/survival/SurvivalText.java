@@ -1,25 +1,28 @@
 package io.starling.chaos.scenario.survival;
 
 import io.starling.chaos.harness.arena.Setting;
-import io.starling.chaos.scenario.survival.SurvivalReport.ErrorCount;
+import io.starling.chaos.report.Table;
 import io.starling.chaos.scenario.survival.Unavailability.Spread;
-import io.starling.node.text.TextTable;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.Stream;
 
 /** A {@link SurvivalReport} for people. */
 final class SurvivalText {
+  static final String WRITES = "write outage";
+  static final String SLOT = "longest slot outage";
+  static final String RECOVERY = "recovery time";
+
   private SurvivalText() {}
 
   static String of(SurvivalReport report) {
     StringBuilder text = new StringBuilder();
-    text.append('\n').append(setting(report)).append("\n\n").append(errors(report));
+    text.append('\n').append(setting(report)).append("\n\n");
+    text.append(report.errors().isEmpty() ? "No client errors.\n" : errors(report).text());
     if (report.faults() > 0) {
-      text.append('\n').append(outages(report));
+      text.append('\n').append(outages(report).text());
     }
-    text.append('\n').append(checks(report));
+    text.append('\n').append(checks(report).text());
     report.examples().forEach(example -> text.append('\n').append(example.strip()).append('\n'));
-    return text.append(report.held() ? "\nit held" : "\nIT DID NOT HOLD").toString();
+    return text.append("\n" + report.result()).toString();
   }
 
   /** Who called what, in a sentence. */
@@ -41,67 +44,34 @@ final class SurvivalText {
             report.acknowledgedWrites());
   }
 
-  private static TextTable checks(SurvivalReport report) {
-    TextTable table = new TextTable("<", "<check", "<observed");
-    for (Check check : report.checks()) {
-      table.row(check.mark(), check.what(), check.found());
+  static Table checks(SurvivalReport report) {
+    Table table = new Table("<result", "<check", "<observed");
+    report.checks().forEach(check -> table.row(check.mark(), check.what(), check.found()));
+    return table;
+  }
+
+  static Table errors(SurvivalReport report) {
+    Table table = new Table("<error", "<outcome", ">count");
+    report.errors().forEach(error -> table.row(error.code(), error.outcome(), error.count()));
+    return table;
+  }
+
+  /** The distribution of outage times, in three rows per scenario. */
+  static Table outages(SurvivalReport report) {
+    Table table =
+        new Table("<state/fault", ">count", ">on primaries", "<ms", ">p50", ">p90", ">p99", ">max");
+    for (Unavailability each : report.unavailability()) {
+      table.row(cells(each.anyWrite(), each.scenario(), each.faults(), each.ofPrimaries(), WRITES));
+      table.row(cells(each.slot(), "", "", "", SLOT));
+      table.row(cells(each.recovery(), "", "", "", RECOVERY));
     }
     return table;
   }
 
-  private static String errors(SurvivalReport report) {
-    if (report.errors().isEmpty()) {
-      return "no client saw an error\n";
-    }
-    TextTable table = new TextTable("<error", "<outcome", ">times");
-    for (ErrorCount error : report.errors()) {
-      table.row(error.code(), error.outcome(), number(error.count()));
-    }
-    return table.toString();
-  }
-
-  private static TextTable outages(SurvivalReport report) {
-    TextTable table =
-        new TextTable(
-            "<state/fault",
-            ">times",
-            ">on primaries",
-            "<milliseconds",
-            ">median",
-            ">p90",
-            ">p99",
-            ">longest");
-    for (List<String> row : outageRows(report)) {
-      table.row(row.toArray(String[]::new));
-    }
-    return table;
-  }
-
-  /** Three for each scenario: its name, how often, how long. */
-  static List<List<String>> outageRows(SurvivalReport report) {
-    List<List<String>> rows = new ArrayList<>();
-    for (Unavailability scenario : report.unavailability()) {
-      String times = number(scenario.faults());
-      List<String> first = List.of(scenario.scenario(), times, number(scenario.ofPrimaries()));
-      List<String> none = List.of("", "", "");
-      rows.add(row(first, "write outage", scenario.anyWrite()));
-      rows.add(row(none, "longest slot outage", scenario.slot()));
-      rows.add(row(none, "recovery time", scenario.recovery()));
-    }
-    return rows;
-  }
-
-  private static List<String> row(List<String> first, String what, Spread spread) {
-    List<String> row = new ArrayList<>(first);
-    row.add(what);
-    row.add(number(spread.medianMillis()));
-    row.add(number(spread.p90Millis()));
-    row.add(number(spread.p99Millis()));
-    row.add(number(spread.maxMillis()));
-    return row;
-  }
-
-  private static String number(long value) {
-    return "%,d".formatted(value);
+  private static Object[] cells(Spread spread, Object... labels) {
+    Stream<Long> millis =
+        Stream.of(
+            spread.medianMillis(), spread.p90Millis(), spread.p99Millis(), spread.maxMillis());
+    return Stream.concat(Stream.of(labels), millis).toArray();
   }
 }

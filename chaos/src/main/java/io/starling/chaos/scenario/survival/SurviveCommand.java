@@ -1,7 +1,7 @@
 package io.starling.chaos.scenario.survival;
 
 import io.starling.chaos.harness.arena.ClusterOptions;
-import io.starling.chaos.harness.arena.ReportOption;
+import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.faults.Fault;
 import io.starling.chaos.harness.faults.PlannedFault;
 import io.starling.chaos.harness.faults.Scenario;
@@ -9,30 +9,25 @@ import io.starling.chaos.harness.faults.State;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code starling survive}. */
 @Command(
     name = "survive",
-    mixinStandardHelpOptions = true,
+    header = "Repeat chosen faults while clients write.",
     description = {
-      "%nLike `starling chaos`, but cycles through --faults while clients write, and writes no" + " report files.",
+      "%nLike `starling chaos`, but cycles through --faults while clients write, and writes no"
+          + " report files.",
       "%nExits with 0 only if all checks pass."
     })
-public final class SurviveCommand implements Callable<Integer> {
-  @Spec private CommandSpec spec = CommandSpec.create();
+public final class SurviveCommand extends ScenarioCommand {
   @Mixin private ClusterOptions cluster = new ClusterOptions();
   @Mixin private ServerOption server = new ServerOption();
-  @Mixin private ReportOption report = new ReportOption();
 
   @Option(
       names = "--faults",
@@ -40,7 +35,8 @@ public final class SurviveCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "kill",
       converter = FaultWord.class,
-      description = "Faults to cycle through; see `starling chaos --list`. Default: ${DEFAULT-VALUE}.")
+      description =
+          "Faults to cycle through; see `starling chaos --list`. Default: ${DEFAULT-VALUE}.")
   private List<Fault> faults = List.of(Fault.KILL);
 
   /** A word of the command line. */
@@ -58,29 +54,22 @@ public final class SurviveCommand implements Callable<Integer> {
   @Option(
       names = "--count",
       paramLabel = "N",
-      defaultValue = "20",
       description = "Number of faults. Default: ${DEFAULT-VALUE}.")
   private int count = 20;
 
   @Option(
       names = "--hold",
       paramLabel = "SECONDS",
-      description =
-          "Duration of each fault. The default varies: kill 3, stop 25, partition 10.")
+      description = "Duration of each fault. The default varies: kill 3, stop 25, partition 10.")
   private @Nullable Integer holdSeconds;
 
   @Option(
       names = "--duration",
       paramLabel = "SECONDS",
-      defaultValue = "1800",
       description = "Start no fault after this time. Default: ${DEFAULT-VALUE}.")
   private int seconds = 1800;
 
-  @Option(
-      names = "--seed",
-      paramLabel = "N",
-      defaultValue = "1",
-      description = "Of calls, victims and pauses; not of their timing. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--seed", paramLabel = "N", description = SEED_HELP)
   private long seed = 1;
 
   @Override
@@ -90,10 +79,10 @@ public final class SurviveCommand implements Callable<Integer> {
     cluster.provide(scenarios.stream().mapToInt(Scenario::nodesMin).max().orElse(1));
     List<PlannedFault> plan = PlannedFault.plan(scenarios, count, cluster.nodes(), seed);
     SurvivalReport result =
-        new Acceptance(cluster, server, Recovery.BY_CALLER, report.progress(spec))
+        new Acceptance(cluster, server, Recovery.BY_CALLER, progress())
             .run(plan, seed, Duration.ofSeconds(seconds))
             .withAllOf(plan.size());
-    return report.print(spec, result);
+    return print(result);
   }
 
   private Scenario scenario(Fault fault) {
@@ -101,7 +90,7 @@ public final class SurviveCommand implements Callable<Integer> {
       return new Scenario(State.WRITING, fault);
     }
     if (holdSeconds < 0) {
-      throw new ParameterException(spec.commandLine(), "--hold must not be negative");
+      throw usageError("--hold must not be negative");
     }
     return new Scenario(State.WRITING, List.of(fault), Duration.ofSeconds(holdSeconds));
   }

@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * For how long clients may be kept waiting because of a fault. What takes longer has another
- * reason, though all may be well again in the end.
+ * Limits on the client outage that a fault may cause.
  *
- * <p>While most nodes are there somebody else takes over, but who asks a node that is cut off may
- * be misled as long as it is. Otherwise nobody can serve until all are ready.
+ * <p>If a majority survives, the limit is the fault's duration, because clients may keep using an
+ * isolated node. Otherwise it is the time until all nodes are ready. Both include a margin for
+ * failovers.
  *
- * @param nodes that the cluster begins with
- * @param lease that has to run out before somebody else takes over
- * @param timeout after which a client asks somebody else
+ * @param nodes initial cluster size
+ * @param lease must expire before a failover
+ * @param timeout client request timeout
  */
 record Timeouts(int nodes, Duration lease, Duration timeout) {
   /** One after the other: a busy machine is slow, and not wrong. */
@@ -42,8 +42,7 @@ record Timeouts(int nodes, Duration lease, Duration timeout) {
       longest = Math.max(longest, waited);
       if (waited > limit) {
         tooLong.add(
-            "%s: %s (limit %s)"
-                .formatted(outage.scenario(), seconds(waited), seconds(limit)));
+            "%s: %s (limit %s)".formatted(outage.scenario(), seconds(waited), seconds(limit)));
       }
     }
     return new Check(

@@ -37,7 +37,9 @@ public final class EpochLedger {
   private static void check(NodeId node, int segment, long epoch, @Nullable SegmentRecord record) {
     if (record == null || boundTo(record.chain()) < epoch) {
       throw new InvariantViolatedException(
-          Invariant.I13, segment, node + " sent messages in epoch " + epoch + " but its record is " + record);
+          Invariant.I13,
+          segment,
+          node + " sent messages in epoch " + epoch + " but its record is " + record);
     }
   }
 }

@@ -90,8 +90,10 @@ record Question(SegmentRequest request, @Nullable Call call, Function<Reply, Out
       case Reply.Nil nil -> null;
       case Reply.Status status -> status.text();
       case Reply.Failure failure -> failure.text();
-      case Reply.Array array -> throw new IllegalStateException("unexpected nested array: " + array);
-      case Reply.Pairs pairs -> throw new IllegalStateException("unexpected nested array: " + pairs);
+      case Reply.Array array ->
+          throw new IllegalStateException("unexpected nested array: " + array);
+      case Reply.Pairs pairs ->
+          throw new IllegalStateException("unexpected nested array: " + pairs);
     };
   }
 }

@@ -8,7 +8,7 @@ import io.starling.chaos.simulation.world.SkewedClock;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/** One thing that goes wrong, at one machine or between several, and ends after a while. */
+/** A temporary simulated fault on one machine or on the links between machines. */
 final class InjectedFault {
   private static final long MILLI = 1_000_000;
   private static final int FLAPS_MAX = 12;

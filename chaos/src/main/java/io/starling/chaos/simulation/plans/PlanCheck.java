@@ -92,7 +92,8 @@ final class PlanCheck {
       throws CommandFailedException {
     if (!now.members().contains(from)) {
       throw new CommandFailedException(
-          "%s has no replica of it at this step; %s".formatted(KnownCluster.shortened(from), holders(now)));
+          "%s has no replica of it at this step; %s"
+              .formatted(KnownCluster.shortened(from), holders(now)));
     }
     if (now.members().contains(to)) {
       throw new CommandFailedException(
@@ -133,6 +134,7 @@ final class PlanCheck {
   }
 
   private static String holders(Placement<String> now) {
-    return "replicas are on " + String.join(", ", now.members().stream().map(KnownCluster::shortened).toList());
+    return "replicas are on "
+        + String.join(", ", now.members().stream().map(KnownCluster::shortened).toList());
   }
 }

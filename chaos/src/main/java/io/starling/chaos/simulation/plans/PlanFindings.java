@@ -99,15 +99,15 @@ final class PlanFindings implements PlanValidator.Findings {
     TextTable table =
         new TextTable(
             ">SEGMENT",
-            "<WHAT",
+            "<KIND",
             "<FROM",
             "<TO",
-            ">ARRIVED",
+            ">COMPLETED",
             ">MEDIAN",
             ">WORST",
-            ">UNDONE",
+            ">ROLLED BACK",
             ">MISSING",
-            "<FAULTS MET");
+            "<FAULTS");
     for (MoveRecord move : moves.values()) {
       table.row(move.cells());
       if (!move.alwaysArrived()) {

@@ -17,8 +17,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a plan: copies are where they are, clients use them, things begin to go wrong, and the
- * moves are made. Then faults stop, and what has not arrived has its last chance.
+ * Simulates a plan once: starts from the real placement and runs the moves under client load and
+ * faults. Unfinished moves get extra time after the faults stop.
  */
 final class PlanSimulation {
   private static final int FAULTS_MIN = 10;
@@ -85,7 +85,8 @@ final class PlanSimulation {
   private void open() {
     journeys.forEach(Journey::stay);
     stage.open();
-    stage.await("the initial placement", () -> journeys.stream().allMatch(Journey::isAtItsBeginning));
+    stage.await(
+        "the initial placement", () -> journeys.stream().allMatch(Journey::isAtItsBeginning));
   }
 
   private Report carryOut(Faults faults) {

@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tries plans in the simulator, with every seed in every excerpt. */
+/** Validates a plan by simulating each excerpt of the cluster with every seed. */
 public final class SimulatingPlanValidator implements PlanValidator {
   private static final int PROGRESS_LINES = 10;
 

@@ -16,9 +16,7 @@ public enum PlantedBug {
       "a primary proposes two values in one ballot",
       BrokenAgreement.ChangesItsMind::new),
   DECIDED_ALONE(
-      "I1",
-      "a proposer announces a decision without a quorum",
-      BrokenAgreement.DecidesAlone::new),
+      "I1", "a proposer announces a decision without a quorum", BrokenAgreement.DecidesAlone::new),
   SPOKEN_BEFORE_THE_SYNC(
       "I1", "promises are sent before they are on disk", BrokenAgreement.SpeaksBeforeTheDisk::new),
   UNCOUNTED_PAUSE(
@@ -35,14 +33,16 @@ public enum PlantedBug {
       BrokenLeases.LendsWhateverItPromised::new),
   LEASE_OF_AN_UNKNOWN_LIST(
       "lease",
-      "a replica grants a lease for a segment it does not know was requested",
+      "a replica grants leases for a segment list it does not know",
       BrokenLeases.LendsWhatItDoesNotKnow::new),
   ACKNOWLEDGED_BEFORE_THE_SYNC(
       "I3",
       "writes are acknowledged before they are on disk",
       BrokenCopies.AcknowledgesBeforeTheSync::new),
   COUNTED_BEFORE_THE_STORE_IS_SYNCED(
-      "I3", "a new replica counts as complete before it is on disk", BrokenCopies.CountsTooEarly::new),
+      "I3",
+      "a new replica counts as complete before it is on disk",
+      BrokenCopies.CountsTooEarly::new),
   LEARNERS_COUNT(
       "I3",
       "a learner's acknowledgement counts toward the write quorum",
@@ -56,7 +56,9 @@ public enum PlantedBug {
       "a segment is handed over to a replica that lacks acknowledged writes",
       BrokenVotes.InTheNameOfAnother::new),
   STALE_READ(
-      "I4", "any replica serves reads without checking with the primary", BrokenAnswers.ReadsAnyCopy::new),
+      "I4",
+      "any replica serves reads without checking with the primary",
+      BrokenAnswers.ReadsAnyCopy::new),
   FORGOTTEN_TOMBSTONES(
       "I5, tombstone",
       "a replica drops its tombstones on restart",
@@ -66,21 +68,17 @@ public enum PlantedBug {
       "the epoch renewal before a purge with an absent replica does not raise the base",
       BrokenPurge::new),
   UNTOLD_DECISION(
-      "I6", "decided configurations are not announced to other nodes", BrokenNews.KeepsDecisions::new),
-  FORGOTTEN_MOVE(
-      "I7", "the cooldown after a move is not announced", BrokenNews.KeepsMoves::new),
-  IGNORED_DEADLINE(
-      "expiry", "keys never expire", BrokenTime.IgnoresDeadlines::new),
+      "I6",
+      "decided configurations are not announced to other nodes",
+      BrokenNews.KeepsDecisions::new),
+  FORGOTTEN_MOVE("I7", "the cooldown after a move is not announced", BrokenNews.KeepsMoves::new),
+  IGNORED_DEADLINE("expiry", "keys never expire", BrokenTime.IgnoresDeadlines::new),
   HALVED_DEADLINE(
       "expiry", "keys expire after half their time to live", BrokenTime.HalvesDeadlines::new),
   ORDER_BY_WALL_CLOCK(
-      "I4",
-      "conflicting writes are ordered by wall-clock time",
-      BrokenTime.OrdersByWallClock::new),
+      "I4", "conflicting writes are ordered by wall-clock time", BrokenTime.OrdersByWallClock::new),
   UNNOTICED_DAMAGE(
-      "I4",
-      "a corrupt entry is treated as never written",
-      BrokenMachines.ReadsUnchecked::new),
+      "I4", "a corrupt entry is treated as never written", BrokenMachines.ReadsUnchecked::new),
   FALSE_FAILURE(
       "I8",
       "a write with an unknown outcome is reported as not applied",
@@ -91,7 +89,8 @@ public enum PlantedBug {
       "I9",
       "a replica is removed before its replacement is added",
       BrokenMoves.TakesOutBeforeItPutsIn::new),
-  SHARED_VERSION("I10", "two writes are sent with the same version", BrokenCopies.NumbersInPairs::new),
+  SHARED_VERSION(
+      "I10", "two writes are sent with the same version", BrokenCopies.NumbersInPairs::new),
   REPLACED_VALUE(
       "I3",
       "a group of writes is sent without one of its keys, so backups keep the replaced value",
@@ -124,7 +123,8 @@ public enum PlantedBug {
       "I13",
       "a replica sends messages in an epoch that is not on its disk",
       BrokenAgreement.KeepsEpochsInMind::new),
-  FORWARDED_AGAIN("I14", "a node forwards an already forwarded request", BrokenAnswers.PassesOn::new);
+  FORWARDED_AGAIN(
+      "I14", "a node forwards an already forwarded request", BrokenAnswers.PassesOn::new);
 
   private final String guarded;
   private final String story;

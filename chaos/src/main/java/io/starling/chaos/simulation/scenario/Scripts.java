@@ -120,7 +120,7 @@ final class Scripts {
   /** Every other time its disk is damaged as well: its copy is then needed by nobody. */
   static void failOverToWhoWasAway(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
-      stage.await("sound", stage::isSound);
+      stage.await("a healthy cluster", stage::isSound);
       Machine away = stage.backups(SEGMENT).get(i % 2);
       stage.isolate(List.of(away));
       stage.use(SOME);
@@ -139,7 +139,7 @@ final class Scripts {
 
   static void leadWithADamagedCopy(Stage stage) {
     for (int i = 0; i < TIMES; i++) {
-      stage.await("sound", stage::isSound);
+      stage.await("a healthy cluster", stage::isSound);
       stage.damage(stage.backups(SEGMENT).get(i % 2));
       Machine primary = stage.primary(SEGMENT);
       primary.crash();
@@ -165,11 +165,12 @@ final class Scripts {
       Machine newcomer = stage.outsider(SEGMENT);
       long before = stage.latest(SEGMENT).epoch();
       stage.replace(SEGMENT, stage.primary(SEGMENT), newcomer);
-      stage.await("the transfer to start", () -> stage.isHalfWay(SEGMENT) || hasMoved(stage, before));
+      stage.await(
+          "the transfer to start", () -> stage.isHalfWay(SEGMENT) || hasMoved(stage, before));
       stage.isolate(List.of(newcomer));
       stage.pass(LONG.multipliedBy(2));
       stage.heal();
-      stage.await("moved", () -> hasMoved(stage, before));
+      stage.await("the move", () -> hasMoved(stage, before));
       stage.use(SOME);
     }
   }
@@ -212,7 +213,9 @@ final class Scripts {
     if (decisions
         > (DECISIONS_MAX + renewals) * stage.cluster().character().layout().segmentCount()) {
       throw new InvariantViolatedException(
-          Invariant.I12, SEGMENT, decisions + " configuration changes in a minute because one replica cannot receive");
+          Invariant.I12,
+          SEGMENT,
+          decisions + " configuration changes in a minute because one replica cannot receive");
     }
     stage.heal();
   }
@@ -250,7 +253,7 @@ final class Scripts {
       long before = stage.latest(SEGMENT).epoch();
       stage.atNext(ReplicaEvent.HandingOver.class, () -> stage.isolate(List.of(next)));
       stage.move(SEGMENT, next.id(), stage.latest(SEGMENT).members());
-      stage.await("moved", () -> hasMoved(stage, before));
+      stage.await("the move", () -> hasMoved(stage, before));
       stage.pass(MOMENT);
       stage.heal();
       stage.writeByWayOf(primary, SEGMENT);
@@ -264,7 +267,7 @@ final class Scripts {
       long before = stage.latest(SEGMENT).epoch();
       stage.atNext(ReplicaEvent.HandingOver.class, () -> restartAtOnce(newcomer));
       stage.replace(SEGMENT, stage.primary(SEGMENT), newcomer);
-      stage.await("moved", () -> hasMoved(stage, before));
+      stage.await("the move", () -> hasMoved(stage, before));
       stage.use(SOME);
     }
   }
@@ -274,7 +277,7 @@ final class Scripts {
       Machine newcomer = stage.outsider(SEGMENT);
       long before = stage.latest(SEGMENT).epoch();
       stage.replace(SEGMENT, stage.primary(SEGMENT), newcomer);
-      stage.await("moved", () -> hasMoved(stage, before));
+      stage.await("the move", () -> hasMoved(stage, before));
       newcomer.losePower(/* withPages= */ false);
       newcomer.start();
       stage.use(SOME);

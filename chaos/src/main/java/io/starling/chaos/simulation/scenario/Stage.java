@@ -114,7 +114,7 @@ public final class Stage {
     cluster.start();
     new Availability(cluster).watch();
     if (cluster.character().startsWith() >= cluster.character().replicas()) {
-      await("whole", () -> health.whyNotWhole() == null);
+      await("full replication", () -> health.whyNotWhole() == null);
     }
     clients.start();
     use(50);
@@ -123,7 +123,7 @@ public final class Stage {
   /** Lets clients ask so many more questions. */
   public void use(int operations) {
     long until = clients.operations() + operations;
-    await("used", () -> clients.operations() >= until);
+    await("client operations", () -> clients.operations() >= until);
   }
 
   /** Does something just after the next event of a kind. */
@@ -163,14 +163,14 @@ public final class Stage {
   /** Clients stop, and the cluster must become whole. */
   public void settle() {
     clients.stop();
-    await("a stable placement", clients::isIdle);
+    await("clients to finish", clients::isIdle);
     await("recovery", () -> health.whyNotWhole() == null);
   }
 
   /** All keys are read, and the history is judged. */
   public void judge() {
     clients.readAll();
-    await("read", clients::isIdle);
+    await("the final reads", clients::isIdle);
     Verdict verdict = new LinearizabilityChecker(CHECKER_STEPS_MAX).check(clients.history());
     if (verdict instanceof Verdict.NotLinearizable wrong) {
       throw new InvariantViolatedException(

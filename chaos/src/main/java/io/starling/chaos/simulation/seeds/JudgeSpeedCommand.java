@@ -38,28 +38,24 @@ public final class JudgeSpeedCommand implements Callable<Integer> {
   @Option(
       names = "--operations",
       paramLabel = "N",
-      defaultValue = "1000000",
       description = "Operations in the history. Default: ${DEFAULT-VALUE}.")
   private int operations = 1_000_000;
 
   @Option(
       names = "--clients",
       paramLabel = "N",
-      defaultValue = "4",
       description = "Concurrent clients per key. Default: ${DEFAULT-VALUE}.")
   private int clients = 4;
 
   @Option(
       names = "--unknown",
       paramLabel = "PERCENT",
-      defaultValue = "1",
       description = "Share of operations with an unknown outcome. Default: ${DEFAULT-VALUE}.")
   private int percentUnknown = 1;
 
   @Option(
       names = "--seed",
       paramLabel = "S",
-      defaultValue = "1",
       description = "Random seed. Default: ${DEFAULT-VALUE}.")
   private long seed = 1;
 

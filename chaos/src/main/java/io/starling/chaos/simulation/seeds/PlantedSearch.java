@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.seeds;
 
+import io.starling.chaos.report.Table;
 import io.starling.chaos.simulation.RunReport;
 import io.starling.chaos.simulation.RunSetup;
 import io.starling.chaos.simulation.Simulation;
@@ -9,7 +10,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,47 +43,30 @@ public record PlantedSearch(long first, int seedsMax) {
       String finder = count(seeds, "seed");
       return played == null
           ? finder
-          : "%s and %s of `%s`".formatted(finder, count(plays, "play"), played.title());
+          : "%s and %s of `%s`".formatted(finder, count(plays, "run"), played.title());
     }
 
     private static String count(int number, String what) {
       return String.format(Locale.ROOT, "%,d %s%s", number, what, number == 1 ? "" : "s");
     }
 
-    /** For people: one line. */
-    String text() {
-      RunReport.Failure found = failure;
-      return String.format(
-          Locale.ROOT,
-          "%-34s %-18s %s",
-          bug,
-          bug.guarded(),
-          found == null
-              ? "NOT FOUND within " + count(seeds, "seed")
-              : finder() + ", by " + found.invariant());
+    private String outcome() {
+      return failure == null
+          ? "NOT FOUND within " + count(seeds, "seed")
+          : finder() + ", by " + failure.invariant();
     }
 
-    /** For a table in Markdown. */
-    private String row() {
-      RunReport.Failure found = failure;
-      return String.format(
-          Locale.ROOT,
-          "| %s | %s | %s |%n",
-          bug.story(),
-          bug.guarded(),
-          found == null
-              ? "not found by " + count(seeds, "seed")
-              : finder() + ", by " + found.invariant());
+    String text() {
+      return "%-34s %-18s %s".formatted(bug, bug.guarded(), outcome());
     }
   }
 
-  /** All results as a table in Markdown. */
-  static String table(Collection<Result> results) {
-    return "| what is wrong | it tests | found after |\n| --- | --- | --- |\n"
-        + results.stream()
-            .sorted(Comparator.comparing(Result::bug))
-            .map(Result::row)
-            .collect(Collectors.joining());
+  static Table table(Collection<Result> results) {
+    Table table = new Table("<planted bug", "<tests", "<found after");
+    results.stream()
+        .sorted(Comparator.comparing(Result::bug))
+        .forEach(each -> table.row(each.bug.story(), each.bug.guarded(), each.outcome()));
+    return table;
   }
 
   /** Looks for each bug, for several at a time; tells each result as it comes. */

@@ -1,14 +1,13 @@
 package io.starling.chaos.simulation.seeds;
 
+import io.starling.chaos.report.Table;
 import io.starling.chaos.simulation.RunReport.Failure;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.chaos.simulation.scenario.Scenario;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,44 +32,28 @@ public record ScenarioTrial(long first, int seeds) {
       return violated == null && found != null && found.invariant() != Invariant.CODE;
     }
 
-    /** For a table in Markdown. */
-    private String row() {
-      Failure right = found;
-      return String.format(
-          Locale.ROOT,
-          "| `%s` | %s | %s | %s | %s |%n",
-          scenario.title(),
-          scenario.published(),
-          scenario.story(),
-          scenario.bug().story(),
-          right == null ? "**no**" : "in run " + seedsToFind + ", by " + right.invariant());
+    private String outcome() {
+      return found == null
+          ? "NOT FOUND in " + seedsToFind + " runs"
+          : "found in run " + seedsToFind + ", by " + found.invariant();
     }
 
-    /** For people: one line. */
     String text() {
-      Failure wrong = violated;
-      Failure right = found;
-      return String.format(
-          Locale.ROOT,
-          "%-30s %-34s %s; with %s %s",
-          scenario.title(),
-          scenario.published(),
-          wrong == null ? "holds" : "VIOLATES " + wrong.invariant() + ": " + wrong.what(),
-          scenario.bug(),
-          right == null
-              ? "NO violation is found in " + seedsToFind + " runs"
-              : right.invariant() + " is violated in run " + seedsToFind);
+      String result =
+          violated == null ? "passed" : "VIOLATES " + violated.invariant() + ": " + violated.what();
+      return "%-30s %-34s %s; %s %s"
+          .formatted(scenario.title(), scenario.published(), result, scenario.bug(), outcome());
     }
   }
 
-  /** All results as a table in Markdown. */
-  static String table(Collection<Result> results) {
-    return "| `--scenario` | told of | what happens | the bug with which it does harm | found |\n"
-        + "| --- | --- | --- | --- | --- |\n"
-        + results.stream()
-            .sorted(Comparator.comparing(Result::scenario))
-            .map(Result::row)
-            .collect(Collectors.joining());
+  static Table table(Collection<Result> results) {
+    Table table = new Table("<`--scenario`", "<based on", "<events", "<planted bug", "<result");
+    for (Result result : results.stream().sorted(Comparator.comparing(Result::scenario)).toList()) {
+      Scenario each = result.scenario;
+      String name = "`" + each.title() + "`";
+      table.row(name, each.published(), each.story(), each.bug().story(), result.outcome());
+    }
+    return table;
   }
 
   /** Plays scenarios, several at a time; tells each result as it comes. */

@@ -1,26 +1,25 @@
 package io.starling.chaos.simulation.seeds;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.chaos.report.Json;
 import io.starling.chaos.report.Readme;
+import io.starling.chaos.report.Table;
 import io.starling.storage.directory.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** All seeds that were run to be counted, kept beside the source so that it can be gone on with. */
 final class SeedRecord {
   /** Where the source is: the record and its table are part of it. */
-  private static final Path README = Path.of("chaos", "README.md");
+  static final Path PAGE = Path.of("docs", "simulation-results.md");
 
-  private static final Path FILE = Path.of("chaos", "doc", "seeds.json");
+  private static final Path FILE = Path.of("docs", "data", "seeds.json");
   private static final String TABLE = "seeds";
-  private static final JSON PRETTY =
-      JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).without(JSON.Feature.USE_FIELDS);
 
   private final List<Range> ranges;
 
@@ -105,48 +104,29 @@ final class SeedRecord {
     }
   }
 
-  /** Writes the file, and the table of the README. */
+  /** Writes the file, and the table in the manual. */
   void write() throws IOException {
-    DurableFiles.write(FILE, PRETTY.asString(new Kept(ranges)) + "\n");
-    Readme.replace(README, TABLE, text());
+    DurableFiles.write(FILE, Json.pretty(new Kept(ranges)) + "\n");
+    Readme.replace(PAGE, TABLE, text());
   }
 
+  /** The latest range as Markdown. Earlier ranges stay in the JSON file. */
   String text() {
-    StringBuilder text =
-        new StringBuilder("| commit | seeds | operations | hours of virtual time | failed |\n");
-    text.append("| --- | ---: | ---: | ---: | --- |\n");
-    ranges.forEach(range -> text.append(line(range.commit, range)));
-    if (ranges.size() > 1) {
-      Range all = ranges.stream().reduce(Range::plus).orElseThrow();
-      text.append(line("all", all));
+    Range last = ranges.getLast();
+    Table table = new Table("<commit", ">seeds", ">operations", ">simulated hours", "<failed");
+    table.row(
+        last.commit, last.seeds, last.operations, last.virtualSeconds / 3600, list(last.failed));
+    if (last.neverHappened == null) {
+      return table.markdown();
     }
-    ranges.stream()
-        .filter(range -> range.neverHappened != null)
-        .reduce((one, later) -> later)
-        .ifPresent(range -> text.append('\n').append(coverage(range)));
-    return text.toString();
+    long rate = Math.round((double) last.seeds / Math.max(1, last.seconds));
+    return "%s\n%d seeds per second. Messages, transitions and rejections not reached: %s.\n"
+        .formatted(table.markdown(), rate, list(last.neverHappened));
   }
 
-  private static String coverage(Range range) {
-    List<String> never = range.neverHappened == null ? List.of() : range.neverHappened;
-    return String.format(
-        Locale.ROOT,
-        "With %s it were %,.0f seeds a second. Of all kinds of messages, transitions and refusals"
-            + " between nodes %s.%n",
-        range.commit,
-        (double) range.seeds / Math.max(1, range.seconds),
-        never.isEmpty() ? "each happened" : "these never happened: " + String.join(", ", never));
-  }
-
-  private static String line(String name, Range range) {
-    String failed = range.failed.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    return String.format(
-        Locale.ROOT,
-        "| %s | %,d | %,d | %,d | %s |%n",
-        name,
-        range.seeds,
-        range.operations,
-        range.virtualSeconds / 3600,
-        failed.isEmpty() ? "none" : failed);
+  private static String list(List<?> items) {
+    return items.isEmpty()
+        ? "none"
+        : items.stream().map(String::valueOf).collect(Collectors.joining(", "));
   }
 }

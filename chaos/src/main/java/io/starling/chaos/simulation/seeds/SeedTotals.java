@@ -109,7 +109,8 @@ public final class SeedTotals {
     text.append(
         String.format(
             Locale.ROOT,
-            "replica moves: %,d declined, %,d started, %,d rolled back, %,d membership changes;" + " balancing: %,d decisions applied, %,d requests from backups%n",
+            "replica moves: %,d declined, %,d started, %,d rolled back, %,d membership changes;"
+                + " balancing: %,d decisions applied, %,d requests from backups%n",
             moves.turnedAway(),
             moves.begun(),
             moves.undone(),
@@ -121,7 +122,8 @@ public final class SeedTotals {
     text.append(
         String.format(
             Locale.ROOT,
-            "longest outage with a healthy majority: %.1f s%ncoverage: %d kinds of messages," + " transitions and rejections, %d not reached%s%n",
+            "longest outage with a healthy majority: %.1f s%ncoverage: %d kinds of messages,"
+                + " transitions and rejections, %d not reached%s%n",
             unservedNanosMax / 1e9,
             reached.size(),
             neverReached().size(),
@@ -132,7 +134,9 @@ public final class SeedTotals {
     differed.forEach(
         seed -> text.append(String.format("NONDETERMINISTIC: two runs of seed %d differ%n", seed)));
     undecided.forEach(
-        seed -> text.append(String.format("UNDECIDED: history check of seed %d hit its limit%n", seed)));
+        seed ->
+            text.append(
+                String.format("UNDECIDED: history check of seed %d hit its limit%n", seed)));
     text.append(held() ? "No invariant was violated." : "FAILED");
     return text.toString();
   }
@@ -163,12 +167,8 @@ public final class SeedTotals {
     json.put("balanced", moves.balanced());
     json.put("shedWanted", moves.shedWanted());
     json.put("virtualSeconds", virtualNanos / 1_000_000_000);
-    Map<String, Object> comings = new LinkedHashMap<>();
-    turnover.forEach((kind, count) -> comings.put(kind.name(), count));
-    json.put("turnover", comings);
-    Map<String, Object> byKind = new LinkedHashMap<>();
-    faults.forEach((kind, count) -> byKind.put(kind.name(), count));
-    json.put("faults", byKind);
+    json.put("turnover", turnover);
+    json.put("faults", faults);
     Map<String, Object> violations = new LinkedHashMap<>();
     failed.forEach((seed, report) -> violations.put(Long.toString(seed), what(report)));
     json.put("violations", violations);

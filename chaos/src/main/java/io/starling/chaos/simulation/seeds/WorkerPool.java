@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Does as many things at a time as there are processors. */
+/** Runs tasks in parallel, with one thread per processor. */
 public final class WorkerPool {
   private WorkerPool() {}
 

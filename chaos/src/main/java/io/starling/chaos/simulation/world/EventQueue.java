@@ -36,7 +36,8 @@ public final class EventQueue {
   /** Lets something happen later, or after all that happens now. */
   public void after(long delayNanos, Runnable event) {
     if (delayNanos < 0) {
-      throw new IllegalArgumentException("event scheduled in the past: delay " + delayNanos + " ns");
+      throw new IllegalArgumentException(
+          "event scheduled in the past: delay " + delayNanos + " ns");
     }
     if (events.size() == EVENTS_MAX) {
       throw new IllegalStateException("event limit exceeded: probable message storm");

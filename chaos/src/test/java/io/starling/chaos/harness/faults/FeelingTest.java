@@ -31,7 +31,7 @@ final class FeelingTest {
   void failsAndHealsIfNothingWasFelt() {
     Undo undo = undo(Duration.ZERO, /* tasksUntilFelt= */ 1);
     IOException failed = assertThrows(NoEffectException.class, undo::run);
-    assertEquals("node1 had every packet as ever: nothing went wrong", failed.getMessage());
+    assertEquals("node1 had no packets affected: the fault had no effect", failed.getMessage());
     assertEquals(1, healings.get());
   }
 
@@ -40,6 +40,6 @@ final class FeelingTest {
         .until(
             () -> tasks.get() >= tasksUntilFelt,
             () -> assertEquals(1, healings.incrementAndGet(), "it is healed once"),
-            "had every packet as ever");
+            "had no packets affected");
   }
 }

@@ -63,8 +63,8 @@ final class ScenarioTest {
   @Test
   void namesWhatThereIs() {
     var fault = assertThrows(IllegalArgumentException.class, () -> Scenario.ofWord("explode"));
-    assertTrue(fault.getMessage().startsWith("no fault \"explode\"; there are kill, restart,"));
+    assertTrue(fault.getMessage().startsWith("unknown fault \"explode\"; expected kill, restart,"));
     var state = assertThrows(IllegalArgumentException.class, () -> Scenario.ofWord("calm/kill"));
-    assertTrue(state.getMessage().startsWith("no state \"calm\"; there are idle, writing,"));
+    assertTrue(state.getMessage().startsWith("unknown state \"calm\"; expected idle, writing,"));
   }
 }

@@ -32,7 +32,8 @@ final class MovesReportTest {
   @Test
   void namesTheBlowsThatMissedTheirPhase() {
     MovesReport late = report(HIT_SEALED, hit(SWITCHING, MovePhase.PROBATION));
-    assertEquals(List.of("no such blow fell in such a phase: switching/source"), late.failings());
+    assertEquals(
+        List.of("phase/fault combinations not covered: switching/source"), late.failings());
     assertFalse(late.held());
   }
 

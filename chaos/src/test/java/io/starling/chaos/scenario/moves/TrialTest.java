@@ -46,11 +46,11 @@ final class TrialTest {
   @Test
   void namesTheBlowsAndPhasesThereAre() {
     assertEquals(
-        "no blow \"explode\"; there are source, target, third, two, disk, cut",
+        "unknown fault \"explode\"; expected source, target, third, two, disk, cut",
         assertThrows(IllegalArgumentException.class, () -> MigrationFault.ofWord("explode"))
             .getMessage());
     assertEquals(
-        "no phase \"undoing\"; there are offered, loading, verifying, ramping, sealed, switching,"
+        "unknown phase \"undoing\"; expected offered, loading, verifying, ramping, sealed, switching,"
             + " probation",
         assertThrows(IllegalArgumentException.class, () -> MigrationFault.phaseOfWord("undoing"))
             .getMessage());

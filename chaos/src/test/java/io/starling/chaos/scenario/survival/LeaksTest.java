@@ -57,7 +57,7 @@ final class LeaksTest {
     assertFalse(leaks.check().judged());
     SurvivalReport report = SurvivalReportTest.report(List.of(), List.of(leaks.check()));
     assertTrue(report.held());
-    assertTrue(report.text().contains("?   no node holds more"), report::text);
+    assertTrue(report.text().contains("?       file, thread, memory"), report::text);
   }
 
   /**

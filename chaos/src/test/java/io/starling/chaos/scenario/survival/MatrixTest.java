@@ -127,9 +127,11 @@ final class MatrixTest {
     matrix.fail(List.of(STOP), "it fell over", "abc");
     matrix.put(matrix.cell(STOP).held(400, "abc"));
     assertTrue(matrix.text().contains("| 0.4; **1 failed** |"), matrix.text());
+    assertTrue(matrix.text().contains("- `writing/stop` (abc): it fell over"), matrix.text());
     matrix.put(matrix.cell(STOP).held(600, "abd"));
     assertTrue(matrix.text().contains("| 0.5, 0.6 (2) |"), matrix.text());
-    assertTrue(matrix.text().contains("- `writing/stop` (abc): it fell over"), matrix.text());
+    assertFalse(matrix.text().contains("it fell over"), matrix.text());
+    assertEquals(1, matrix.failures().size());
   }
 
   @Test

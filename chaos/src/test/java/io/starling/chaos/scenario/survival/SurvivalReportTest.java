@@ -84,7 +84,7 @@ final class SurvivalReportTest {
             new Spread(5_000, 6_000, 6_000, 6_000)),
         report.unavailability().getFirst());
     String text = SurvivalText.of(report);
-    assertTrue(text.contains("writing/stop      1             1  without any write"), text);
+    assertTrue(text.contains("writing/stop      1             1  write outage"), text);
   }
 
   @Test
@@ -158,9 +158,9 @@ final class SurvivalReportTest {
                 "2026-01-01T00:00:00Z",
                 "2 of 245 scenarios were tried",
                 List.of("partition cannot be had here: it needs root")));
-    int verdict = page.indexOf("It did not hold");
+    int verdict = page.indexOf("Fault test FAILED");
     assertTrue(verdict > 0 && verdict < page.indexOf("pigs fly"));
-    assertTrue(page.contains("Not so: pigs fly. &lt;none&gt;"));
+    assertTrue(page.contains("Failed check: pigs fly. &lt;none&gt;"));
     assertTrue(page.contains("starling chaos --seed 7"));
     assertTrue(page.contains("<svg") && !page.contains("src=") && !page.contains("href="));
   }

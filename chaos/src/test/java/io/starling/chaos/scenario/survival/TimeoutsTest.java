@@ -19,7 +19,7 @@ final class TimeoutsTest {
     assertTrue(check(three, "kill", 23_000).held());
     Check late = check(three, "kill", 23_001);
     assertFalse(late.held());
-    assertEquals("writing/kill: 23.0 s, which explains 23.0 s", late.found());
+    assertEquals("writing/kill: 23.0 s (limit 23.0 s)", late.found());
   }
 
   /** However long it is gone: each segment has most of its copies elsewhere. */

@@ -24,7 +24,7 @@ final class WantedScenariosTest {
     List<Scenario> possible =
         wanted("kill", "zone-loss").possible(new ServerOption(), cluster("--nodes=4"), obstacles);
     assertEquals(Scenario.ofWord("kill"), possible);
-    assertEquals(List.of("writing/zone-loss cannot be had here: it takes 6 nodes"), obstacles);
+    assertEquals(List.of("writing/zone-loss cannot run: needs 6 nodes"), obstacles);
   }
 
   /** Who asks for everything does not ask for a larger cluster. */

@@ -59,11 +59,11 @@ class PlanCheckTest {
   void saysOfEveryMoveWhyItCannotBeMade() {
     assertEquals(
         """
-        move 1, of segment 7: there is none; the last one is 2
-        move 2, of segment 0: no node that is there is called "99999999"; there are aaaaaaaa,\
+        move 1, of segment 7: no such segment; the highest is 2
+        move 2, of segment 0: no live node matches "99999999"; live nodes: aaaaaaaa,\
          bbbbbbbb, cccccccc, dddddddd, eeeeeeee, ffffffff
-        move 3, of segment 0: ffffffff is draining, and takes nothing
-        move 4, of segment 2: not all of its 3 copies are there now: wait until they are, or see\
+        move 3, of segment 0: ffffffff is draining and accepts no segments
+        move 4, of segment 2: not all of its 3 replicas are available; see\
          `starling status`\
         """,
         refusal(move(7, "a"), move(0, "9"), move(0, "f"), move(2, "b")));
@@ -72,11 +72,10 @@ class PlanCheckTest {
   @Test
   void noCopyIsTakenAway() {
     assertEquals(
-        "move 1, of segment 0: it names no node to go to, and would take away a copy: a plan moves"
-            + " copies",
+        "move 1, of segment 0: no target node is given; a plan cannot remove a replica",
         refusal("{\"segment\": 0, \"from\": \"aaaaaaaa\"}"));
     assertEquals(
-        "move 1, of segment 0: bbbbbbbb has a copy already, so that 2 of 3 would be left",
+        "move 1, of segment 0: bbbbbbbb already has a replica, so only 2 of 3 would remain",
         refusal("{\"segment\": 0, \"to\": \"bbbbbbbb\", \"copy\": true}"));
   }
 
@@ -88,8 +87,7 @@ class PlanCheckTest {
             CommandFailedException.class,
             () -> PlanCheck.follow(PlanFile.read(plan("{\"segment\": 0}")), single));
     assertEquals(
-        "move 1, of segment 0: it names no node to go to, and would take away the last copy: a plan"
-            + " moves copies",
+        "move 1, of segment 0: no target node is given; a plan cannot remove the last replica",
         refused.getMessage());
   }
 
@@ -98,8 +96,7 @@ class PlanCheckTest {
     String toTheZoneOfA = "{\"segment\": 0, \"from\": \"bbbbbbbb\", \"to\": \"eeeeeeee\"}";
     assertEquals(
         List.of(
-            "segment 0 would have most of its copies in zone-a: nobody serves it while that is"
-                + " away"),
+            "segment 0 would have a majority of its replicas in zone-a, a single point of failure"),
         Risks.of(CLUSTER, follow(plan(toTheZoneOfA))));
     assertEquals(List.of(), Risks.of(CLUSTER, follow(plan(move(0, "e")))));
   }
@@ -107,7 +104,7 @@ class PlanCheckTest {
   @Test
   void warnsOfNodesWithoutRoomForAllThatComes() throws Exception {
     assertEquals(
-        List.of("dddddddd would get 5.7 MiB more than it gives, and has 4.8 MiB of memory left"),
+        List.of("dddddddd would grow by 5.7 MiB but has only 4.8 MiB of memory free"),
         Risks.of(
             CLUSTER,
             follow(

@@ -17,7 +17,7 @@ class JudgeSpeedCommandTest {
             .setOut(new PrintWriter(out, true))
             .execute("--operations", "2000");
     assertEquals(0, exit, out::toString);
-    assertTrue(out.toString().contains("in order: judged in "), out::toString);
-    assertTrue(out.toString().contains("a wrong answer is among them: judged"), out::toString);
+    assertTrue(out.toString().contains("\nlinearizable: checked in "), out::toString);
+    assertTrue(out.toString().contains("not linearizable: checked"), out::toString);
   }
 }

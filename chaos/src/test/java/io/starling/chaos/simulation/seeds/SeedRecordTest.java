@@ -1,6 +1,7 @@
 package io.starling.chaos.simulation.seeds;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.simulation.seeds.SeedRecord.Range;
@@ -18,17 +19,17 @@ class SeedRecordTest {
   }
 
   @Test
-  void oneStateOfTheSourceHasOneLine() {
+  void showsTheMergedRangesOfTheLatestCommit() {
     SeedRecord record = new SeedRecord(List.of());
     record.add(of("a", 1, List.of()));
     record.add(of("a", 1001, List.of(1234L)));
+    assertTrue(record.text().contains("| a | 2,000 | 10 | 2 | 1234 |"), record::text);
     record.add(of("b", 2001, List.of()));
     String text = record.text();
-    assertTrue(text.contains("| a | 2,000 | 10 | 2 | 1234 |"), text);
     assertTrue(text.contains("| b | 1,000 | 5 | 1 | none |"), text);
-    assertTrue(text.contains("| all | 3,000 | 15 | 3 | 1234 |"), text);
-    assertTrue(text.contains("With b it were 40 seeds a second"), text);
-    assertTrue(text.contains("these never happened: 2001 was unlucky"), text);
+    assertFalse(text.contains("| a |"), text);
+    assertTrue(text.contains("40 seeds per second"), text);
+    assertTrue(text.contains("not reached: 2001 was unlucky"), text);
   }
 
   private static Range of(String commit, long first, List<Long> failed) {

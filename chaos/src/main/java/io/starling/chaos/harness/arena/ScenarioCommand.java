@@ -1,0 +1,50 @@
+package io.starling.chaos.harness.arena;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Base of the commands that print progress and then a result, as text or JSON. */
+@Command(mixinStandardHelpOptions = true, sortOptions = false)
+public abstract class ScenarioCommand implements Callable<Integer> {
+  protected static final String SEED_HELP =
+      "Seed for faults and requests; timing still varies. Default: ${DEFAULT-VALUE}.";
+
+  @Spec protected CommandSpec spec = CommandSpec.create();
+  @Mixin protected ReportOption report = new ReportOption();
+
+  /** The writer for progress lines. It flushes after each line. */
+  protected final PrintWriter progress() {
+    return report.progress(spec);
+  }
+
+  /** Prints the result and returns the exit code. */
+  protected final int print(Verdict verdict) throws IOException {
+    return report.print(spec, verdict);
+  }
+
+  protected final ParameterException usageError(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
+  /**
+   * Rejects every given option but {@code mode} and {@code allowed}, because it would be ignored.
+   */
+  protected final void allowOnly(String mode, String... allowed) {
+    for (OptionSpec given : spec.commandLine().getParseResult().matchedOptions()) {
+      String name = given.longestName();
+      if (!name.equals(mode) && !List.of(allowed).contains(name)) {
+        throw usageError(
+            "%s cannot be used with %s, which accepts only %s"
+                .formatted(name, mode, String.join(", ", allowed)));
+      }
+    }
+  }
+}
