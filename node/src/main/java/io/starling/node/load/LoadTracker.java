@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Makes of what the loops and the machine tell, once a second, how busy this node is. What is
- * published is for any thread; the rest belongs to one.
+ * Computes this node's load once a second from event loop and machine measurements. Published
+ * results may be read from any thread; all other methods belong to one thread.
  */
 public final class LoadTracker {
   private static final int LAGS_MAX = 5;

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Belongs to its loop.
  */
-final class TransitionLog {
+public final class TransitionLog {
   private static final Logger LOG = LoggerFactory.getLogger(TransitionLog.class);
   private static final int EXAMPLES_MAX = 5;
 
@@ -44,41 +44,52 @@ final class TransitionLog {
     }
   }
 
-  void note(ReplicaEvent event) {
+  /** Logs an event, or adds it to the next summary line. */
+  public void note(ReplicaEvent event) {
     int segment = event.segment();
     long epoch = event.epoch();
     switch (event) {
-      case Adopted e -> LOG.debug("adopted {}", e.configuration());
+      case Adopted e -> LOG.debug("Adopted {}", e.configuration());
       case Opened e -> group("opened as primary", event);
-      case TakingOver e -> group("taking over, no lease asked for by " + e.silentPrimary(), event);
-      case SteppedDown e -> group("no primary any more", event);
+      case TakingOver e ->
+          group(
+              "starting failover: primary " + e.silentPrimary() + " stopped renewing its lease",
+              event);
+      case SteppedDown e -> group("stepped down as primary", event);
       case LearnerLost e ->
           LOG.info(
-              "segment {} epoch {}: {} has no room for it, or does not keep up with what is written",
+              "Segment {} epoch {}: learner {} is full or cannot keep up with writes",
               segment,
               epoch,
               e.node());
-      case CaughtUp e -> LOG.debug("segment {} epoch {}: {} is in sync", segment, epoch, e.node());
-      case Sealed e -> LOG.debug("segment {} epoch {}: sealed", segment, epoch);
-      case Unsealed e -> group("sealed and opened again, it did not drain in time", event);
-      case SuccessorOpened e -> LOG.debug("segment {} epoch {}: served again", segment, epoch);
+      case CaughtUp e -> LOG.debug("Segment {} epoch {}: {} is in sync", segment, epoch, e.node());
+      case Sealed e -> LOG.debug("Segment {} epoch {}: sealed", segment, epoch);
+      case Unsealed e ->
+          group("reopened: pending writes did not drain before the handover timeout", event);
+      case SuccessorOpened e ->
+          LOG.debug("Segment {} epoch {}: new primary is serving", segment, epoch);
       case HandingOver e -> group("handing over to " + e.nextPrimary(), event);
       case ReadsShared e ->
-          LOG.debug("segment {} epoch {}: {} reads {} %", segment, epoch, e.with(), e.percent());
+          LOG.debug(
+              "Segment {} epoch {}: {} serves {}% of reads", segment, epoch, e.with(), e.percent());
       case RampFailed e ->
           LOG.warn(
-              "segment {} epoch {}: {} shall not lead, {}", segment, epoch, e.newcomer(), e.why());
+              "Segment {} epoch {}: handover to {} cancelled: {}",
+              segment,
+              epoch,
+              e.newcomer(),
+              e.why());
       case ReplicaEvent.MostCopiesLost e ->
           LOG.error(
-              "Segment {} lost a majority of its copies and opens from the rest: writes that only"
-                  + " the lost copies held are gone",
+              "Segment {} lost a majority of its replicas and is reopening from the rest;"
+                  + " writes held only by the lost replicas are lost",
               segment);
-      case Damaged e -> LOG.warn("segment {} epoch {}: {}", segment, epoch, e.what());
+      case Damaged e -> LOG.warn("Segment {} epoch {}: {}", segment, epoch, e.what());
     }
   }
 
   private void group(String kind, ReplicaEvent event) {
-    LOG.debug("segment {} epoch {}: {}", event.segment(), event.epoch(), kind);
+    LOG.debug("Segment {} epoch {}: {}", event.segment(), event.epoch(), kind);
     groups.computeIfAbsent(kind, unused -> new Group()).add(event);
   }
 

@@ -7,7 +7,6 @@ import io.netty.buffer.Unpooled;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.transport.JoinRefused;
-import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.node.cluster.ClusterMetadata;
@@ -15,6 +14,7 @@ import io.starling.node.disk.DataDisk;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.settings.ClusterSettings;
+import io.starling.node.wire.PeerKind;
 import io.starling.storage.id.ClusterId;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
@@ -37,8 +37,6 @@ import org.slf4j.LoggerFactory;
  * been in one before. A node with seeds founds only if {@link ClusterBootstrap} elects it.
  */
 final class Bootstrap {
-  /** Asks for the facts of a cluster, with an empty payload, or tells them. */
-  static final int FACTS_KIND = MessageKind.FIRST_FREE + 3;
 
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
   private static final String FACTS = "cluster";
@@ -146,7 +144,7 @@ final class Bootstrap {
               .connect(seed)
               .toCompletableFuture()
               .get(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
-      boolean unused = transport.send(there, FACTS_KIND, Unpooled.EMPTY_BUFFER);
+      boolean unused = transport.send(there, PeerKind.CLUSTER_METADATA, Unpooled.EMPTY_BUFFER);
       if (toldWithin(RETRY_MILLIS)) {
         return true;
       }
@@ -236,7 +234,8 @@ final class Bootstrap {
 
   /** Answers whoever asks for the facts, and takes the answer to the own question. */
   void listenTo(NettyPeerTransport transport) {
-    transport.onMessage(FACTS_KIND, (kind, from, payload) -> facts(transport, from, payload));
+    transport.onMessage(
+        PeerKind.CLUSTER_METADATA, (kind, from, payload) -> facts(transport, from, payload));
   }
 
   private void facts(NettyPeerTransport transport, NodeId from, ByteBuf payload) {
@@ -245,7 +244,8 @@ final class Bootstrap {
     } else {
       byte[] known = metadata.get(FACTS);
       if (known != null && welcoming) {
-        boolean unused = transport.send(from, FACTS_KIND, Unpooled.wrappedBuffer(known));
+        boolean unused =
+            transport.send(from, PeerKind.CLUSTER_METADATA, Unpooled.wrappedBuffer(known));
       }
     }
   }

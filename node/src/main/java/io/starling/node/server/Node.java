@@ -60,7 +60,7 @@ public final class Node implements RunningNode {
   private final NodeSettings settings;
   private final IoEventLoopGroup eventLoops;
   private final NodeMetrics metrics;
-  private final NodeQuota room;
+  private final NodeQuota quota;
   private final DataDisk disk;
   private final NettyPeerTransport transport;
   private final ClusterMetadata facts;
@@ -77,7 +77,7 @@ public final class Node implements RunningNode {
       throws StartRefusedException, IOException, InterruptedException {
     this.tls = new NodeTls(given.security(), !given.network().seeds().isEmpty(), Instant.now());
     OwnHostName.requireResolvable();
-    this.room =
+    this.quota =
         new NodeQuota(
             given.process().loops(),
             new MemoryLimit(given.memory().maxmemoryBytes(), given.memory().policy()));
@@ -113,7 +113,7 @@ public final class Node implements RunningNode {
                 settings,
                 facts,
                 disk,
-                room,
+                quota,
                 metrics,
                 eventLoops,
                 transport,
@@ -125,11 +125,11 @@ public final class Node implements RunningNode {
             random,
             this::giveUp);
     ClusterPicture picture = plane.picture();
-    NodeFacts served = new NodeFacts(disk.nodeId(), picture, room, loops);
+    NodeFacts served = new NodeFacts(disk.nodeId(), picture, quota, loops);
     NodeGauges.register(metrics, picture, served);
     plane.registerGauges();
     metrics.gauges("tls.certificate.expiry.seconds", "port", tls::expirySeconds);
-    ClientSettings clientSettings = new ClientSettings(settings, facts, room);
+    ClientSettings clientSettings = new ClientSettings(settings, facts, quota);
     this.clients =
         new ClientPorts(
             new ServedNode(
@@ -169,7 +169,7 @@ public final class Node implements RunningNode {
     return DataDisk.open(
         WireSettings.disk(given),
         new NodeId(random.nextLong(), random.nextLong()),
-        new DiskContext(turning::foundDamaged, turning::await, this::diskFailed, room));
+        new DiskContext(turning::foundDamaged, turning::await, this::diskFailed, quota));
   }
 
   private NodeLoops makeLoops() {
@@ -178,7 +178,7 @@ public final class Node implements RunningNode {
             NodeClock.system(),
             transport,
             disk,
-            room,
+            quota,
             WireSettings.replicas(settings, facts.lease()),
             DispatcherSettings.DEFAULT,
             metrics,
@@ -206,7 +206,7 @@ public final class Node implements RunningNode {
         // So the JVM calls it when memory that is mapped to a file cannot be had.
         disk.distrust();
       }
-      giveUp("a loop has failed", failure);
+      giveUp("event loop failure", failure);
     }
   }
 
@@ -228,14 +228,14 @@ public final class Node implements RunningNode {
         .whenComplete(
             (done, failure) -> {
               if (failure != null) {
-                LOG.error("the membership did not start", failure);
+                LOG.error("could not start cluster membership", failure);
               }
               entry.founding().welcome();
             });
     plane.start(entry.knownPeers(), this::stopAsRemoved);
     clientSettings.bind(clients, tls.forClients().orElse(null));
     LOG.info(
-        "node {} of cluster {} serves port {} and cluster port {}",
+        "Node {} of cluster {} is listening on port {} and cluster port {}",
         disk.nodeId(),
         facts.id(),
         settings.network().port(),
@@ -253,12 +253,12 @@ public final class Node implements RunningNode {
   }
 
   private void diskFailed(RuntimeException failure) {
-    giveUp("the disk has failed", failure);
+    giveUp("disk failure", failure);
   }
 
   /** Stops at once: the others go on without this node, and it is repaired at its next start. */
   private void giveUp(String reason, Throwable failure) {
-    LOG.error("{}: this node stops", reason, failure);
+    LOG.error("Stopping this node: {}", reason, failure);
     failed = true;
     stopped.countDown();
     Runtime.getRuntime().halt(1);

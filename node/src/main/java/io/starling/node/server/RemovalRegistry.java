@@ -2,10 +2,10 @@ package io.starling.node.server;
 
 import io.netty.buffer.Unpooled;
 import io.netty.util.concurrent.EventExecutor;
-import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.gossip.transport.PeerListener;
 import io.starling.node.disk.DataDisk;
+import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.RecoveryCodec;
 import io.starling.storage.id.NodeId;
 import java.nio.ByteBuffer;
@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 final class RemovalRegistry {
   private static final Logger LOG = LoggerFactory.getLogger(RemovalRegistry.class);
-  private static final int KIND = MessageKind.FIRST_FREE + 12;
   private static final String RECORD = "removed-nodes";
 
   private final DataDisk disk;
@@ -47,7 +46,8 @@ final class RemovalRegistry {
     transport.refuse(removed.durable);
     transport.onRemoved(refusedBy -> removed.selfRemoved = true);
     transport.onMessage(
-        KIND, (kind, from, payload) -> removed.add(RecoveryCodec.decodeNodes(payload.nioBuffer())));
+        PeerKind.REMOVED_NODES,
+        (kind, from, payload) -> removed.add(RecoveryCodec.decodeNodes(payload.nioBuffer())));
     transport.addListener(
         new PeerListener() {
           @Override
@@ -94,7 +94,10 @@ final class RemovalRegistry {
   void sendTo(NodeId peer) {
     if (!refused.isEmpty()) {
       boolean unused =
-          transport.send(peer, KIND, Unpooled.wrappedBuffer(RecoveryCodec.encodeNodes(refused)));
+          transport.send(
+              peer,
+              PeerKind.REMOVED_NODES,
+              Unpooled.wrappedBuffer(RecoveryCodec.encodeNodes(refused)));
     }
   }
 }

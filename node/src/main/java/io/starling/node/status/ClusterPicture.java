@@ -123,26 +123,26 @@ public final class ClusterPicture implements StatusSource, Readiness {
     }
     int unknown = facts.layout().segmentCount() - segments.size();
     if (unknown > 0) {
-      obstacles.add(unknown + " segments were not heard of yet");
+      obstacles.add(unknown + " segments have no known configuration yet");
     }
     add(
         obstacles,
         segments.stream().filter(segment -> !isServed(segment, present)).toList(),
-        "segments are not served by a primary that this node can reach");
+        "segments have no serving primary reachable from this node");
     add(
         obstacles,
         segments.stream()
             .filter(segment -> !isServed(segment, present) && lacksMajority(segment, present))
             .toList(),
-        "segments lack a majority (if it is gone for good, see `starling recover --help`)");
+        "segments lack a majority (if the loss is permanent, see `starling recover --help`)");
     int elsewhere = unservedElsewhere(present);
     if (elsewhere > 0) {
-      obstacles.add(elsewhere + " segments are not served yet, as their primaries say");
+      obstacles.add(elsewhere + " segments are reported by their primaries as not yet serving");
     }
     add(
         obstacles,
         segments.stream().filter(SegmentSnapshot::isUnverified).toList(),
-        "copies of this node were not yet made equal to their primaries");
+        "local replicas are not yet in sync with their primaries");
     return obstacles;
   }
 

@@ -16,14 +16,14 @@ import java.util.List;
 public final class NodeFacts implements ServerFacts {
   private final NodeId self;
   private final ClusterPicture picture;
-  private final NodeQuota room;
+  private final NodeQuota quota;
   private final NodeLoops loops;
   private final long startedAtNanos = System.nanoTime();
 
-  public NodeFacts(NodeId self, ClusterPicture picture, NodeQuota room, NodeLoops loops) {
+  public NodeFacts(NodeId self, ClusterPicture picture, NodeQuota quota, NodeLoops loops) {
     this.self = self;
     this.picture = picture;
-    this.room = room;
+    this.quota = quota;
     this.loops = loops;
   }
 
@@ -49,9 +49,9 @@ public final class NodeFacts implements ServerFacts {
 
   @Override
   public MemoryUse memory() {
-    MemoryLimit limit = room.limit();
+    MemoryLimit limit = quota.limit();
     return new MemoryUse(
-        room.usedBytes(), ResidentMemory.bytes(), limit.bytes(), limit.policy().toString());
+        quota.usedBytes(), ResidentMemory.bytes(), limit.bytes(), limit.policy().toString());
   }
 
   @Override
@@ -89,6 +89,6 @@ public final class NodeFacts implements ServerFacts {
 
   /** Bytes that copies on their way in, or out, take. */
   long reservedBytes() {
-    return room.reservedBytes();
+    return quota.reservedBytes();
   }
 }

@@ -2,7 +2,11 @@ package io.starling.node.wire;
 
 import io.starling.gossip.transport.MessageKind;
 
-/** The kinds of messages between nodes that are defined here. Numbers are never reused. */
+/**
+ * The table of peer message kinds used by this module. Kinds below {@link MessageKind#FIRST_FREE}
+ * belong to the gossip module. The numbers are part of the peer protocol and are never changed or
+ * reused.
+ */
 public final class PeerKind {
   /** Between replicas of a segment. */
   public static final int REPLICA = MessageKind.FIRST_FREE;
@@ -12,6 +16,24 @@ public final class PeerKind {
 
   /** Forwarded requests. */
   public static final int FORWARD = MessageKind.FIRST_FREE + 2;
+
+  /** A joining node's request for the cluster metadata, and the reply. */
+  public static final int CLUSTER_METADATA = MessageKind.FIRST_FREE + 3;
+
+  /** Migration offers and reservations. */
+  public static final int MIGRATION = MessageKind.FIRST_FREE + 4;
+
+  /** Load history of segments. */
+  public static final int HISTORY = MessageKind.FIRST_FREE + 5;
+
+  /** Planned load events. */
+  public static final int EVENTS = MessageKind.FIRST_FREE + 6;
+
+  /** Nodes removed by {@code starling recover}. */
+  public static final int REMOVED_NODES = MessageKind.FIRST_FREE + 12;
+
+  /** Segments that lost all replicas. */
+  public static final int LOST_SEGMENTS = MessageKind.FIRST_FREE + 13;
 
   private PeerKind() {}
 }

@@ -49,8 +49,9 @@ class AcceptLossTest {
       }
       // Who has no copy hears of it from those that lead, but cannot serve.
       try (RealNode without = again.join(data.resolve("4"), Map.of())) {
-        String unready = without.awaitPage("/readyz", page -> page.contains("their primaries say"));
-        assertTrue(unready.contains("segments are not served yet"), unready);
+        String unready =
+            without.awaitPage("/readyz", page -> page.contains("reported by their primaries"));
+        assertTrue(unready.contains("as not yet serving"), unready);
       }
       assertThrows(IOException.class, () -> give("00000000", restarted));
       assertThrows(IOException.class, () -> give(closed.nodeId(), restarted));

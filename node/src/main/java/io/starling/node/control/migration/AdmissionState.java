@@ -1,11 +1,11 @@
 package io.starling.node.control.migration;
 
 /**
- * What a node knows of itself when it is offered something.
+ * The local state that decides whether a node accepts a migration offer.
  *
- * @param leaving it gives away what it has
- * @param busy it is as busy as it may be
- * @param reserveBytesMax to which its reserve may grow; a single copy may be larger
- * @param freeBytes on its disk, for copies on their way in
+ * @param leaving whether the node is giving up its segments
+ * @param busy whether the node has reached its load threshold
+ * @param reserveBytesMax limit on the total of reservations; a single replica may exceed it
+ * @param freeBytes disk space available to inbound replicas
  */
 public record AdmissionState(boolean leaving, boolean busy, long reserveBytesMax, long freeBytes) {}

@@ -3,17 +3,17 @@ package io.starling.node.control.migration;
 /** Why a node takes no copy now. */
 public enum DeclineReason {
   /** It is about to leave, or to be emptied. */
-  LEAVING("it is leaving"),
+  LEAVING("target is leaving the cluster"),
   /** Its disk has no room for so many bytes. */
-  NO_ROOM("its disk has no room"),
+  NO_ROOM("target has insufficient disk space"),
   /** As many copies, or as large ones, as it takes at a time are on their way to it. */
-  TOO_MANY("as many copies as it takes are on their way to it"),
+  TOO_MANY("target has reached its limit of inbound migrations"),
   /** Another source's load is on its way to it, or has come and is not felt yet. */
-  NOT_CAUGHT_UP("it has not felt the last move yet"),
+  NOT_CAUGHT_UP("target's load metrics do not yet reflect its last migration"),
   /** It is as busy as it may be. */
-  BUSY("it is busy itself"),
+  BUSY("target is overloaded"),
   /** It has granted room for a copy of a later epoch. */
-  OUTDATED("the offer is out of date");
+  OUTDATED("the offer is for an old epoch");
 
   private final String text;
 

@@ -12,16 +12,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has granted to others: room in its reserve. What is granted counts as if it had come,
- * so that many sources that look at the same old status do not all pour into one node.
+ * Capacity that this node has reserved for inbound migrations. A reservation counts as used at
+ * once, so sources acting on the same stale status cannot overload one target.
  */
 final class InboundReservations {
   /** A segment is moved by one source at a time: the primary of its latest epoch. */
   private final TreeMap<Integer, Grant> grants = new TreeMap<>();
 
   private final MigrationSettings settings;
-  private @Nullable NodeId feltFrom;
-  private long feltUntilNanos;
+  private @Nullable NodeId settlingSource;
+  private long settlingUntilNanos;
 
   private record Grant(NodeId source, long number, Offer offer, long untilNanos) {
     boolean isOf(NodeId from, long numberOfIt) {
@@ -38,11 +38,11 @@ final class InboundReservations {
   }
 
   /** Grants or declines. The same offer again renews its grant. */
-  MigrationMessage offered(NodeId from, Offer offer, AdmissionState standing, long nowNanos) {
+  MigrationMessage offered(NodeId from, Offer offer, AdmissionState admission, long nowNanos) {
     expire(nowNanos);
     Grant present = grants.get(offer.segment());
     if (present == null || !present.isOf(from, offer.number())) {
-      DeclineReason reason = whyNot(from, offer, present, standing, nowNanos);
+      DeclineReason reason = whyNot(from, offer, present, admission, nowNanos);
       if (reason != null) {
         return new Declined(offer.number(), reason);
       }
@@ -53,36 +53,36 @@ final class InboundReservations {
   }
 
   private @Nullable DeclineReason whyNot(
-      NodeId from, Offer offer, @Nullable Grant replaced, AdmissionState standing, long nowNanos) {
-    if (standing.leaving()) {
+      NodeId from, Offer offer, @Nullable Grant replaced, AdmissionState admission, long nowNanos) {
+    if (admission.leaving()) {
       return DeclineReason.LEAVING;
     }
     if (replaced != null && replaced.offer.epoch() > offer.epoch()) {
       return DeclineReason.OUTDATED;
     }
     long others = grantedBytes() - (replaced == null ? 0 : replaced.offer.bytes());
-    boolean fits = others == 0 || others + offer.bytes() <= standing.reserveBytesMax();
-    if (others + offer.bytes() > standing.freeBytes()) {
+    boolean fits = others == 0 || others + offer.bytes() <= admission.reserveBytesMax();
+    if (others + offer.bytes() > admission.freeBytes()) {
       return DeclineReason.NO_ROOM;
     }
     if (!fits || grants.size() - (replaced == null ? 0 : 1) >= settings.fillsIn()) {
       return DeclineReason.TOO_MANY;
     }
-    return offer.kind() == MoveKind.BALANCE ? whyNoLoad(from, standing, nowNanos) : null;
+    return offer.kind() == MoveKind.BALANCE ? whyNoLoad(from, admission, nowNanos) : null;
   }
 
   /** Load comes from one source at a time, and what has come must be felt before more does. */
-  private @Nullable DeclineReason whyNoLoad(NodeId from, AdmissionState standing, long nowNanos) {
-    if (standing.busy()) {
+  private @Nullable DeclineReason whyNoLoad(NodeId from, AdmissionState admission, long nowNanos) {
+    if (admission.busy()) {
       return DeclineReason.BUSY;
     }
-    boolean feelsAnother =
-        feltFrom != null && !feltFrom.equals(from) && nowNanos - feltUntilNanos < 0;
+    boolean settlingForAnother =
+        settlingSource != null && !settlingSource.equals(from) && nowNanos - settlingUntilNanos < 0;
     long under = grants.values().stream().filter(Grant::isForBalance).count();
     boolean ofAnother =
         grants.values().stream()
             .anyMatch(grant -> grant.isForBalance() && !grant.source.equals(from));
-    if (feelsAnother || ofAnother || under >= settings.batchIn()) {
+    if (settlingForAnother || ofAnother || under >= settings.batchIn()) {
       return DeclineReason.NOT_CAUGHT_UP;
     }
     return null;
@@ -96,8 +96,8 @@ final class InboundReservations {
             grant -> {
               boolean ends = grant.isOf(from, number);
               if (ends && grant.isForBalance()) {
-                feltFrom = from;
-                feltUntilNanos = nowNanos + settings.settle().toNanos();
+                settlingSource = from;
+                settlingUntilNanos = nowNanos + settings.settle().toNanos();
               }
               return ends;
             });

@@ -2,7 +2,7 @@ package io.starling.node.control.migration;
 
 import java.util.Collection;
 
-/** How soon the copies are wanted that are on their way to a node or from it. */
+/** The highest priority among a node's inbound or outbound migrations. */
 public enum MigrationPriority {
   /** There are none. */
   NONE,

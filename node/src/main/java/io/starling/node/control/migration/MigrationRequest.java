@@ -4,8 +4,8 @@ import io.starling.forecast.shed.Placement;
 import io.starling.storage.id.NodeId;
 
 /**
- * Where a segment should be, and why.
+ * The requested placement of a segment and the reason for it.
  *
- * @param bytes about what a copy takes
+ * @param bytes estimated size of one replica
  */
 public record MigrationRequest(Placement<NodeId> placement, MoveKind kind, long bytes) {}

@@ -41,10 +41,10 @@ public record MigrationSettings(
 
   public MigrationSettings {
     if (fillsOut < 1 || movesOut < 1 || fillsIn < 1 || batchIn < 1) {
-      throw new IllegalArgumentException("bounds must be at least 1");
+      throw new IllegalArgumentException("migration limits must be at least 1");
     }
     if (!grantLife.isPositive() || !standstillMax.isPositive()) {
-      throw new IllegalArgumentException("a grant and a move last for some time");
+      throw new IllegalArgumentException("reservation lifetime and stall timeout must be positive");
     }
   }
 

@@ -21,17 +21,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moves of which this node is the source.
+ * Tracks the migrations for which this node is the source.
  *
  * <pre>
- * (wanted) -> OFFERED: there is room for one more, and no newcomer has declined it lately
- * OFFERED  -> MOVING:  every newcomer has granted room; the replica takes over
- * OFFERED  -> over:    a newcomer has declined, or does not answer
- * any      -> over:    the next epoch is decided, whatever it says; it is wanted no more;
- *                      a newcomer is gone, or answers reads badly; it has stood still too long
+ * requested -> OFFERED: below the concurrency limit, and not backing off after a failure
+ * OFFERED   -> MOVING:  every target has reserved capacity; the replica starts the transfer
+ * OFFERED   -> ended:   a target declined or did not respond
+ * any       -> ended:   a new epoch was decided, the request was withdrawn, a target is down
+ *                       or failed the read ramp, or the transfer stalled
  * </pre>
  *
- * However it ends, the newcomers are told, and a grant of which they are not told runs out.
+ * Targets are notified whenever a migration ends. If that message is lost, the reservation expires.
  */
 final class OutboundMigrations {
   /** So often a node is asked before it counts as a refusal that it does not take a copy. */
@@ -70,19 +70,19 @@ final class OutboundMigrations {
    * Where the replica should go now: where it is wanted once all newcomers have room, and until
    * then where it is.
    */
-  Placement<NodeId> towards(Configuration known, MigrationRequest wanted, long nowNanos) {
+  Placement<NodeId> towards(Configuration known, MigrationRequest request, long nowNanos) {
     Move move = moves.get(known.segment());
-    if (move != null && !move.leads(known, wanted)) {
-      undo(move, "it is wanted elsewhere");
+    if (move != null && !move.leads(known, request)) {
+      undo(move, "the requested placement changed");
       move = null;
     }
-    List<NodeId> members = wanted.placement().members();
+    List<NodeId> members = request.placement().members();
     if (known.members().containsAll(members)) {
       tries.remove(known.segment());
-      return wanted.placement();
+      return request.placement();
     }
     if (move == null) {
-      move = beginIfThereIsRoom(known, wanted, nowNanos);
+      move = beginIfAllowed(known, request, nowNanos);
     }
     return move != null && move.isGranted()
         ? move.placement()
@@ -103,24 +103,24 @@ final class OutboundMigrations {
   void abandon(int segment) {
     Move move = moves.get(segment);
     if (move != null) {
-      undo(move, "it is wanted nowhere else any more");
+      undo(move, "the move is no longer requested");
     }
     tries.remove(segment);
   }
 
-  private @Nullable Move beginIfThereIsRoom(
-      Configuration known, MigrationRequest wanted, long nowNanos) {
+  private @Nullable Move beginIfAllowed(
+      Configuration known, MigrationRequest request, long nowNanos) {
     Long paused = pausedUntilNanos.get(known.segment());
     boolean rests = paused != null && nowNanos - paused < 0;
     if (rests) {
       return null;
     }
-    if (isFull(wanted.kind())) {
+    if (isFull(request.kind())) {
       putOff = true;
       return null;
     }
     pausedUntilNanos.remove(known.segment());
-    Move begun = new Move(known, wanted, nextNumber, tried(known.segment()), nowNanos);
+    Move begun = new Move(known, request, nextNumber, tried(known.segment()), nowNanos);
     nextNumber += begun.offers().size();
     moves.put(known.segment(), begun);
     offerIfDue(begun, nowNanos);
@@ -140,14 +140,14 @@ final class OutboundMigrations {
   private void offerIfDue(Move move, long nowNanos) {
     if (move.isOfferDue(nowNanos, settings.grantLife().toNanos() / 4)) {
       Configuration from = move.from();
-      MigrationRequest wanted = move.wanted();
+      MigrationRequest request = move.wanted();
       move.offers()
           .forEach(
               (node, number) ->
                   output.accept(
                       node,
                       new Offer(
-                          number, from.segment(), from.epoch(), wanted.kind(), wanted.bytes())));
+                          number, from.segment(), from.epoch(), request.kind(), request.bytes())));
     }
   }
 
@@ -171,7 +171,7 @@ final class OutboundMigrations {
    * Many moves are granted at a time and few stream: one that has not begun waits for others on
    * their way to the same node, for as long as they come further.
    */
-  private boolean standsStill(Move move, long nowNanos) {
+  private boolean isStalled(Move move, long nowNanos) {
     boolean waits =
         !move.hasBegun() && move.offers().keySet().stream().anyMatch(arrivals::containsKey);
     return !waits && nowNanos - move.advancedAtNanos() > settings.standstillMax().toNanos();
@@ -182,17 +182,17 @@ final class OutboundMigrations {
     for (Move move : List.copyOf(moves.values())) {
       List<NodeId> gone = move.offers().keySet().stream().filter(isThere.negate()).toList();
       if (!gone.isEmpty()) {
-        String why = "a target is gone, or leaves";
+        String why = "target is down or leaving";
         giveUp(move, why, nowNanos);
         gone.forEach(node -> events.accept(new MoveEvent.Refused(move.view(), node, why)));
       } else if (!move.isGranted()
           && nowNanos - move.begunAtNanos() > settings.grantLife().toNanos()) {
         List<NodeId> silent = move.silent();
-        String why = "a target does not answer";
+        String why = "target did not respond";
         giveUp(move, why, nowNanos);
         silent.forEach(node -> refusedAgain(move, node, why));
-      } else if (standsStill(move, nowNanos)) {
-        String why = "it came no further";
+      } else if (isStalled(move, nowNanos)) {
+        String why = "the transfer stalled";
         giveUp(move, why, nowNanos);
         move.offers()
             .keySet()
@@ -207,7 +207,7 @@ final class OutboundMigrations {
   void lost(int segment, NodeId target, long nowNanos) {
     Move move = moves.get(segment);
     if (move != null && move.offers().containsKey(target)) {
-      String why = "more is written than the target takes";
+      String why = "target is full or cannot keep up with writes";
       giveUp(move, why, nowNanos);
       events.accept(new MoveEvent.Refused(move.view(), target, why));
     }
@@ -247,7 +247,7 @@ final class OutboundMigrations {
       end(move);
       events.accept(new MoveEvent.Arrived(move.view(), nowNanos - move.begunAtNanos()));
     } else {
-      undo(move, "another epoch was decided");
+      undo(move, "the segment's configuration changed");
     }
     return true;
   }

@@ -25,10 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where each segment should be, computed again and again from what this node knows. The primaries
- * among the loops work towards it; that all nodes compute the same is not needed, only usual.
+ * Periodically computes each segment's target placement from this node's view of the cluster.
+ * Primaries then move their segments towards it. Nodes usually compute the same result, but safety
+ * does not depend on that.
  *
- * <p>Thread rule: {@link #run} in one thread; {@link #leave} from any.
+ * <p>Thread rule: call {@link #run} from one thread, {@link #leave} from any.
  */
 public final class PlacementReconciler {
   private static final Duration SETTLE = Duration.ofSeconds(1);
@@ -44,15 +45,15 @@ public final class PlacementReconciler {
   private final KnownConfigurations configurations;
   private final Supplier<List<Member>> members;
   private final Function<NodeId, NodeLifecycle> others;
-  private final Consumer<SortedMap<Integer, Placement<NodeId>>> aim;
+  private final Consumer<SortedMap<Integer, Placement<NodeId>>> targets;
   private final Supplier<SortedMap<NodeId, Site>> sites;
   private final Refusals refusals = new Refusals();
   private final Presence presence;
   private final Duration grace;
   private final Duration evacuation;
 
-  /** When this node last did not ail. */
-  private long soundAtNanos;
+  /** When this node was last not degraded. */
+  private long healthyAtNanos;
 
   /**
    * Since when somebody is awaited to whom a node that is emptied by force could give its copies:
@@ -82,7 +83,7 @@ public final class PlacementReconciler {
    * @param members who is in the cluster now
    * @param others what the other nodes have said of it
    * @param sites where nodes stand, and how large they are, as far as that is known
-   * @param aim told where segments should be
+   * @param targets receives the target placements
    */
   public PlacementReconciler(
       NodeId self,
@@ -93,14 +94,14 @@ public final class PlacementReconciler {
       Supplier<List<Member>> members,
       Function<NodeId, NodeLifecycle> others,
       Supplier<SortedMap<NodeId, Site>> sites,
-      Consumer<SortedMap<Integer, Placement<NodeId>>> aim) {
+      Consumer<SortedMap<Integer, Placement<NodeId>>> targets) {
     this.self = self;
     this.rule = new PlacementRule<>(replicas, NodeId::low);
     this.configurations = configurations;
     this.members = members;
     this.others = others;
     this.sites = sites;
-    this.aim = aim;
+    this.targets = targets;
     this.grace = grace;
     this.evacuation = evacuation;
     this.presence = new Presence(SETTLE, grace);
@@ -123,7 +124,7 @@ public final class PlacementReconciler {
 
   /** Computes once and tells. */
   public void run(long nowNanos) {
-    soundAtNanos = own == NodeLifecycle.AILS ? soundAtNanos : nowNanos;
+    healthyAtNanos = own == NodeLifecycle.AILS ? healthyAtNanos : nowNanos;
     SortedMap<Integer, List<NodeId>> present = configurations.members();
     TreeSet<NodeId> placed = new TreeSet<>();
     present.values().forEach(placed::addAll);
@@ -137,7 +138,7 @@ public final class PlacementReconciler {
       desired = rule.desired(present, live, now.leavers, now.sites, now.refusals);
       situation = now;
     }
-    aim.accept(keepPrimaries(desired, live, nowNanos));
+    targets.accept(keepPrimaries(desired, live, nowNanos));
     noteAway(nowNanos);
   }
 
@@ -216,7 +217,7 @@ public final class PlacementReconciler {
 
   /** Whether it is this segment's turn to leave a node that ails. */
   private boolean isDue(int segment, long nowNanos) {
-    return nowNanos - soundAtNanos >= GOLDEN * segment % 1 * evacuation.toNanos();
+    return nowNanos - healthyAtNanos >= GOLDEN * segment % 1 * evacuation.toNanos();
   }
 
   /**
@@ -225,12 +226,12 @@ public final class PlacementReconciler {
   private SortedMap<Integer, Placement<NodeId>> keepPrimaries(
       SortedMap<Integer, Placement<NodeId>> placements, List<NodeId> live, long nowNanos) {
     TreeMap<Integer, Placement<NodeId>> kept = new TreeMap<>();
-    TreeMap<NodeId, NodeLifecycle> leaves = new TreeMap<>();
+    TreeMap<NodeId, NodeLifecycle> lifecycles = new TreeMap<>();
     placements.forEach(
         (segment, placement) -> {
           Configuration known = configurations.of(segment);
           if (known != null
-              && leaves.computeIfAbsent(known.primary(), this::leaveOf) == NodeLifecycle.AILS) {
+              && lifecycles.computeIfAbsent(known.primary(), this::leaveOf) == NodeLifecycle.AILS) {
             boolean waits = known.primary().equals(self) && !isDue(segment, nowNanos);
             NodeId successor = waits ? self : successor(known, placement, live);
             if (successor != null) {

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps count of the moves of this node, and has the log tell of them. */
+/** Counts and logs this node's migrations and publishes their progress. */
 public final class MigrationTracker {
   private static final Logger LOG = LoggerFactory.getLogger(MigrationTracker.class);
   private static final Comparator<MoveStatus> BY_INTEREST =

@@ -47,7 +47,7 @@ final class MoveLog {
     }
 
     String line(String what) {
-      return "%d segment(s), about %d KiB together, %s:%s%s"
+      return "%d segment(s), about %d KiB in total, %s:%s%s"
           .formatted(count, bytes >> 10, what, examples, count > EXAMPLES_MAX ? " ..." : "");
     }
   }
@@ -60,25 +60,25 @@ final class MoveLog {
     switch (event) {
       case Begun begun -> {
         LOG.debug(
-            "segment {} begins to move to {}, about {} bytes a copy ({}, attempt {})",
+            "Segment {} started moving to {}, about {} bytes per replica ({}, attempt {})",
             segment,
             newcomers,
             move.wanted().bytes(),
             cause,
             move.attempt());
-        add("begin to move to %s (%s)".formatted(newcomers, cause), move);
+        add("started moving to %s (%s)".formatted(newcomers, cause), move);
       }
       case TurnedAway turned ->
-          LOG.debug("segment {} does not move yet: {}", segment, turned.why());
+          LOG.debug("Move of segment {} postponed: {}", segment, turned.why());
       case Arrived arrived -> {
         long millis = Duration.ofNanos(arrived.tookNanos()).toMillis();
-        LOG.debug("segment {} has moved to {} in {} ms ({})", segment, newcomers, millis, cause);
-        add("have moved to %s (%s)".formatted(newcomers, cause), move);
+        LOG.debug("Segment {} moved to {} in {} ms ({})", segment, newcomers, millis, cause);
+        add("moved to %s (%s)".formatted(newcomers, cause), move);
       }
       case Undone undone ->
-          add("do not move to %s after all, %s".formatted(newcomers, undone.why()), move);
+          add("stopped moving to %s (%s)".formatted(newcomers, undone.why()), move);
       case Refused refused ->
-          add("are not wanted at %s any more, %s".formatted(refused.by(), refused.why()), move);
+          add("could not be placed on %s (%s)".formatted(refused.by(), refused.why()), move);
     }
   }
 

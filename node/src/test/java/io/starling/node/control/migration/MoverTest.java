@@ -285,7 +285,7 @@ class MoverTest {
     tick();
     MoveView second = mover.views().get(0);
     assertEquals(2, second.attempt());
-    assertEquals("00000000 declined: its disk has no room", second.lastError());
+    assertEquals("00000000 declined: target has insufficient disk space", second.lastError());
     receive(4, new Granted(101));
     now += SECOND;
     adopt(2, 1, 1, 2, 4);
@@ -317,7 +317,7 @@ class MoverTest {
     now += SETTINGS.grantLife().toNanos() + 1;
     tick();
     MoveEvent last = events.get(events.size() - 1);
-    assertEquals("a target does not answer", ((MoveEvent.TurnedAway) last).why());
+    assertEquals("target did not respond", ((MoveEvent.TurnedAway) last).why());
     assertEquals(List.of(), mover.views());
   }
 
@@ -328,7 +328,7 @@ class MoverTest {
     receive(4, new Granted(100));
     stays = node -> !node.equals(id(4));
     want(1, 1, 2, 4);
-    String why = "a target is gone, or leaves";
+    String why = "target is down or leaving";
     assertEquals(why, ((MoveEvent.Undone) events.get(events.size() - 2)).why());
     assertEquals(id(4), ((MoveEvent.Refused) events.getLast()).by());
   }

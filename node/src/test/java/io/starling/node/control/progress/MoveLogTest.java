@@ -38,15 +38,14 @@ class MoveLogTest {
   void aNodeThatJoinsIsAFewLines() {
     log.note(new MoveEvent.Begun(move(0)));
     assertEquals(
-        List.of("1 segment(s), about 2 KiB together, begin to move to 00000002 (fill): 0"),
+        List.of("1 segment(s), about 2 KiB in total, started moving to 00000002 (fill): 0"),
         due(false, 0));
     for (int segment = 0; segment < 256; segment++) {
       log.note(new MoveEvent.Arrived(move(segment), 1));
     }
     assertEquals(List.of(), due(false, 9));
     assertEquals(
-        List.of(
-            "256 segment(s), about 512 KiB together, have moved to 00000002 (fill): 0 1 2 3 4 ..."),
+        List.of("256 segment(s), about 512 KiB in total, moved to 00000002 (fill): 0 1 2 3 4 ..."),
         due(false, 10));
     assertEquals(List.of(), due(false, 99));
   }
