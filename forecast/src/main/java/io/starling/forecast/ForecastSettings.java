@@ -15,14 +15,17 @@ import java.util.List;
 public record ForecastSettings(int stepsMax, List<List<Model>> families, List<Integer> seasons) {
   public ForecastSettings {
     if (stepsMax < 1) {
-      throw new IllegalArgumentException("a forecast of " + stepsMax + " steps");
+      throw new IllegalArgumentException(
+          "the forecast horizon must be at least 1 step, not " + stepsMax);
     }
     for (int i = 0; i < seasons.size(); i++) {
       int length = seasons.get(i);
       int shorter = i == 0 ? 1 : seasons.get(i - 1);
       if (length <= shorter || length % shorter != 0) {
         throw new IllegalArgumentException(
-            "seasons of " + seasons + " steps: each must be a multiple of the one before");
+            "invalid season lengths "
+                + seasons
+                + ": each must be a larger multiple of the previous one");
       }
     }
     families = List.copyOf(families);

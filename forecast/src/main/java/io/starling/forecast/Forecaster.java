@@ -109,7 +109,8 @@ public final class Forecaster {
    */
   public Forecast forecast(int steps, double level) {
     if (steps < 1 || steps > settings.stepsMax() || !(level > 0 && level < 1)) {
-      throw new IllegalArgumentException(steps + " steps at a level of " + level);
+      throw new IllegalArgumentException(
+          "forecast horizon " + steps + " or confidence level " + level + " is out of range");
     }
     Learned known = learned();
     double[] ahead = fresh == 0 ? known.said() : known.ahead(series, fresh, steps);

@@ -10,6 +10,6 @@ public final class BatchTooLargeException extends StoreFullException {
   private static final long serialVersionUID = 1L;
 
   BatchTooLargeException(long bytesMax) {
-    super("a batch may replace values of " + bytesMax + " bytes at most: set fewer keys at once");
+    super("a batch may replace at most " + bytesMax + " bytes of values; set fewer keys at once");
   }
 }

@@ -9,6 +9,6 @@ public final class OutcomeUnknownException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   OutcomeUnknownException(RuntimeException refusal) {
-    super("refused, but perhaps back after a restart: " + refusal.getMessage(), refusal);
+    super("the write failed but may reappear after a restart: " + refusal.getMessage(), refusal);
   }
 }

@@ -82,7 +82,7 @@ public final class SegmentCopy {
   public static SegmentCopy beginLoad(int segment, SegmentStore store, WriteAheadLog log) {
     if (store.entryCount() > 0) {
       throw new IllegalStateException(
-          "a load begins with nothing, not with " + store.entryCount() + " entries");
+          "bulk load requires an empty store, found " + store.entryCount() + " entries");
     }
     SegmentCopy copy = open(segment, store, log, Version.ZERO);
     copy.journal.passBy(true);
@@ -123,7 +123,7 @@ public final class SegmentCopy {
   /** After the end of the load the store was synced. */
   public void stored() {
     if (isLoading()) {
-      throw new IllegalStateException("a load is stored when it has ended");
+      throw new IllegalStateException("bulk load is still in progress");
     }
     needsStoring = false;
   }

@@ -119,7 +119,7 @@ public final class MerkleTree {
   public int[] differing(long[] others) {
     if (others.length != ScanOrder.LEAF_COUNT) {
       throw new IllegalArgumentException(
-          "a tree has " + ScanOrder.LEAF_COUNT + " leaves, not " + others.length);
+          "expected " + ScanOrder.LEAF_COUNT + " Merkle leaves, got " + others.length);
     }
     return IntStream.range(0, ScanOrder.LEAF_COUNT)
         .map(ScanOrder::leafAt)

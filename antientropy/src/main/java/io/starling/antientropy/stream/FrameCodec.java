@@ -64,7 +64,7 @@ public final class FrameCodec {
     long rawLength = ItemWriter.length(frame.items());
     if (rawLength > SegmentFrame.RAW_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          rawLength + " raw bytes are more than " + SegmentFrame.RAW_LENGTH_MAX);
+          "uncompressed frame size " + rawLength + " exceeds " + SegmentFrame.RAW_LENGTH_MAX);
     }
     ByteBuffer stored = ByteBuffer.allocate(HEADER_LENGTH + (int) rawLength);
     stored.position(HEADER_LENGTH);
@@ -119,14 +119,14 @@ public final class FrameCodec {
    */
   public static SegmentFrame decode(byte[] encoded) throws CorruptFrameException {
     if (encoded.length < HEADER_LENGTH || encoded.length > ENCODED_LENGTH_MAX) {
-      throw new CorruptFrameException(encoded.length + " bytes are no frame");
+      throw new CorruptFrameException("invalid frame size: " + encoded.length + " bytes");
     }
     ByteBuffer header = ByteBuffer.wrap(encoded);
     byte format = header.get();
     byte method = header.get();
     int rawLength = header.getInt();
     if (header.getInt() != checksum(encoded)) {
-      throw new CorruptFrameException("wrong checksum");
+      throw new CorruptFrameException("checksum mismatch");
     }
     if (format != FORMAT) {
       throw new CorruptFrameException("unknown format " + format);
@@ -140,12 +140,13 @@ public final class FrameCodec {
     return switch (method) {
       case STORED -> {
         if (rawLength != length) {
-          throw new CorruptFrameException("stored as " + length + " bytes, not " + rawLength);
+          throw new CorruptFrameException(
+              "uncompressed frame has " + length + " bytes, expected " + rawLength);
         }
         yield ByteBuffer.wrap(encoded, HEADER_LENGTH, length);
       }
       case LZ4 -> ByteBuffer.wrap(expand(encoded, length, rawLength));
-      default -> throw new CorruptFrameException("unknown method " + method);
+      default -> throw new CorruptFrameException("unknown compression method " + method);
     };
   }
 
@@ -154,13 +155,15 @@ public final class FrameCodec {
     if (rawLength < 0
         || rawLength > SegmentFrame.RAW_LENGTH_MAX
         || rawLength > length * LZ4_RATIO_MAX) {
-      throw new CorruptFrameException(length + " bytes cannot become " + rawLength);
+      throw new CorruptFrameException(
+          "invalid uncompressed length " + rawLength + " for " + length + " compressed bytes");
     }
     byte[] raw = new byte[rawLength];
     try {
       int expanded = DECOMPRESSOR.decompress(encoded, HEADER_LENGTH, length, raw, 0, rawLength);
       if (expanded != rawLength) {
-        throw new CorruptFrameException(expanded + " bytes came out, not " + rawLength);
+        throw new CorruptFrameException(
+            "decompressed " + expanded + " bytes, expected " + rawLength);
       }
       return raw;
     } catch (LZ4Exception damaged) {

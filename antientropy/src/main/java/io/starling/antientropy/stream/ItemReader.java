@@ -50,7 +50,7 @@ final class ItemReader {
             case ItemWriter.ENTRY_BEGUN -> entryBegun();
             case ItemWriter.ENTRY_PART -> entryPart();
             case ItemWriter.BATCH_BEGUN -> batchBegun();
-            default -> throw new CorruptFrameException("no such item: " + kind);
+            default -> throw new CorruptFrameException("unknown item kind: " + kind);
           });
     }
     return items;
@@ -69,13 +69,13 @@ final class ItemReader {
   private int leaf() throws CorruptFrameException {
     check(++marks <= MARKS_MAX, "too many leaf marks");
     int leaf = Short.toUnsignedInt(in.getShort());
-    check(leaf < ScanOrder.LEAF_COUNT, "no such leaf");
+    check(leaf < ScanOrder.LEAF_COUNT, "leaf index out of range");
     return leaf;
   }
 
   private Version version(long least) throws CorruptFrameException {
     Version version = new Version(in.getLong(), in.getLong());
-    check(version.epoch() >= least && version.sequence() >= least, "no such version");
+    check(version.epoch() >= least && version.sequence() >= least, "version out of range");
     return version;
   }
 
@@ -83,13 +83,13 @@ final class ItemReader {
     EntryBegun head = head();
     need(head.header().valueLength());
     byte[] value = bytes(head.header().valueLength());
-    check(Entry.hashValue(value) == head.header().valueHash(), "a value does not have its hash");
+    check(Entry.hashValue(value) == head.header().valueHash(), "value hash mismatch");
     return new Shown(new KeyedEntry(head.key(), new Entry(head.header(), value)));
   }
 
   private EntryBegun entryBegun() throws CorruptFrameException {
     EntryBegun begun = head();
-    check(begun.header().valueLength() > 0, "nothing comes in parts");
+    check(begun.header().valueLength() > 0, "multipart entry has an empty value");
     return begun;
   }
 
@@ -105,7 +105,9 @@ final class ItemReader {
     check(keyLength >= 0 && keyLength <= Key.LENGTH_MAX, "bad key length");
     check(valueLength >= 0 && valueLength <= Entry.VALUE_LENGTH_MAX, "bad value length");
     EntryHeader header = new EntryHeader(version, expireAtMillis, flags, valueLength, valueHash);
-    check(!header.isTombstone() || (valueLength == 0 && !header.expires()), "a full tombstone");
+    check(
+        !header.isTombstone() || (valueLength == 0 && !header.expires()),
+        "tombstone has a value or an expiry");
     need(keyLength);
     return new EntryBegun(Key.of(bytes(keyLength)), header);
   }
@@ -113,7 +115,7 @@ final class ItemReader {
   private EntryPart entryPart() throws CorruptFrameException {
     need(ItemWriter.PART_LENGTH_MIN - 1);
     int length = in.getInt();
-    check(length > 0, "an empty part");
+    check(length > 0, "empty value part");
     need(length);
     return new EntryPart(bytes(length));
   }
@@ -122,7 +124,7 @@ final class ItemReader {
     need(ItemWriter.BATCH_BEGUN_LENGTH - 1);
     Version version = version(1);
     int entryCount = in.getInt();
-    check(entryCount > 0, "an empty batch");
+    check(entryCount > 0, "empty batch");
     return new BatchBegun(version, entryCount);
   }
 
@@ -133,7 +135,7 @@ final class ItemReader {
   }
 
   private void need(int length) throws CorruptFrameException {
-    check(in.remaining() >= length, "cut short");
+    check(in.remaining() >= length, "truncated frame");
   }
 
   private static void check(boolean holds, String otherwise) throws CorruptFrameException {

@@ -68,7 +68,7 @@ public final class SyncCodec {
       out.writeUInt32NoTag(length);
       out.flush();
     } catch (IOException impossible) {
-      throw new UncheckedIOException("memory refused to be written to", impossible);
+      throw new UncheckedIOException("could not encode a sync message", impossible);
     }
     return head.toByteString();
   }
@@ -137,7 +137,7 @@ public final class SyncCodec {
   /** The same; the bytes of a frame are copied once. */
   public static SyncMessage decode(ByteString bytes) throws MalformedSyncMessageException {
     if (bytes.size() > LENGTH_MAX) {
-      throw new MalformedSyncMessageException(bytes.size() + " bytes are too long");
+      throw new MalformedSyncMessageException("sync message too large: " + bytes.size() + " bytes");
     }
     CodedInputStream in = bytes.newCodedInput();
     in.enableAliasing(true);
@@ -146,7 +146,7 @@ public final class SyncCodec {
       in.checkLastTagWas(0);
       return SyncMessageReader.read(message);
     } catch (IOException notProtobuf) {
-      throw new MalformedSyncMessageException("not Protobuf: " + notProtobuf.getMessage());
+      throw new MalformedSyncMessageException("invalid Protobuf: " + notProtobuf.getMessage());
     }
   }
 }

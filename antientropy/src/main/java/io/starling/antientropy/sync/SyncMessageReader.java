@@ -34,7 +34,7 @@ final class SyncMessageReader {
       case FRAME_RECEIVED -> new SyncFrameReceived(syncId, count(in.getFrameReceived().getIndex()));
       case END -> new SyncEnd(syncId, count(in.getEnd().getFramesSent()));
       case ABORT -> new SyncAbort(syncId, reason(in.getAbort().getReason()));
-      case BODY_NOT_SET -> throw new MalformedSyncMessageException("nothing that is known");
+      case BODY_NOT_SET -> throw new MalformedSyncMessageException("empty or unknown sync message");
     };
   }
 
@@ -52,7 +52,7 @@ final class SyncMessageReader {
   }
 
   private static StoreExtent extent(SyncOfferProto offer) throws MalformedSyncMessageException {
-    check(offer.getEntryCount() >= 0 && offer.getEntryBytes() >= 0, "an extent out of range");
+    check(offer.getEntryCount() >= 0 && offer.getEntryBytes() >= 0, "store size out of range");
     return new StoreExtent(offer.getEntryCount(), offer.getEntryBytes());
   }
 
@@ -65,18 +65,18 @@ final class SyncMessageReader {
 
   private static SyncFrame frame(long syncId, SyncFrameProto frame)
       throws MalformedSyncMessageException {
-    check(frame.getEncoded().size() <= FrameCodec.ENCODED_LENGTH_MAX, "a frame too long");
+    check(frame.getEncoded().size() <= FrameCodec.ENCODED_LENGTH_MAX, "frame too large");
     return new SyncFrame(syncId, count(frame.getIndex()), frame.getEncoded().toByteArray());
   }
 
   /** A number on the wire is unsigned, one of ours is not negative. The last is left free. */
   private static int count(int number) throws MalformedSyncMessageException {
-    check(number >= 0 && number < Integer.MAX_VALUE, "a number out of range");
+    check(number >= 0 && number < Integer.MAX_VALUE, "number out of range");
     return number;
   }
 
   private static Version version(VersionProto version) throws MalformedSyncMessageException {
-    check(version.getEpoch() >= 0 && version.getSequence() >= 0, "a version out of range");
+    check(version.getEpoch() >= 0 && version.getSequence() >= 0, "version out of range");
     return new Version(version.getEpoch(), version.getSequence());
   }
 
@@ -93,7 +93,7 @@ final class SyncMessageReader {
       case SYNC_FAILURE_NOT_ADMITTED -> SyncFailure.NOT_ADMITTED;
       case SYNC_FAILURE_TARGET_BUSY -> SyncFailure.TARGET_BUSY;
       case SYNC_FAILURE_UNSPECIFIED, UNRECOGNIZED ->
-          throw new MalformedSyncMessageException("a reason that is not known");
+          throw new MalformedSyncMessageException("unknown abort reason");
     };
   }
 

@@ -56,7 +56,10 @@ public sealed interface SyncMode {
     public Merge {
       if (targetBase > highestBase || sourceBase > highestBase) {
         throw new IllegalArgumentException(
-            "base " + Math.max(targetBase, sourceBase) + " is above the highest, " + highestBase);
+            "base epoch "
+                + Math.max(targetBase, sourceBase)
+                + " exceeds the highest base epoch "
+                + highestBase);
       }
     }
 

@@ -28,14 +28,14 @@ public record SyncSettings(
 
   public SyncSettings {
     if (frameBytes < 1 || frameBytes > SegmentFrame.RAW_LENGTH_MAX) {
-      throw new IllegalArgumentException("a frame cannot have " + frameBytes + " bytes");
+      throw new IllegalArgumentException("frame size out of range: " + frameBytes + " bytes");
     }
     if (windowFrames < 1
         || windowBytes < 1
         || waitNanos < 1
         || roundsMax < 1
         || heldBackBytesMax < 1) {
-      throw new IllegalArgumentException("every limit of a session is at least 1");
+      throw new IllegalArgumentException("sync limits must be at least 1");
     }
   }
 

@@ -105,7 +105,9 @@ class FrameCodecTest {
       byte[] encoded = sealed(lying.array());
       CorruptFrameException refused =
           assertThrows(CorruptFrameException.class, () -> FrameCodec.decode(encoded));
-      assertEquals("10 bytes cannot become " + claimed, refused.getMessage());
+      assertEquals(
+          "invalid uncompressed length " + claimed + " for 10 compressed bytes",
+          refused.getMessage());
     }
   }
 

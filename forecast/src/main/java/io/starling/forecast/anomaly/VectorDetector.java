@@ -54,7 +54,8 @@ public final class VectorDetector {
    */
   public double score(long epochSecond, double... values) {
     if (values.length != deviations.length) {
-      throw new IllegalArgumentException(values.length + " values of " + deviations.length);
+      throw new IllegalArgumentException(
+          "got " + values.length + " values, expected " + deviations.length);
     }
     double squares = 0;
     for (int i = 0; i < values.length; i++) {

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the models would have said in the latest part of a series: each learns from what was known
- * at several moments and foresees what came after them.
+ * A rolling-origin backtest over the end of a series: at each of several origins, every model is
+ * fitted to the earlier data and forecasts what follows.
  */
 final class RollingBacktest {
   private static final int MOMENTS = 10;

@@ -17,11 +17,12 @@ public record KnownEvent(
 
   public KnownEvent {
     if (toMillis <= fromMillis) {
-      throw new IllegalArgumentException(kind + " ends before it begins");
+      throw new IllegalArgumentException("event " + kind + " must end after it begins");
     }
     if (!isPossible(factor) || !isPossible(remembered)) {
       throw new IllegalArgumentException(
-          "%s multiplies the load by %s, or %s".formatted(kind, factor, remembered));
+          "invalid load factor for event %s: declared %s, learned %s"
+              .formatted(kind, factor, remembered));
     }
   }
 

@@ -1,13 +1,11 @@
 package io.starling.forecast.foresight;
 
 /**
- * Whether forecasts of one distance deserve belief: whether over about the last day they were
- * clearly closer to what came than two guesses that anybody can make, that all stays as it is and
- * that it is as it was on average.
+ * Tracks whether forecasts at one horizon have clearly beaten two baselines over about the last
+ * day: the latest value and the mean.
  *
- * <p>The second guess is what chance cannot beat: where there is no more to a load than its level,
- * a forecast is better than the first guess by knowing that level, and yet tells of nothing that
- * would come.
+ * <p>The mean is needed for loads that are noise around a constant level. There a forecast beats
+ * the latest value just by knowing the level, without predicting any change.
  */
 final class ForecastSkill {
   /** Of the squared errors of the better guess: what is left to chance stays above it. */
@@ -19,7 +17,7 @@ final class ForecastSkill {
   private final double dayMillis;
   private long firstMillis = Long.MAX_VALUE;
   private long lastMillis;
-  private double foreseen;
+  private double forecast;
   private double staying;
   private double level;
 
@@ -34,7 +32,7 @@ final class ForecastSkill {
   /** A forecast is due. */
   void take(long nowMillis, Miss miss) {
     double part = StrictMath.pow(0.5, (nowMillis - lastMillis) / dayMillis);
-    foreseen = part * foreseen + miss.foreseen() * miss.foreseen();
+    forecast = part * forecast + miss.foreseen() * miss.foreseen();
     staying = part * staying + miss.staying() * miss.staying();
     level = part * level + miss.level() * miss.level();
     firstMillis = Math.min(firstMillis, nowMillis);
@@ -56,6 +54,6 @@ final class ForecastSkill {
   }
 
   private boolean isSkilful() {
-    return foreseen < SKILFUL * Math.min(staying, level);
+    return forecast < SKILFUL * Math.min(staying, level);
   }
 }

@@ -3,17 +3,17 @@ package io.starling.forecast.foresight;
 import java.util.ArrayDeque;
 
 /**
- * Forecasts of one distance on their way to the moment that they speak of. No more than four are
- * followed at a time, evenly spaced.
+ * Forecasts at one horizon that are waiting to be scored against the actual load. At most four are
+ * tracked at a time, evenly spaced.
  */
 final class PendingForecasts {
   private static final int FOLLOWED = 4;
 
   private final long distanceMillis;
-  private final ArrayDeque<Claim> followed = new ArrayDeque<>(FOLLOWED);
+  private final ArrayDeque<Pending> followed = new ArrayDeque<>(FOLLOWED);
 
   /** What was said, and what is said by who makes no forecasts. */
-  private record Claim(long dueMillis, double expected, double load, double level) {}
+  private record Pending(long dueMillis, double expected, double load, double level) {}
 
   PendingForecasts(long distanceMillis) {
     this.distanceMillis = distanceMillis;
@@ -27,10 +27,10 @@ final class PendingForecasts {
    */
   void make(long nowMillis, double expected, double load, double level) {
     long dueMillis = nowMillis + distanceMillis;
-    followed.removeIf(claim -> claim.dueMillis() > dueMillis); // The clock was set back.
+    followed.removeIf(pending -> pending.dueMillis() > dueMillis); // The clock was set back.
     if (followed.isEmpty()
         || dueMillis - followed.getLast().dueMillis() >= distanceMillis / FOLLOWED) {
-      followed.add(new Claim(dueMillis, expected, load, level));
+      followed.add(new Pending(dueMillis, expected, load, level));
     }
   }
 
@@ -38,9 +38,9 @@ final class PendingForecasts {
   Miss due(long nowMillis, double load) {
     Miss miss = Miss.NONE;
     while (!followed.isEmpty() && followed.getFirst().dueMillis() <= nowMillis) {
-      Claim claim = followed.removeFirst();
-      if (nowMillis - claim.dueMillis() < distanceMillis / FOLLOWED) {
-        miss = new Miss(load - claim.expected(), load - claim.load(), load - claim.level());
+      Pending pending = followed.removeFirst();
+      if (nowMillis - pending.dueMillis() < distanceMillis / FOLLOWED) {
+        miss = new Miss(load - pending.expected(), load - pending.load(), load - pending.level());
       }
     }
     return miss;

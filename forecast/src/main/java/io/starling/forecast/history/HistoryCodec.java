@@ -79,17 +79,17 @@ public final class HistoryCodec {
     long earliest = Long.MAX_VALUE;
     try {
       if (in.get() != FORMAT || in.get() != into.columnCount()) {
-        throw new IllegalArgumentException("a history of another version");
+        throw new IllegalArgumentException("unsupported load history format");
       }
       for (Resolution resolution : TOLD) {
         long first = merge(into.ring(resolution), resolution, in, nowMillis);
         earliest = Math.min(earliest, first);
       }
     } catch (BufferUnderflowException tooShort) {
-      throw new IllegalArgumentException("a history that ends early", tooShort);
+      throw new IllegalArgumentException("truncated load history", tooShort);
     }
     if (in.hasRemaining()) {
-      throw new IllegalArgumentException("a history with something behind it");
+      throw new IllegalArgumentException("trailing bytes after the load history");
     }
     return earliest;
   }
@@ -98,7 +98,8 @@ public final class HistoryCodec {
     long first = in.getLong();
     int count = in.getShort();
     if (count < 0 || count > resolution.cells()) {
-      throw new IllegalArgumentException(count + " cells of " + resolution);
+      throw new IllegalArgumentException(
+          "invalid cell count " + count + " for resolution " + resolution);
     }
     short[][] cells = new short[count][ring.columnCount()];
     for (int column = 0; column < ring.columnCount(); column++) {
@@ -119,7 +120,7 @@ public final class HistoryCodec {
 
   private static short finite(short packed) {
     if (!Double.isFinite(PackedAmount.unpack(packed))) {
-      throw new IllegalArgumentException("an amount without end");
+      throw new IllegalArgumentException("load history value is not finite");
     }
     return packed;
   }

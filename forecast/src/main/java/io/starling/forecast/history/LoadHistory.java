@@ -64,7 +64,7 @@ public final class LoadHistory<Q extends Quantity> {
    */
   public long lastCell(Resolution resolution) {
     if (isEmpty()) {
-      throw new IllegalStateException("nothing was ever added");
+      throw new IllegalStateException("the load history is empty");
     }
     return ring(resolution).last();
   }

@@ -4,9 +4,9 @@ import io.starling.forecast.model.Past;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A series as a network sees it. Before each value it is told the latest one and those of a day and
- * a week before, and it says by how much the value departs from that of the day before. All in
- * deviations of the series, so that one network can learn from many.
+ * A series encoded for the neural network. The inputs are the latest value and the values a day and
+ * a week earlier; the target is the change from the day before. Values are scaled by the series'
+ * deviation so that one network can train on many series.
  */
 final class TrainingSeries {
   static final int UNITS = 8;

@@ -40,7 +40,11 @@ public record EvacuationRule(double begin, double end) {
 
   public EvacuationRule {
     if (!(0 < end && end < begin && begin <= 1)) {
-      throw new IllegalArgumentException("an evacuation from " + begin + " to " + end);
+      throw new IllegalArgumentException(
+          "evacuation thresholds must satisfy 0 < end < begin <= 1: begin "
+              + begin
+              + ", end "
+              + end);
     }
   }
 

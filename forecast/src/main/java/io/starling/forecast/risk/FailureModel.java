@@ -63,7 +63,7 @@ public final class FailureModel {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     int signs = bytes.length < Integer.BYTES ? -1 : in.getInt();
     if (signs < 0 || signs > BIAS || in.remaining() != (signs + 1) * (signs + 2) * Double.BYTES) {
-      throw new IllegalArgumentException(bytes.length + " bytes are no model of failures");
+      throw new IllegalArgumentException("malformed failure model of " + bytes.length + " bytes");
     }
     for (int i = 0; i <= signs; i++) {
       model.weights[i == signs ? BIAS : i] = finite(in);
@@ -79,7 +79,7 @@ public final class FailureModel {
   private static double finite(ByteBuffer in) {
     double value = in.getDouble();
     if (!Double.isFinite(value)) {
-      throw new IllegalArgumentException("a model of failures with " + value);
+      throw new IllegalArgumentException("failure model value is not finite: " + value);
     }
     return value;
   }

@@ -50,7 +50,8 @@ public record ScalingAdvice(int nodes, List<Need> needs) {
       Collection<Told> told, List<Duration> distances, double utilisation, int nodesMin) {
     if (told.isEmpty() || !(utilisation > 0) || nodesMin < 1) {
       throw new IllegalArgumentException(
-          "%d nodes, at least %d, used to %s".formatted(told.size(), nodesMin, utilisation));
+          "invalid scaling input: %d nodes, minimum %d, target utilisation %s"
+              .formatted(told.size(), nodesMin, utilisation));
     }
     ResourceVector capacity = ResourceVector.sum(told.stream().map(Told::capacity).toList());
     ResourceVector load = ResourceVector.sum(told.stream().map(Told::load).toList());

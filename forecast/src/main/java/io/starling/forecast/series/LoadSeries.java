@@ -28,7 +28,8 @@ public final class LoadSeries {
    */
   public LoadSeries(long startMillis, long stepMillis, int capacity) {
     if (stepMillis < 1 || capacity < 1) {
-      throw new IllegalArgumentException(capacity + " samples of " + stepMillis + " ms");
+      throw new IllegalArgumentException(
+          "capacity and step must be positive: " + capacity + " samples, " + stepMillis + " ms");
     }
     this.endMillis = startMillis;
     this.stepMillis = stepMillis;
@@ -42,7 +43,7 @@ public final class LoadSeries {
    */
   public void add(double load) {
     if (load < 0 || load > Float.MAX_VALUE) {
-      throw new IllegalArgumentException("a load of " + load);
+      throw new IllegalArgumentException("load out of range: " + load);
     }
     if (to == samples.length) {
       makeRoom();

@@ -6,11 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * How busy all nodes are while one decision is made, moves that were just taken included. Nodes are
- * numbered in the order of their names, so sums have a fixed order.
+ * The utilisation of every node during one balancing decision, including moves already chosen.
+ * Nodes are indexed in name order, which keeps sums deterministic.
  *
- * <p>A node is as busy as it will be at the worst of all moments, the present among them. So a load
- * that will fall moves nothing, and nothing goes where it would be in the way now.
+ * <p>A node's utilisation is its maximum over the present and all forecast horizons. A forecast
+ * drop therefore triggers no move, and a node that is busy now is not chosen as a target.
  */
 final class ClusterUtilisation<N extends Comparable<N>> {
   /** Of memory and disk; beyond it a node would evict or fail. */
@@ -53,7 +53,7 @@ final class ClusterUtilisation<N extends Comparable<N>> {
     }
     this.self = indexOf(view.self());
     if (self < 0) {
-      throw new IllegalArgumentException(view.self() + " is missing in its own view");
+      throw new IllegalArgumentException("node " + view.self() + " is missing from its own view");
     }
     weigh();
     this.mean = meanAtTheBusiestMoment();

@@ -28,13 +28,13 @@ public record Decision<N extends Comparable<N>>(
 
   /** Why a node sheds nothing. */
   public enum Standstill {
-    NONE("it sheds"),
-    NOT_OVER("it is as busy as the others"),
-    NOT_YET_CERTAIN("it waits whether it stays as busy"),
-    SELF_DISTRUSTED("it does not trust its own view just now"),
-    SELF_LEAVING("it is draining or leaving: its segments are placed elsewhere anyway"),
-    MOVES_UNDER_WAY("it has moves enough under way"),
-    CHURN_SPENT("it has moved enough in this window"),
+    NONE("shedding load"),
+    NOT_OVER("load is in balance with the other nodes"),
+    NOT_YET_CERTAIN("waiting to see whether the high load persists"),
+    SELF_DISTRUSTED("the node's view of the cluster is currently unreliable"),
+    SELF_LEAVING("the node is draining or leaving, so its segments are already being reassigned"),
+    MOVES_UNDER_WAY("concurrent move limit reached"),
+    CHURN_SPENT("move budget for this window is used up"),
     NOTHING_WORTHWHILE("no move gains more than it costs");
 
     private final String text;

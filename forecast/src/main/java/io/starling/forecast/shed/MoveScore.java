@@ -3,11 +3,11 @@ package io.starling.forecast.shed;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What a move gains and costs, as things stand. */
+/** Computes the gain and cost of a move at the current cluster utilisation. */
 final class MoveScore<N extends Comparable<N>> {
   private final N self;
   private final SortedMap<Integer, SegmentView<N>> held;
-  private final ClusterUtilisation<N> standing;
+  private final ClusterUtilisation<N> utilisation;
   private final Guards<N> guards;
   private final Pricing<N> pricing;
   private final double unit;
@@ -18,20 +18,20 @@ final class MoveScore<N extends Comparable<N>> {
   MoveScore(
       View<N> view,
       SortedMap<Integer, SegmentView<N>> held,
-      ClusterUtilisation<N> standing,
+      ClusterUtilisation<N> utilisation,
       Guards<N> guards,
       Pricing<N> pricing) {
     this.self = view.self();
     this.held = held;
-    this.standing = standing;
+    this.utilisation = utilisation;
     this.guards = guards;
     this.pricing = pricing;
-    this.unit = standing.weight(standing.self()) * Potential.stake(standing.mean());
+    this.unit = utilisation.weight(utilisation.self()) * Potential.stake(utilisation.mean());
   }
 
   /** By how much the potential drops, as a share of what this node has to lose. */
   double gain(Shift<N> shift, int target) {
-    return unit > 0 ? standing.drop(target, shift.load()) / unit : 0;
+    return unit > 0 ? utilisation.drop(target, shift.load()) / unit : 0;
   }
 
   /**
@@ -41,7 +41,7 @@ final class MoveScore<N extends Comparable<N>> {
    */
   double net(Shift<N> shift, int target, double bearable) {
     if (shift.isMember(target) != shift.roleOnly()
-        || standing.with(target, shift.load()) > bearable) {
+        || utilisation.with(target, shift.load()) > bearable) {
       return 0;
     }
     double gain = gain(shift, target);
@@ -51,20 +51,21 @@ final class MoveScore<N extends Comparable<N>> {
   }
 
   Costs costs(Shift<N> shift, int target) {
-    NodeView<N> node = standing.node(target);
+    NodeView<N> node = utilisation.node(target);
     double lost = coLocationLost(shift, node.id());
     return shift.roleOnly()
         ? pricing.ofRole(shift.segment(), shift.share(), lost)
-        : pricing.ofCopy(shift.segment(), node, shift.share(), standing.reserveFree(target), lost);
+        : pricing.ofCopy(
+            shift.segment(), node, shift.share(), utilisation.reserveFree(target), lost);
   }
 
   Explanation<N> explanation(Shift<N> shift, int target, double bar, Verdict verdict) {
     return new Explanation<>(
-        shift.move(self, standing.node(target).id()),
-        standing.own(),
-        standing.ownWithout(shift.load()),
-        standing.utilisation(target),
-        standing.with(target, shift.load()),
+        shift.move(self, utilisation.node(target).id()),
+        utilisation.own(),
+        utilisation.ownWithout(shift.load()),
+        utilisation.utilisation(target),
+        utilisation.with(target, shift.load()),
         gain(shift, target),
         costs(shift, target),
         bar,

@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One decision in the making. */
+/** Searches the candidate moves for one balancing decision. */
 final class MoveSearch<N extends Comparable<N>> {
   /** How long shipping one batch may take: longer ones are known too late to have been wrong. */
   private static final double BATCH_SECONDS = 10;
@@ -21,10 +21,10 @@ final class MoveSearch<N extends Comparable<N>> {
   private final Policy policy;
   private final ToLongFunction<N> hash;
   private final TreeMap<Integer, SegmentView<N>> segments = new TreeMap<>();
-  private final ClusterUtilisation<N> standing;
+  private final ClusterUtilisation<N> utilisation;
   private final Guards<N> guards;
   private final Pressure<N> pressure;
-  private final MoveScore<N> appraisal;
+  private final MoveScore<N> score;
   private final TreeSet<Integer> gone = new TreeSet<>();
   private final List<Explanation<N>> taken = new ArrayList<>();
   private final double bar;
@@ -44,21 +44,21 @@ final class MoveSearch<N extends Comparable<N>> {
     this.policy = policy;
     this.hash = hash;
     view.segments().forEach(segment -> segments.put(segment.segment(), segment));
-    this.standing = new ClusterUtilisation<>(view, policy.balanceOn());
-    this.guards = new Guards<>(policy, view, standing);
-    this.pressure = new Pressure<>(policy, view, standing, guards);
-    this.appraisal = new MoveScore<>(view, segments, standing, guards, new Pricing<>(policy, view));
+    this.utilisation = new ClusterUtilisation<>(view, policy.balanceOn());
+    this.guards = new Guards<>(policy, view, utilisation);
+    this.pressure = new Pressure<>(policy, view, utilisation, guards);
+    this.score = new MoveScore<>(view, segments, utilisation, guards, new Pricing<>(policy, view));
     this.bar = pressure.bar();
   }
 
   /** Whether this node is busier than it should ever be, at some moment. */
   boolean isBeyondThreshold() {
-    return standing.own() > policy.nodeThreshold();
+    return utilisation.own() > policy.nodeThreshold();
   }
 
   /** Whether all nodes would be so if load were even. */
   boolean isCrowded() {
-    return standing.mean() > policy.nodeThreshold();
+    return utilisation.mean() > policy.nodeThreshold();
   }
 
   /** Whether it is busier than it should be beside the others, or one of its segments is. */
@@ -94,10 +94,10 @@ final class MoveSearch<N extends Comparable<N>> {
     if (segment != null) {
       for (boolean roleOnly : new boolean[] {true, false}) {
         Shift<N> shift = shift(segment, roleOnly);
-        for (int target = 0; shift != null && target < standing.size(); target++) {
-          if (target != standing.self() && shift.isMember(target) == roleOnly) {
+        for (int target = 0; shift != null && target < utilisation.size(); target++) {
+          if (target != utilisation.self() && shift.isMember(target) == roleOnly) {
             Verdict verdict = verdict(shift, target, decision);
-            all.add(appraisal.explanation(shift, target, bar, verdict));
+            all.add(score.explanation(shift, target, bar, verdict));
           }
         }
       }
@@ -106,7 +106,7 @@ final class MoveSearch<N extends Comparable<N>> {
   }
 
   private Verdict verdict(Shift<N> shift, int target, Decision<N> decision) {
-    Move<N> move = shift.move(self(), standing.node(target).id());
+    Move<N> move = shift.move(self(), utilisation.node(target).id());
     for (Explanation<N> chosen : decision.explanations()) {
       if (chosen.move().equals(move)) {
         return chosen.verdict();
@@ -116,14 +116,14 @@ final class MoveSearch<N extends Comparable<N>> {
     if (against != null) {
       return against;
     }
-    if (appraisal.gain(shift, target) <= 0) {
+    if (score.gain(shift, target) <= 0) {
       return Verdict.NO_DROP;
     }
     double bearable = guards.bearable(shift.share() > policy.band());
-    if (standing.with(target, shift.load()) > bearable) {
+    if (utilisation.with(target, shift.load()) > bearable) {
       return Verdict.TARGET_OVERFILLED;
     }
-    double net = appraisal.net(shift, target, bearable);
+    double net = score.net(shift, target, bearable);
     if (net <= 0) {
       return Verdict.COST_OUTWEIGHS;
     }
@@ -147,7 +147,7 @@ final class MoveSearch<N extends Comparable<N>> {
   }
 
   private N self() {
-    return standing.node(standing.self()).id();
+    return utilisation.node(utilisation.self()).id();
   }
 
   private boolean hasLarge() {
@@ -160,15 +160,15 @@ final class MoveSearch<N extends Comparable<N>> {
     if (policy.segmentThreshold().isEmpty() || gone.contains(segment.segment())) {
       return false;
     }
-    double share = Shift.ofCopy(segment, standing).share() * standing.mean();
+    double share = Shift.ofCopy(segment, utilisation).share() * utilisation.mean();
     return share > policy.segmentThreshold().getAsDouble();
   }
 
   private @Nullable Shift<N> shift(SegmentView<N> segment, boolean roleOnly) {
     if (!roleOnly) {
-      return Shift.ofCopy(segment, standing);
+      return Shift.ofCopy(segment, utilisation);
     }
-    return segment.primary().equals(self()) ? Shift.ofRole(segment, standing) : null;
+    return segment.primary().equals(self()) ? Shift.ofRole(segment, utilisation) : null;
   }
 
   /** The best move, with as many more to the same target as pay; whether they reach the bar. */
@@ -201,10 +201,10 @@ final class MoveSearch<N extends Comparable<N>> {
   }
 
   private int[] targets() {
-    int[] targets = new int[standing.size()];
+    int[] targets = new int[utilisation.size()];
     int count = 0;
     for (int i = 0; i < targets.length; i++) {
-      if (i != standing.self() && guards.ofTarget(i) == null) {
+      if (i != utilisation.self() && guards.ofTarget(i) == null) {
         targets[count++] = i;
       }
     }
@@ -223,15 +223,15 @@ final class MoveSearch<N extends Comparable<N>> {
     double[] nets = new double[targets.length];
     double best = 0;
     for (int i = 0; i < targets.length; i++) {
-      nets[i] = appraisal.net(shift, targets[i], bearable);
+      nets[i] = score.net(shift, targets[i], bearable);
       best = Math.max(best, nets[i]);
     }
     int chosen = -1;
     double preference = -1;
     for (int i = 0; i < targets.length; i++) {
       if (best > 0 && nets[i] >= GOOD * best) {
-        long hashed = hash.applyAsLong(standing.node(targets[i]).id());
-        double own = Rendezvous.weight(shift.number(), hashed, standing.weight(targets[i]));
+        long hashed = hash.applyAsLong(utilisation.node(targets[i]).id());
+        double own = Rendezvous.weight(shift.number(), hashed, utilisation.weight(targets[i]));
         if (own > preference) {
           preference = own;
           chosen = i;
@@ -243,17 +243,17 @@ final class MoveSearch<N extends Comparable<N>> {
 
   private boolean takeBatch(Candidate<N> first, List<Shift<N>> open) {
     int target = first.target();
-    ClusterUtilisation.Mark mark = standing.mark(target);
+    ClusterUtilisation.Mark mark = utilisation.mark(target);
     int before = taken.size();
     double bytesBefore = bytes;
     double bytesMax = bytes + BATCH_SECONDS * policy.bandwidthBytesPerSecond();
     double total = first.net();
     take(first.shift(), target);
     for (Candidate<N> next : companions(target, open)) {
-      if (taken.size() - before >= policy.batchMax() || standing.own() <= standing.mean()) {
+      if (taken.size() - before >= policy.batchMax() || utilisation.own() <= utilisation.mean()) {
         break;
       }
-      double net = appraisal.net(next.shift(), target, guards.bearable(false));
+      double net = score.net(next.shift(), target, guards.bearable(false));
       if (net > bar / policy.batchMax()
           && bytes + next.shift().bytes() <= bytesMax
           && fits(next.shift())) {
@@ -263,7 +263,7 @@ final class MoveSearch<N extends Comparable<N>> {
     }
     List<Explanation<N>> batch = taken.subList(before, taken.size());
     if (total < bar) {
-      standing.restore(mark);
+      utilisation.restore(mark);
       bytes = bytesBefore;
       batch.forEach(explanation -> gone.remove(explanation.move().segment()));
       batch.clear();
@@ -285,7 +285,7 @@ final class MoveSearch<N extends Comparable<N>> {
     List<Candidate<N>> companions = new ArrayList<>();
     double bearable = guards.bearable(false);
     for (Shift<N> shift : open) {
-      double net = gone.contains(shift.number()) ? 0 : appraisal.net(shift, target, bearable);
+      double net = gone.contains(shift.number()) ? 0 : score.net(shift, target, bearable);
       if (net > 0) {
         companions.add(new Candidate<>(shift, target, net));
       }
@@ -298,9 +298,9 @@ final class MoveSearch<N extends Comparable<N>> {
   }
 
   private void take(Shift<N> shift, int target) {
-    taken.add(appraisal.explanation(shift, target, bar, Verdict.TAKEN));
+    taken.add(score.explanation(shift, target, bar, Verdict.TAKEN));
     gone.add(shift.number());
     bytes += shift.bytes();
-    standing.shift(target, shift.load(), shift.bytes());
+    utilisation.shift(target, shift.load(), shift.bytes());
   }
 }

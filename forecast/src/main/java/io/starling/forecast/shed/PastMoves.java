@@ -21,7 +21,7 @@ public record PastMoves(long lastMillis, int times) {
 
   public PastMoves {
     if (times < 0 || times > TIMES_MAX) {
-      throw new IllegalArgumentException("moved " + times + " times");
+      throw new IllegalArgumentException("move count out of range: " + times);
     }
   }
 

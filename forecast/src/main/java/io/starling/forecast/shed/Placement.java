@@ -14,7 +14,8 @@ public record Placement<N extends Comparable<N>>(N primary, List<N> members) {
   public Placement {
     members = List.copyOf(isAscending(members) ? members : new TreeSet<>(members));
     if (!members.contains(primary)) {
-      throw new IllegalArgumentException("primary " + primary + " is none of " + members);
+      throw new IllegalArgumentException(
+          "primary " + primary + " is not among the members " + members);
     }
   }
 

@@ -32,7 +32,10 @@ public final class Prospect {
         || !Arrays.stream(cpu).allMatch(Double::isFinite)
         || !Arrays.stream(network).allMatch(Double::isFinite)) {
       throw new IllegalArgumentException(
-          "cores of " + Arrays.toString(cpu) + " beside bytes of " + Arrays.toString(network));
+          "projected load must be finite and of equal length: CPU "
+              + Arrays.toString(cpu)
+              + ", network "
+              + Arrays.toString(network));
     }
     return new Prospect(cpu.clone(), network.clone());
   }
@@ -101,6 +104,6 @@ public final class Prospect {
 
   @Override
   public String toString() {
-    return "cores " + Arrays.toString(cpu) + ", bytes a second " + Arrays.toString(network);
+    return "cores " + Arrays.toString(cpu) + ", bytes per second " + Arrays.toString(network);
   }
 }

@@ -94,7 +94,7 @@ public record ResourceVector(
 
   private static void requireFinite(String name, double value) {
     if (!Double.isFinite(value)) {
-      throw new IllegalArgumentException(name + " is a finite number, not " + value);
+      throw new IllegalArgumentException(name + " must be finite, not " + value);
     }
   }
 }

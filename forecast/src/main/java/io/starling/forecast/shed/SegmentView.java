@@ -40,7 +40,8 @@ public record SegmentView<N extends Comparable<N>>(
     refusedBy = List.copyOf(refusedBy);
     coAccessed = List.copyOf(coAccessed);
     if (!members.contains(primary)) {
-      throw new IllegalArgumentException("primary " + primary + " is none of " + members);
+      throw new IllegalArgumentException(
+          "primary " + primary + " is not among the members " + members);
     }
   }
 

@@ -12,7 +12,7 @@ package io.starling.forecast.shed;
 public record Site(String zone, double size, boolean hasRoom, boolean hasMemory) {
   public Site {
     if (!(size > 0 && Double.isFinite(size))) {
-      throw new IllegalArgumentException("the size of a node is above 0, not " + size);
+      throw new IllegalArgumentException("node size must be positive and finite, not " + size);
     }
   }
 

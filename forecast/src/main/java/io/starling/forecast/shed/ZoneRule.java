@@ -105,7 +105,7 @@ public final class ZoneRule<N extends Comparable<N>> {
   private static <N> Site site(SortedMap<N, Site> sites, N node) {
     Site site = sites.get(node);
     if (site == null) {
-      throw new IllegalArgumentException(node + " is none of " + sites.keySet());
+      throw new IllegalArgumentException("node " + node + " is not among " + sites.keySet());
     }
     return site;
   }

@@ -106,7 +106,8 @@ final class Course<N extends Comparable<N>> {
     for (Move<N> move : moves) {
       SegmentView<N> segment = segments.get(move.segment());
       if (segment == null) {
-        throw new IllegalArgumentException(move + " is none of " + self.id());
+        throw new IllegalArgumentException(
+            "move " + move + " is for a segment that is not on node " + self.id());
       }
       switch (move) {
         case Move.PassRole<N> role ->
@@ -171,7 +172,7 @@ final class Course<N extends Comparable<N>> {
   private NodeView<N> node(N name) {
     NodeView<N> node = nodes.get(name);
     if (node == null) {
-      throw new IllegalArgumentException(name + " is not there");
+      throw new IllegalArgumentException("unknown node " + name);
     }
     return node;
   }

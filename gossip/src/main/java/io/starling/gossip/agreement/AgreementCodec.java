@@ -85,11 +85,11 @@ public final class AgreementCodec {
     try {
       AgreementMessage message = fromProto(AgreementMessageProto.parseFrom(bytes));
       if (message.segment() < 0) {
-        throw new IllegalArgumentException("segment " + message.segment());
+        throw new IllegalArgumentException("negative segment index: " + message.segment());
       }
       return message;
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no message of the agreement", malformed);
+      throw new IllegalArgumentException("malformed agreement message", malformed);
     }
   }
 
@@ -118,7 +118,7 @@ public final class AgreementCodec {
         yield new Reject(m.getSegment(), m.getEpoch(), fromProto(m.getPromised()));
       }
       case DECIDED -> new Decided(fromProto(proto.getDecided()));
-      case BODY_NOT_SET -> throw new IllegalArgumentException("an empty message");
+      case BODY_NOT_SET -> throw new IllegalArgumentException("empty agreement message");
     };
   }
 
@@ -162,7 +162,11 @@ public final class AgreementCodec {
         || proto.getPrimaryIndex() >= members.size()
         || members.size() > Configuration.MEMBERS_MAX) {
       throw new IllegalArgumentException(
-          "primary " + proto.getPrimaryIndex() + " of " + members.size() + " members");
+          "invalid configuration: primary index "
+              + proto.getPrimaryIndex()
+              + ", "
+              + members.size()
+              + " members");
     }
     return new Configuration(
         proto.getSegment(), proto.getEpoch(), members.get(proto.getPrimaryIndex()), members);

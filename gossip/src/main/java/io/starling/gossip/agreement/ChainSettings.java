@@ -19,10 +19,14 @@ public record ChainSettings(Duration phaseTimeout, int attemptsMax, Duration fin
 
   public ChainSettings {
     if (phaseTimeout.isNegative() || phaseTimeout.isZero() || finishDelay.isNegative()) {
-      throw new IllegalArgumentException("waits must be positive: " + phaseTimeout + finishDelay);
+      throw new IllegalArgumentException(
+          "invalid agreement timing: phase timeout "
+              + phaseTimeout
+              + ", finish delay "
+              + finishDelay);
     }
     if (attemptsMax < 1) {
-      throw new IllegalArgumentException("at least one attempt, not " + attemptsMax);
+      throw new IllegalArgumentException("attempts must be at least 1, not " + attemptsMax);
     }
   }
 }

@@ -23,11 +23,17 @@ public record Configuration(int segment, long epoch, NodeId primary, List<NodeId
   public Configuration {
     members = List.copyOf(new TreeSet<>(members));
     if (segment < 0 || epoch < 1) {
-      throw new IllegalArgumentException("segment " + segment + " at epoch " + epoch);
+      throw new IllegalArgumentException(
+          "invalid configuration: segment " + segment + ", epoch " + epoch);
     }
     if (members.size() > MEMBERS_MAX || !members.contains(primary)) {
       throw new IllegalArgumentException(
-          "primary " + primary + " with " + members.size() + " members " + members);
+          "invalid configuration: primary "
+              + primary
+              + " with "
+              + members.size()
+              + " members "
+              + members);
     }
   }
 

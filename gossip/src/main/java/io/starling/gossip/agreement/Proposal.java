@@ -26,7 +26,8 @@ final class Proposal {
 
   Proposal(Configuration known, Ballot ballot, Configuration wanted) {
     if (wanted.epoch() != known.epoch() + 1) {
-      throw new IllegalArgumentException("proposed " + wanted + " after " + known);
+      throw new IllegalArgumentException(
+          "proposal " + wanted + " is not for the epoch after " + known);
     }
     this.known = known;
     this.ballot = ballot;

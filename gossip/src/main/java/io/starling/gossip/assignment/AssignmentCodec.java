@@ -49,7 +49,7 @@ public final class AssignmentCodec {
     try {
       return decode(AssignmentEnvelope.parseFrom(bytes));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("a malformed assignment message", e);
+      throw new IllegalArgumentException("malformed assignment message", e);
     }
   }
 
@@ -69,13 +69,13 @@ public final class AssignmentCodec {
               envelope.getConfigurations().getConfigurationsList().stream()
                   .map(AssignmentCodec::decode)
                   .toList());
-      case MESSAGE_NOT_SET -> throw new IllegalArgumentException("an empty assignment message");
+      case MESSAGE_NOT_SET -> throw new IllegalArgumentException("empty assignment message");
     };
   }
 
   private static List<Long> epochs(List<Long> epochs) {
     if (epochs.size() > HashSlot.COUNT || epochs.stream().anyMatch(epoch -> epoch < 0)) {
-      throw new IllegalArgumentException("malformed epochs of " + epochs.size() + " segments");
+      throw new IllegalArgumentException("invalid epoch list for " + epochs.size() + " segments");
     }
     return List.copyOf(epochs);
   }
@@ -95,7 +95,8 @@ public final class AssignmentCodec {
   private static Configuration decode(DecidedConfiguration wire) {
     ByteBuffer ids = wire.getMembers().asReadOnlyByteBuffer();
     if (ids.remaining() % ID_BYTES != 0 || ids.remaining() > Configuration.MEMBERS_MAX * ID_BYTES) {
-      throw new IllegalArgumentException("members of " + ids.remaining() + " bytes");
+      throw new IllegalArgumentException(
+          "invalid member list length: " + ids.remaining() + " bytes");
     }
     List<NodeId> members = new ArrayList<>();
     while (ids.hasRemaining()) {
@@ -103,7 +104,8 @@ public final class AssignmentCodec {
     }
     int primary = wire.getPrimary();
     if (primary < 0 || primary >= members.size()) {
-      throw new IllegalArgumentException("primary " + primary + " of " + members.size());
+      throw new IllegalArgumentException(
+          "primary index " + primary + " out of range for " + members.size() + " members");
     }
     return new Configuration(wire.getSegment(), wire.getEpoch(), members.get(primary), members);
   }

@@ -68,7 +68,7 @@ public final class AssignmentExchange {
   private void compare(NodeId from, List<Long> theirs, boolean answerWanted) {
     if (theirs.size() != map.segmentCount()) {
       throw new IllegalArgumentException(
-          theirs.size() + " segments, in a cluster of " + map.segmentCount());
+          "received " + theirs.size() + " segments, expected " + map.segmentCount());
     }
     List<Configuration> newer =
         fitting(

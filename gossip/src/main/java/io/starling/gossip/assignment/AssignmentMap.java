@@ -62,7 +62,7 @@ public final class AssignmentMap {
     int segment = decided.segment();
     if (segment >= bySegment.length) {
       throw new IllegalArgumentException(
-          "segment " + segment + " in a cluster of " + bySegment.length);
+          "segment " + segment + " out of range for " + bySegment.length + " segments");
     }
     if (decided.epoch() <= epoch(segment)) {
       return false;

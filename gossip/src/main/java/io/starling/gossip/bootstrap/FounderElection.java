@@ -118,7 +118,7 @@ public final class FounderElection {
     Optional<String> obstacle =
         learn(replies)
             ? obstacle(replies)
-            : Optional.of("more than " + CLAIMANTS_MAX + " nodes have tried to found the cluster");
+            : Optional.of("more than " + CLAIMANTS_MAX + " nodes have tried to create the cluster");
     if (obstacle.isPresent()) {
       return new RoundResult.Wait(obstacle.get());
     }
@@ -158,7 +158,8 @@ public final class FounderElection {
     }
     List<PeerAddress> silent = seeds.stream().filter(seed -> !replies.containsKey(seed)).toList();
     if (!silent.isEmpty()) {
-      return Optional.of("no reply from seeds " + silent + ", which may hold a cluster");
+      return Optional.of(
+          "no reply from seeds " + silent + ", which may already belong to a cluster");
     }
     for (Candidate claimant : claimants.values()) {
       // A seed at its address means that it was wiped, if the poll was sent after the claim. Any
@@ -171,7 +172,7 @@ public final class FounderElection {
                   .anyMatch(seed -> seed.from().id().equals(occupant.from().id()));
       if (!nodes.contains(claimant.id()) && !replaced) {
         return Optional.of(
-            "no reply from " + claimant.address() + ", which may have founded a cluster");
+            "no reply from " + claimant.address() + ", which may have created a cluster");
       }
     }
     if (nodes.size() < expected) {
@@ -179,7 +180,7 @@ public final class FounderElection {
     }
     return nodes.first().equals(self.id())
         ? Optional.empty()
-        : Optional.of("node " + nodes.first() + " is to found the cluster");
+        : Optional.of("waiting for node " + nodes.first() + " to create the cluster");
   }
 
   private Stream<PollReply> seedReplies(Map<PeerAddress, PollReply> replies) {

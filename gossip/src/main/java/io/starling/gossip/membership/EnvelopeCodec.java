@@ -32,7 +32,7 @@ final class EnvelopeCodec {
     message.headers().forEach((name, value) -> header(envelope, name, value));
     Object data = message.data();
     if (data == null) {
-      throw new IllegalArgumentException("a message without data: " + message.qualifier());
+      throw new IllegalArgumentException("membership message has no data: " + message.qualifier());
     }
     encodeData(envelope, data);
     return envelope.build();
@@ -50,7 +50,7 @@ final class EnvelopeCodec {
       case Message.HEADER_QUALIFIER -> envelope.setQualifier(value);
       case Message.HEADER_CORRELATION_ID -> envelope.setCorrelationId(value);
       case Message.HEADER_SENDER -> envelope.setSender(value);
-      default -> throw new IllegalArgumentException("a header that is not known: " + name);
+      default -> throw new IllegalArgumentException("unknown membership header: " + name);
     }
   }
 
@@ -68,7 +68,8 @@ final class EnvelopeCodec {
     } else if (data instanceof byte[] news) {
       envelope.setNews(ByteString.copyFrom(news));
     } else {
-      throw new IllegalArgumentException("data that is not known: " + data.getClass().getName());
+      throw new IllegalArgumentException(
+          "unknown membership data type: " + data.getClass().getName());
     }
   }
 
@@ -81,7 +82,8 @@ final class EnvelopeCodec {
       case METADATA_REQUEST -> decode(envelope.getMetadataRequest()).toData();
       case METADATA_RESPONSE -> decode(envelope.getMetadataResponse()).toData();
       case NEWS -> envelope.getNews().toByteArray();
-      case DATA_NOT_SET -> throw new IllegalArgumentException("a message without known data");
+      case DATA_NOT_SET ->
+          throw new IllegalArgumentException("empty or unknown membership message");
     };
   }
 
@@ -137,7 +139,8 @@ final class EnvelopeCodec {
     return switch (envelope.getDataCase()) {
       case RECORD, NEWS -> decode(envelope);
       case PING, SYNC, GOSSIPS, METADATA_REQUEST, METADATA_RESPONSE, DATA_NOT_SET ->
-          throw new IllegalArgumentException("a gossip carries no " + envelope.getDataCase());
+          throw new IllegalArgumentException(
+              "unexpected gossip payload: " + envelope.getDataCase());
     };
   }
 

@@ -19,7 +19,7 @@ public final class EnvelopeMessageCodec implements MessageCodec {
   public Message deserialize(InputStream stream) throws IOException {
     byte[] bytes = stream.readNBytes(EnvelopeCodec.BYTES_MAX + 1);
     if (bytes.length > EnvelopeCodec.BYTES_MAX) {
-      throw new IOException("a message of more than " + EnvelopeCodec.BYTES_MAX + " bytes");
+      throw new IOException("membership message exceeds " + EnvelopeCodec.BYTES_MAX + " bytes");
     }
     return EnvelopeCodec.decode(Envelope.parseFrom(bytes));
   }

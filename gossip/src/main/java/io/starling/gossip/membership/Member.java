@@ -27,10 +27,7 @@ public record Member(
   public Member {
     if (zone.length() > ZONE_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "the name of a zone has at most "
-              + ZONE_LENGTH_MAX
-              + " characters, not "
-              + zone.length());
+          "a zone name must have at most " + ZONE_LENGTH_MAX + " characters, not " + zone.length());
     }
   }
 

@@ -43,10 +43,10 @@ final class MemberMetadataCodec {
       throw new IllegalArgumentException("malformed metadata", e);
     }
     if (!metadata.getClusterId().equals(bytes(cluster.high(), cluster.low()))) {
-      throw new IllegalArgumentException("a member of another cluster");
+      throw new IllegalArgumentException("member belongs to another cluster");
     }
     if (metadata.getNodeId().size() != ID_BYTES) {
-      throw new IllegalArgumentException("a node id has 16 bytes");
+      throw new IllegalArgumentException("a node id must have 16 bytes");
     }
     ByteBuffer id = metadata.getNodeId().asReadOnlyByteBuffer();
     return new Member(
@@ -61,7 +61,7 @@ final class MemberMetadataCodec {
 
   private static int port(int port) {
     if (port < 0 || port > PORT_MAX) {
-      throw new IllegalArgumentException("a port is a number from 0 to 65535, not " + port);
+      throw new IllegalArgumentException("the port must be from 0 to 65535, not " + port);
     }
     return port;
   }

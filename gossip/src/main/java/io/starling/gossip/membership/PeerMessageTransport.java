@@ -124,7 +124,7 @@ final class PeerMessageTransport implements Transport {
 
   private Mono<Void> send(NodeId node, byte[] bytes) {
     boolean sent = peers.send(node, MessageKind.MEMBERSHIP, Unpooled.wrappedBuffer(bytes));
-    return sent ? Mono.empty() : Mono.error(new IOException("node " + node + " is out of reach"));
+    return sent ? Mono.empty() : Mono.error(new IOException("node " + node + " is unreachable"));
   }
 
   @Override
@@ -148,14 +148,17 @@ final class PeerMessageTransport implements Transport {
 
   private void receive(NodeId from, ByteBuf payload) {
     if (payload.readableBytes() > EnvelopeCodec.BYTES_MAX) {
-      LOG.debug("node {} sent a message of {} bytes: dropped", from, payload.readableBytes());
+      LOG.debug(
+          "Dropped an oversized membership message from node {} ({} bytes)",
+          from,
+          payload.readableBytes());
       return;
     }
     try {
       Envelope envelope = Envelope.parseFrom(ByteBufUtil.getBytes(payload));
       emit(EnvelopeCodec.decode(envelope));
     } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-      LOG.debug("node {} sent a malformed message: dropped ({})", from, e.toString());
+      LOG.debug("Dropped a malformed membership message from node {}: {}", from, e.toString());
     }
   }
 

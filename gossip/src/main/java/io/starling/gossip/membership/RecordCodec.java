@@ -62,7 +62,7 @@ final class RecordCodec {
       case DEST_OK -> PingFields.Ack.DEST_OK;
       case DEST_GONE -> PingFields.Ack.DEST_GONE;
       case ACK_UNSPECIFIED, UNRECOGNIZED ->
-          throw new IllegalArgumentException("an acknowledgement that is not known");
+          throw new IllegalArgumentException("unknown acknowledgement type");
     };
   }
 
@@ -89,21 +89,21 @@ final class RecordCodec {
           case LEAVING -> MemberStatus.LEAVING;
           case DEAD -> MemberStatus.DEAD;
           case STATUS_UNSPECIFIED, UNRECOGNIZED ->
-              throw new IllegalArgumentException("a status that is not known");
+              throw new IllegalArgumentException("unknown member status");
         },
         wire.getIncarnation());
   }
 
   private static String required(String text) {
     if (text.isEmpty()) {
-      throw new IllegalArgumentException("a participant lacks a field");
+      throw new IllegalArgumentException("member record has an empty field");
     }
     return bounded(text);
   }
 
   private static String bounded(String text) {
     if (text.length() > TEXT_LENGTH_MAX) {
-      throw new IllegalArgumentException("a text of " + text.length() + " characters");
+      throw new IllegalArgumentException("text field too long: " + text.length() + " characters");
     }
     return text;
   }

@@ -130,7 +130,7 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
   public boolean spread(byte[] news) {
     if (news.length > NEWS_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "news have at most " + NEWS_BYTES_MAX + " bytes, not " + news.length);
+          "a gossip payload must be at most " + NEWS_BYTES_MAX + " bytes, not " + news.length);
     }
     if (newsUnderWay.incrementAndGet() > NEWS_UNDER_WAY_MAX) {
       newsUnderWay.decrementAndGet();
@@ -140,7 +140,7 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
         .spreadGossip(Message.withData(news.clone()).qualifier(NEWS).build())
         .doFinally(signal -> newsUnderWay.decrementAndGet())
         .subscribe(
-            gossip -> {}, failure -> LOG.debug("news were not spread: {}", failure.toString()));
+            gossip -> {}, failure -> LOG.debug("Could not spread gossip: {}", failure.toString()));
     return true;
   }
 
@@ -163,13 +163,13 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
   private void changed(io.scalecube.cluster.membership.MembershipEvent event) {
     switch (event.type()) {
       case ADDED -> joined(event);
-      case LEAVING -> left(event, member -> LOG.info("left: {}", member));
+      case LEAVING -> left(event, member -> LOG.info("Node left: {}", member));
       case REMOVED -> {
         left(
             event,
             member -> {
               lost.lost(member.nodeId(), member.address());
-              LOG.warn("silent for long, taken for gone: {}", member);
+              LOG.warn("Node stopped responding and is considered down: {}", member);
             });
         forget(event.oldMetadata());
       }
@@ -186,10 +186,10 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
       table.add(event.member().id(), member);
       lost.found(member.nodeId());
       transport.locate(member.nodeId(), member.address());
-      LOG.info("joined: {}", member);
+      LOG.info("Node joined: {}", member);
       tell(listener -> listener.onEvent(new MembershipEvent.MemberJoined(member)));
     } catch (IllegalArgumentException e) {
-      LOG.warn("{} is no member: {}", event.member(), e.getMessage());
+      LOG.warn("Ignoring invalid member {}: {}", event.member(), e.getMessage());
     }
   }
 
@@ -215,7 +215,7 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
         transport.forget(member.nodeId(), member.incarnation());
       }
     } catch (IllegalArgumentException e) {
-      LOG.debug("what was removed had never been a member: {}", e.getMessage());
+      LOG.debug("Ignoring the removal of an invalid member: {}", e.getMessage());
     }
   }
 
@@ -224,7 +224,7 @@ public final class ScaleCubeMembership implements Membership, AutoCloseable {
       try {
         event.accept(listener);
       } catch (RuntimeException e) {
-        LOG.error("a listener failed", e);
+        LOG.error("Unexpected exception in a membership listener", e);
       }
     }
   }

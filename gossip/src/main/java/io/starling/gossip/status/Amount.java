@@ -10,7 +10,7 @@ final class Amount {
 
   static void require(String name, double value) {
     if (!(value >= 0 && value <= Double.MAX_VALUE)) {
-      throw new IllegalArgumentException(name + " is an amount, not " + value);
+      throw new IllegalArgumentException(name + " must be finite and not negative: " + value);
     }
   }
 }

@@ -19,7 +19,7 @@ public record HealthReport(float risk, List<Float> signs) {
   public HealthReport {
     Amount.require("risk", risk);
     if (signs.size() > SIGNS_MAX) {
-      throw new IllegalArgumentException("a report of " + signs.size() + " signs");
+      throw new IllegalArgumentException("too many health signals: " + signs.size());
     }
     signs.forEach(sign -> Amount.require("sign", sign));
     signs = List.copyOf(signs);

@@ -17,7 +17,8 @@ public record LoadAhead(int seconds, float cpu, float network, float cpuMost, fl
         && Float.isFinite(network)
         && Float.isFinite(cpuMost)
         && Float.isFinite(networkMost))) {
-      throw new IllegalArgumentException("an endless load in " + seconds + " seconds");
+      throw new IllegalArgumentException(
+          "load forecast for " + seconds + " seconds ahead is not finite");
     }
   }
 }

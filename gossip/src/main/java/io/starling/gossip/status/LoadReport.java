@@ -34,9 +34,9 @@ public record LoadReport(
   public LoadReport {
     Amount.require("loop lag", loopLagMillis);
     Amount.require("p99", p99Millis);
-    Amount.require("turned away", turnedAwayPerSecond);
+    Amount.require("rejected requests", turnedAwayPerSecond);
     if (ahead.size() > AHEAD_MAX) {
-      throw new IllegalArgumentException("a report of " + ahead.size() + " moments ahead");
+      throw new IllegalArgumentException("too many forecast horizons: " + ahead.size());
     }
     ahead = List.copyOf(ahead);
   }

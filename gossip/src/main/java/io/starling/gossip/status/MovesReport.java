@@ -22,7 +22,7 @@ public record MovesReport(
 
   public MovesReport {
     if (first.size() > FIRST_MAX) {
-      throw new IllegalArgumentException("a report of " + first.size() + " moves");
+      throw new IllegalArgumentException("too many moves in a report: " + first.size());
     }
     Amount.require("moves under way", underWay);
     Amount.require("moves on probation", onProbation);

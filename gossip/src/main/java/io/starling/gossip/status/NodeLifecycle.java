@@ -1,19 +1,22 @@
 package io.starling.gossip.status;
 
-/** Whether a node means to stay. */
+/**
+ * A node's intention to stay in the cluster or leave it. The constant names are stored in the data
+ * directory and must not change.
+ */
 public enum NodeLifecycle {
-  /** It takes what it is given. */
+  /** Active: accepts replicas and primary roles. */
   STAYS,
-  /** It is about to stop, and gives its primary roles away; it keeps its copies. */
+  /** Shutting down: hands over its primary roles and keeps its replicas. */
   STOPS,
-  /** It is being emptied: its copies go elsewhere, too. */
+  /** Draining: moves its primary roles and replicas to other nodes. */
   DRAINS,
   /**
-   * It fears to fail soon: its primary roles go at once, then its copies, as far as others have
-   * room.
+   * Degraded, with a failure predicted: hands over its primary roles first, then its replicas as
+   * far as other nodes have capacity.
    */
   AILS,
-  /** As DRAINS, and where there is no place for a copy the segment goes on with fewer. */
+  /** Forced drain: like {@link #DRAINS}, but a replica that fits nowhere else is dropped. */
   EVACUATES;
 
   /** Whether nothing new is placed on it. */

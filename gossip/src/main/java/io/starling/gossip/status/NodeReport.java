@@ -27,7 +27,7 @@ public record NodeReport(
 
   public NodeReport {
     if (heaviest.size() > HEAVIEST_MAX) {
-      throw new IllegalArgumentException("a report of " + heaviest.size() + " heavy segments");
+      throw new IllegalArgumentException("too many heavy segments in a report: " + heaviest.size());
     }
     heaviest = List.copyOf(heaviest);
   }

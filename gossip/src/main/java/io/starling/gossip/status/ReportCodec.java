@@ -117,13 +117,13 @@ final class ReportCodec {
       case LEAVE_WIRE_DRAINS -> NodeLifecycle.DRAINS;
       case LEAVE_WIRE_AILS -> NodeLifecycle.AILS;
       case LEAVE_WIRE_EVACUATES -> NodeLifecycle.EVACUATES;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("it leaves in no known way");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown node lifecycle state");
     };
   }
 
   private static String bounded(String text) {
     if (text.length() > TEXT_LENGTH_MAX) {
-      throw new IllegalArgumentException("a text of " + text.length() + " characters");
+      throw new IllegalArgumentException("text field too long: " + text.length() + " characters");
     }
     return text;
   }
@@ -180,10 +180,10 @@ final class ReportCodec {
 
   private static MoveStatus decode(Move wire) {
     if (wire.getPhase() < 0 || wire.getPhase() >= PHASES.size()) {
-      throw new IllegalArgumentException("there is no phase " + wire.getPhase());
+      throw new IllegalArgumentException("unknown move phase " + wire.getPhase());
     }
     if (wire.getCause() < 0 || wire.getCause() >= CAUSES.size()) {
-      throw new IllegalArgumentException("there is no cause " + wire.getCause());
+      throw new IllegalArgumentException("unknown move cause " + wire.getCause());
     }
     return new MoveStatus(
         wire.getSegment(),

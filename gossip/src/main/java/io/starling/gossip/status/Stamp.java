@@ -18,7 +18,7 @@ public record Stamp(long incarnation, long version) implements Comparable<Stamp>
 
   public Stamp {
     if (incarnation < 0 || version < 0) {
-      throw new IllegalArgumentException("stamp " + incarnation + "." + version);
+      throw new IllegalArgumentException("invalid status stamp " + incarnation + "." + version);
     }
   }
 

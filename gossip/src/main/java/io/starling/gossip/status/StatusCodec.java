@@ -43,7 +43,7 @@ public final class StatusCodec {
     try {
       return decode(StatusEnvelope.parseFrom(bytes));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("a malformed status message", e);
+      throw new IllegalArgumentException("malformed status message", e);
     }
   }
 
@@ -63,7 +63,7 @@ public final class StatusCodec {
               statuses(envelope.getAnswer().getNewerList()),
               known(envelope.getAnswer().getWantedList()));
       case DELTAS -> new StatusMessage.Deltas(statuses(envelope.getDeltas().getStatusesList()));
-      case MESSAGE_NOT_SET -> throw new IllegalArgumentException("an empty status message");
+      case MESSAGE_NOT_SET -> throw new IllegalArgumentException("empty status message");
     };
   }
 

@@ -57,7 +57,7 @@ public final class StatusExchange {
       RandomGenerator random,
       StatusOutput output) {
     if (messageBytesMax < 1024) {
-      throw new IllegalArgumentException("a message has at least 1024 bytes");
+      throw new IllegalArgumentException("the message size limit must be at least 1024 bytes");
     }
     this.self = self;
     this.messageBytesMax = messageBytesMax;

@@ -17,7 +17,7 @@ public record Utilisation(float cpu, float memory, float disk, float network) {
 
   private static void requireFraction(String name, float value) {
     if (!(value >= 0 && value <= 1)) {
-      throw new IllegalArgumentException(name + " is a fraction between 0 and 1, not " + value);
+      throw new IllegalArgumentException(name + " must be between 0 and 1, not " + value);
     }
   }
 }

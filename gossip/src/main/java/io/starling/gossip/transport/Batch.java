@@ -131,7 +131,7 @@ final class Batch {
   static void checkSize(int payloadBytes) {
     if (payloadBytes > PeerTransport.MESSAGE_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "a message has at most "
+          "a message must be at most "
               + PeerTransport.MESSAGE_BYTES_MAX
               + " bytes, not "
               + payloadBytes);

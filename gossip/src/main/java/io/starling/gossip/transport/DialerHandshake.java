@@ -21,11 +21,7 @@ final class DialerHandshake extends HandshakeHandler {
         if (!expected.equals(acceptor.nodeId())) {
           throw new JoinRefused(
               JoinRefused.Reason.OTHER_NODE,
-              "node "
-                  + expected
-                  + " was expected there, and node "
-                  + acceptor.nodeId()
-                  + " answered");
+              "expected node " + expected + " at this address, found node " + acceptor.nodeId());
         }
       };
     }

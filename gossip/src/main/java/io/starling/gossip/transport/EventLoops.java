@@ -60,7 +60,7 @@ public final class EventLoops {
       try {
         return open(name, threads, ioUring());
       } catch (IllegalStateException refused) {
-        LOG.warn("going on without io_uring; is `ulimit -l` too low?", refused);
+        LOG.warn("Could not start io_uring, continuing without it; check `ulimit -l`", refused);
       }
     }
     return openWithoutIoUring(name, threads);

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** Vouches for the frames of one connection, one after the other. One thread. */
+/** Authenticates the frames of one connection in sequence. Not thread-safe. */
 final class FrameAuthenticator {
   /** Bytes of a MAC in a frame, or of the checksum in its place. */
   static final int MAC_BYTES = 16;

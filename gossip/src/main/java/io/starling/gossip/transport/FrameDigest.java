@@ -40,7 +40,7 @@ sealed interface FrameDigest {
       try {
         mac.doFinal(whole, 0);
       } catch (ShortBufferException e) {
-        throw new IllegalStateException("the buffer has the length the MAC asked for", e);
+        throw new IllegalStateException("MAC output buffer is too small", e);
       }
       System.arraycopy(whole, 0, sum, 0, FrameAuthenticator.MAC_BYTES);
     }

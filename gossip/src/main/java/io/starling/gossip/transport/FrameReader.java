@@ -92,7 +92,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
     int lengthMax = isPart ? Batch.FULL_BYTES : MESSAGES_BYTES_MAX;
     if (lengthAndFlags < 0 || length > lengthMax) {
       LOG.warn(
-          "{} announced a frame of {} bytes: connection closed",
+          "Closing the connection from {}: invalid frame length {}",
           inbound,
           Integer.toUnsignedString(header));
       return false;
@@ -125,7 +125,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
     header = 0;
     headerBytes = 0;
     if (!authentic) {
-      LOG.warn("{} sent a frame that is not authentic: connection closed", inbound);
+      LOG.warn("Closing the connection from {}: frame authentication failed", inbound);
       return false;
     }
     counters.framesReceived.increment();
@@ -145,7 +145,8 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
       joined = all;
     }
     if (all.readableBytes() + length > MESSAGES_BYTES_MAX) {
-      LOG.warn("{} sent a message that does not end: connection closed", inbound);
+      LOG.warn(
+          "Closing the connection from {}: fragmented message exceeds the size limit", inbound);
       return false;
     }
     all.addComponent(
@@ -177,7 +178,7 @@ final class FrameReader extends ChannelInboundHandlerAdapter {
   }
 
   private boolean malformed() {
-    LOG.warn("{} sent a frame whose messages do not add up: connection closed", inbound);
+    LOG.warn("Closing the connection from {}: message lengths do not match the frame", inbound);
     return false;
   }
 

@@ -82,9 +82,9 @@ record Greeting(
     if (step.hasHello() && hello.getProtocol() != PROTOCOL) {
       throw new JoinRefused(
           JoinRefused.Reason.OTHER_PROTOCOL,
-          "one node speaks version "
+          "peer protocol mismatch: version "
               + PROTOCOL
-              + " of the protocol, the other version "
+              + " and version "
               + Integer.toUnsignedString(hello.getProtocol()));
     }
     ByteString cluster = hello.getClusterId();

@@ -55,7 +55,7 @@ abstract class HandshakeHandler extends ByteToMessageDecoder {
     var overdue =
         ctx.executor()
             .schedule(
-                () -> fail(ctx, new IOException("the handshake took longer than " + timeout)),
+                () -> fail(ctx, new IOException("the handshake timed out after " + timeout)),
                 timeout.toNanos(),
                 TimeUnit.NANOSECONDS);
     ctx.channel().closeFuture().addListener(closed -> overdue.cancel(false));
@@ -141,7 +141,7 @@ abstract class HandshakeHandler extends ByteToMessageDecoder {
 
   static JoinRefused otherSecret() {
     return new JoinRefused(
-        JoinRefused.Reason.OTHER_SECRET, "the two nodes do not hold the same shared secret");
+        JoinRefused.Reason.OTHER_SECRET, "the two nodes have different shared secrets");
   }
 
   @Override

@@ -4,9 +4,9 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * What all links of one node share.
+ * Dependencies shared by all peer links of a node.
  *
- * @param beingDialed whether somebody else dials an address now, to see who is there
+ * @param beingDialed whether a discovery connection to an address is already in progress
  */
 record LinkContext(
     PeerDialer dialer,

@@ -53,7 +53,8 @@ final class LocalPeer {
 
   void founded(ClusterId id) {
     if (!cluster.compareAndSet(null, id)) {
-      throw new IllegalStateException("founded " + id + " while in cluster " + cluster.get());
+      throw new IllegalStateException(
+          "cannot create cluster " + id + ": already in cluster " + cluster.get());
     }
   }
 
@@ -80,7 +81,7 @@ final class LocalPeer {
       return;
     }
     if (other.incarnation() == identity.incarnation()) {
-      throw new JoinRefused(JoinRefused.Reason.SAME_NODE, "the node at that address is this one");
+      throw new JoinRefused(JoinRefused.Reason.SAME_NODE, "the address belongs to this node");
     }
     throw new JoinRefused(
         JoinRefused.Reason.DUPLICATE_NODE,
@@ -121,7 +122,7 @@ final class LocalPeer {
 
   static JoinRefused notJoined() {
     return new JoinRefused(
-        JoinRefused.Reason.NOT_JOINED, "the node that was asked has not joined a cluster itself");
+        JoinRefused.Reason.NOT_JOINED, "the contacted node has not joined a cluster yet");
   }
 
   private static JoinRefused otherCluster(ClusterId ours, ClusterId theirs) {

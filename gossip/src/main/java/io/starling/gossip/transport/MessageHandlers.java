@@ -15,7 +15,7 @@ final class MessageHandlers {
 
   void put(int kind, PeerMessageHandler handler) {
     if (!byKind.compareAndSet(kind, null, handler)) {
-      throw new IllegalStateException("messages of kind " + kind + " have a handler already");
+      throw new IllegalStateException("message kind " + kind + " already has a handler");
     }
   }
 
@@ -23,13 +23,13 @@ final class MessageHandlers {
   void dispatch(int kind, NodeId from, ByteBuf payload) {
     PeerMessageHandler handler = kind < PeerTransport.KIND_COUNT ? byKind.get(kind) : null;
     if (handler == null) {
-      LOG.debug("{} sent a message of kind {}, which nobody handles", from, kind);
+      LOG.debug("Node {} sent a message of kind {}, which has no handler", from, kind);
       return;
     }
     try {
       handler.onMessage(kind, from, payload);
     } catch (RuntimeException e) {
-      LOG.error("a message of kind {} from {} was not handled", kind, from, e);
+      LOG.error("Failed to handle a message of kind {} from {}", kind, from, e);
     }
   }
 }

@@ -104,10 +104,10 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
     InetAddress bind = InetAddress.getByName(settings.bind().host());
     if (settings.secret().isEmpty() && !bind.isLoopbackAddress()) {
       throw new IllegalArgumentException(
-          "without a shared secret anybody who reaches "
+          "without a shared secret, any host that can reach "
               + settings.bind()
-              + " could join: set the same secret on all nodes, or bind a loopback address such as"
-              + " 127.0.0.1");
+              + " could join: set the same secret on all nodes, or bind a loopback address"
+              + " such as 127.0.0.1");
     }
     return new InetSocketAddress(bind, settings.bind().port());
   }

@@ -162,7 +162,7 @@ final class PeerAcceptor {
       }
       refusals.warn(
           ctx.executor().ticker().nanoTime(),
-          "refused the connection from",
+          "Refused a peer connection from",
           ctx.channel().remoteAddress(),
           String.valueOf(cause.getMessage()));
     }

@@ -11,10 +11,10 @@ public record PeerAddress(String host, int port) {
 
   public PeerAddress {
     if (host.isEmpty() || host.length() > HOST_LENGTH_MAX) {
-      throw new IllegalArgumentException("a host name has 1 to 255 characters, not: " + host);
+      throw new IllegalArgumentException("a host name must have 1 to 255 characters: " + host);
     }
     if (port < 0 || port > 0xffff) {
-      throw new IllegalArgumentException("a port is a number from 0 to 65535, not " + port);
+      throw new IllegalArgumentException("the port must be from 0 to 65535, not " + port);
     }
   }
 
@@ -26,7 +26,7 @@ public record PeerAddress(String host, int port) {
   public static PeerAddress parse(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 1) {
-      throw new IllegalArgumentException("an address has the form HOST:PORT, not: " + text);
+      throw new IllegalArgumentException("the address must have the form HOST:PORT: " + text);
     }
     String host = text.substring(0, colon);
     if (host.startsWith("[") && host.endsWith("]")) {
@@ -35,7 +35,7 @@ public record PeerAddress(String host, int port) {
     try {
       return new PeerAddress(host, Integer.parseInt(text.substring(colon + 1)));
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("an address has the form HOST:PORT, not: " + text, e);
+      throw new IllegalArgumentException("the address must have the form HOST:PORT: " + text, e);
     }
   }
 

@@ -131,7 +131,7 @@ final class PeerDialer {
   private void warnIfRefused(PeerAddress address, EventLoop loop, @Nullable Throwable failure) {
     if (failure instanceof JoinRefused refused
         && refused.reason() != JoinRefused.Reason.SAME_NODE) {
-      refusals.warn(loop.ticker().nanoTime(), "no connection to", address, refused.text());
+      refusals.warn(loop.ticker().nanoTime(), "Could not connect to", address, refused.text());
     }
   }
 
@@ -158,7 +158,7 @@ final class PeerDialer {
         done -> {
           if (!done.isSuccess()) {
             outcome.completeExceptionally(
-                new IOException("no connection: " + done.cause().getMessage(), done.cause()));
+                new IOException("could not connect: " + done.cause().getMessage(), done.cause()));
           }
         });
   }

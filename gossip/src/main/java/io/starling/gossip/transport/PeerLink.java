@@ -117,7 +117,7 @@ final class PeerLink {
         () -> {
           awaiting.add(outcome);
           dial();
-          tellIfSettled(new IOException("node " + peer + " is out of reach"));
+          tellIfSettled(new IOException("node " + peer + " is unreachable"));
         });
     return outcome;
   }
@@ -168,10 +168,10 @@ final class PeerLink {
       connected(dialed);
     }
     if (state == State.DIALING) {
-      LOG.debug("no connection to node {}: {}", peer, String.valueOf(failure));
+      LOG.debug("Could not connect to node {}: {}", peer, String.valueOf(failure));
       waitForRetry();
     }
-    tellIfSettled(failure != null ? failure : new IOException("the connection was lost at once"));
+    tellIfSettled(failure != null ? failure : new IOException("the connection closed immediately"));
   }
 
   /**
@@ -195,7 +195,7 @@ final class PeerLink {
       around.listeners().disconnected(peer);
     }
     next.channel().closeFuture().addListener(closed -> loop.execute(() -> lost(next)));
-    LOG.info("connected to node {} at {}", peer, next.channel().remoteAddress());
+    LOG.info("Connected to node {} at {}", peer, next.channel().remoteAddress());
     around.listeners().connected(peer, next.peer().incarnation());
     scheduleTick(new Progress(next, framesWritten, framesLeft, 0));
     flush();
@@ -206,7 +206,7 @@ final class PeerLink {
       return;
     }
     session = null;
-    LOG.info("lost the connection to node {}", peer);
+    LOG.info("Lost the connection to node {}", peer);
     if (state != State.CLOSED) {
       waitForRetry();
     }
@@ -234,7 +234,7 @@ final class PeerLink {
     if (session != null) {
       session.channel().close();
     }
-    tellIfSettled(new IOException("node " + peer + " was forgotten"));
+    tellIfSettled(new IOException("node " + peer + " is no longer a peer"));
   }
 
   private void flush() {
@@ -305,7 +305,7 @@ final class PeerLink {
     boolean stalled = framesWritten > framesLeft && framesLeft == last.left();
     int stalledTicks = stalled ? last.stalledTicks() + 1 : 0;
     if (stalledTicks >= STALLED_TICKS_MAX) {
-      LOG.warn("node {} takes no bytes: connection closed", peer);
+      LOG.warn("Closing the connection to node {}: it has stopped reading", peer);
       current.channel().close();
       return;
     }

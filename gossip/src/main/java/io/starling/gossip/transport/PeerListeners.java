@@ -32,7 +32,7 @@ final class PeerListeners implements PeerListener {
       try {
         event.accept(listener);
       } catch (RuntimeException e) {
-        LOG.error("a listener failed", e);
+        LOG.error("Unexpected exception in a peer listener", e);
       }
     }
   }

@@ -28,13 +28,14 @@ public record PeerSettings(
 
   public PeerSettings {
     if (queueBytesMax < 1) {
-      throw new IllegalArgumentException("the queue of a peer holds at least 1 byte");
+      throw new IllegalArgumentException("the peer queue limit must be at least 1 byte");
     }
     if (handshakeTimeout.isNegative() || handshakeTimeout.isZero()) {
-      throw new IllegalArgumentException("the handshake needs some time, not " + handshakeTimeout);
+      throw new IllegalArgumentException(
+          "the handshake timeout must be positive, not " + handshakeTimeout);
     }
     if (strangersMax < 1) {
-      throw new IllegalArgumentException("at least 1 connection must be able to shake hands");
+      throw new IllegalArgumentException("the limit on pending handshakes must be at least 1");
     }
   }
 

@@ -33,6 +33,6 @@ final class RefusalLog {
   }
 
   private String suppressedBefore() {
-    return " (" + suppressed + " more such lines were left out)";
+    return " (" + suppressed + " similar messages suppressed)";
   }
 }

@@ -122,7 +122,7 @@ final class SessionKeys {
       }
       return sha.digest();
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 
@@ -132,7 +132,7 @@ final class SessionKeys {
       mac.init(new SecretKeySpec(key, HMAC));
       return mac;
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java platform has " + HMAC, e);
+      throw new IllegalStateException(HMAC + " is not available", e);
     }
   }
 }

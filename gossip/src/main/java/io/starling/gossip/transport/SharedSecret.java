@@ -29,7 +29,7 @@ public final class SharedSecret {
    */
   public static SharedSecret of(String text, @Nullable String legacy) {
     if (legacy != null && (text.isEmpty() || legacy.isEmpty())) {
-      throw new IllegalArgumentException("an empty reading would admit peers without a secret");
+      throw new IllegalArgumentException("neither the secret nor its legacy form may be empty");
     }
     return legacy == null ? of(text) : new SharedSecret(legacy, of(text));
   }

@@ -51,7 +51,7 @@ class FounderElectionTest {
   void waitsForARecordedClaimantAlsoAtItsNewAddress() {
     FounderElection election = new FounderElection(A, 2, List.of(C));
     assertEquals(
-        new RoundResult.Wait("no reply from c:1, which may have founded a cluster"),
+        new RoundResult.Wait("no reply from c:1, which may have created a cluster"),
         round(election, 2, B));
     assertInstanceOf(RoundResult.Wait.class, round(election, 2, B, candidate(3, "moved")));
     assertEquals(new RoundResult.Found(), round(election, 2, B, candidate(3, "moved")));
@@ -63,7 +63,7 @@ class FounderElectionTest {
     Candidate occupant = candidate(9, "c");
     assertTrue(election.begin(List.of(B.address())).targets().contains(C.address()));
     assertEquals(
-        new RoundResult.Wait("no reply from c:1, which may have founded a cluster"),
+        new RoundResult.Wait("no reply from c:1, which may have created a cluster"),
         election.finish(
             Map.of(
                 B.address(),

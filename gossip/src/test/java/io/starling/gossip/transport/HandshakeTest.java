@@ -36,7 +36,7 @@ class HandshakeTest {
         PeerNode stranger = PeerNode.open(loops, PeerNode.identity(2, PeerNode.CLUSTER), wrong)) {
       JoinRefused refused = refusal(stranger, member.transport.address());
       assertEquals(Reason.OTHER_SECRET, refused.reason());
-      assertTrue(refused.getMessage().contains("same shared secret"), refused.getMessage());
+      assertTrue(refused.getMessage().contains("different shared secrets"), refused.getMessage());
     }
   }
 

@@ -163,7 +163,7 @@ final class ClientCommands {
     if (condemned.id() == caller.id()) {
       caller.end();
     } else {
-      condemned.kill("by CLIENT KILL");
+      condemned.kill("killed by CLIENT KILL");
     }
   }
 

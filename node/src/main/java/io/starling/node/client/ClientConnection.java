@@ -165,7 +165,7 @@ final class ClientConnection implements ReplyStream.Listener {
         }
       }
     } catch (ProtocolException broken) {
-      LOG.debug("{} broke the protocol: {}", remoteAddress(), broken.getMessage());
+      LOG.debug("Protocol error from client {}: {}", remoteAddress(), broken.getMessage());
       answerBroken(broken);
       end();
     } finally {
@@ -317,7 +317,7 @@ final class ClientConnection implements ReplyStream.Listener {
 
   @Override
   public void onOverflow() {
-    abort("its unread replies exceed client-output-buffer-limit");
+    abort("unread replies exceed client-output-buffer-limit");
   }
 
   private void send() {
@@ -328,7 +328,7 @@ final class ClientConnection implements ReplyStream.Listener {
     noteOutput(now);
 
     if (!memory.hold(replies.heldBytes() + decoder.heldBytes() + input.size())) {
-      abort("the clients of this node hold too much memory, and this one more than before");
+      abort("total client memory is over the limit and this client's buffers are still growing");
       return;
     }
     endIfDue();
@@ -389,7 +389,7 @@ final class ClientConnection implements ReplyStream.Listener {
   void abort(String reason) {
     if (!aborted) {
       aborted = true;
-      LOG.info("closing the connection of {}: {}", remoteAddress(), reason);
+      LOG.info("Closing client connection {}: {}", remoteAddress(), reason);
       end();
       replies.release();
       context.close();

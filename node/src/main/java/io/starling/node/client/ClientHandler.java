@@ -122,9 +122,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
       // Whoever reaches the port can break a connection, or the beginning of TLS, at any rate.
-      LOG.debug("connection of {} broke", context.channel().remoteAddress(), cause);
+      LOG.debug("Client connection {} failed", context.channel().remoteAddress(), cause);
     } else {
-      LOG.warn("closing the connection of {}", context.channel().remoteAddress(), cause);
+      LOG.warn(
+          "Closing client connection {} after an unexpected exception",
+          context.channel().remoteAddress(),
+          cause);
     }
     context.close();
   }

@@ -167,7 +167,7 @@ public final class ClientPorts implements AutoCloseable {
   private ClientPort port(PortMode mode) {
     ClientPort port = ports.get(mode);
     if (port == null) {
-      throw new IllegalStateException("no port speaks " + mode);
+      throw new IllegalStateException("no client port for mode " + mode);
     }
     return port;
   }
@@ -205,7 +205,7 @@ public final class ClientPorts implements AutoCloseable {
       Duration timeout = limit.compareTo(DRAIN_MAX) < 0 ? limit : DRAIN_MAX;
       drain().get(Math.max(1, timeout.toNanos()), TimeUnit.NANOSECONDS);
     } catch (TimeoutException | ExecutionException late) {
-      LOG.debug("clients are still connected", late);
+      LOG.debug("Connection drain did not complete", late);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -225,7 +225,7 @@ public final class ClientPorts implements AutoCloseable {
     roleWatch.cancel(false);
     stopListening();
     for (ClientConnection connection : directory.all()) {
-      connection.kill("the node is closing");
+      connection.kill("the node is shutting down");
     }
   }
 }

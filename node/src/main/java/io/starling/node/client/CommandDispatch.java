@@ -7,7 +7,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandTable;
-import io.starling.node.command.Evaluation;
+import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import java.nio.charset.StandardCharsets;
@@ -23,13 +23,13 @@ final class CommandDispatch {
   private static final Reply CARRIED_OUT =
       Reply.failure(
           ErrorCode.UNKNOWN,
-          "there are no transactions: what came after MULTI was carried out, each by itself");
+          "transactions are not supported; the commands after MULTI were executed individually");
 
   private static final Reply NOT_AUTHENTICATED =
       Reply.failure(ErrorCode.NOAUTH, "Authentication required.");
 
   private static final Reply IN_TRANSACTION =
-      Reply.failure(ErrorCode.ERR, "not applied: there are no transactions (MULTI)");
+      Reply.failure(ErrorCode.ERR, "transactions (MULTI) are not supported; command not applied");
 
   private final Map<String, ConnectionCommand> connectionCommands;
   private final KeyRouting keys;
@@ -82,15 +82,15 @@ final class CommandDispatch {
     if (command.is(CommandFlag.WRITE)) {
       session.noteWrite();
     }
-    switch (command.evaluation()) {
-      case Evaluation.BySegment bySegment -> keys.submit(command, arguments, session, reply);
-      case Evaluation.ByEverySegment everySegment -> {
+    switch (command.scope()) {
+      case ExecutionScope.BySegment bySegment -> keys.submit(command, arguments, session, reply);
+      case ExecutionScope.ByEverySegment everySegment -> {
         // Nothing overtakes a FLUSHALL on the way to a segment, nor is overtaken by it.
         connection.holdUntilAnswered();
         connection.whenAllBeforeAreAnswered(
             () -> keyspace.submit(command, arguments, session, reply));
       }
-      case Evaluation.ByConnection byConnection -> {
+      case ExecutionScope.ByConnection byConnection -> {
         ConnectionCommand evaluator = connectionCommands.get(command.name());
         if (evaluator == null) {
           reply.receive(CommandErrors.unknownCommand(arguments));
@@ -105,7 +105,7 @@ final class CommandDispatch {
   private static void refuseUnknown(
       List<byte[]> arguments, ClientConnection connection, PendingReply reply) {
     if (isWord(arguments.get(0), "post") || isWord(arguments.get(0), "host:")) {
-      connection.abort("a request in HTTP: possibly a cross-protocol attack");
+      connection.abort("received an HTTP request, possibly a cross-protocol attack");
     } else if (isWord(arguments.get(0), "exec") && connection.session().takeMultiCarriedOut()) {
       reply.receive(CARRIED_OUT);
     } else {

@@ -1,27 +1,25 @@
 package io.starling.node.client;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.Evaluation;
+import io.starling.node.command.ExecutionScope;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a connection of a node that stops may be closed. A server cannot ask a Redis client to go
- * elsewhere: the client sees the end of the stream, at best before it sends again. What it sends
- * into the end is not applied, but all it knows is that no reply came. So the end comes where a
- * client is least likely to be sending:
+ * Chooses when to close a client connection during shutdown. A server cannot ask a Redis client to
+ * reconnect elsewhere, and a client whose request races with the close cannot know that it was not
+ * applied. The connection is therefore closed when the client is least likely to be sending:
  *
  * <ul>
- *   <li>behind the reply to a command on keys, while nothing else was received. A client that waits
- *       for each reply has nothing under way then, and one that looks before it sends again loses
- *       nothing;
- *   <li>not behind the reply to PING, HELLO, CLIENT and the like: with these, a client makes sure
- *       of a connection that it is about to use;
- *   <li>after {@link #TIMEOUT}, if there was no such moment, because the client is silent or never
- *       pauses: no more requests are taken, and those that were are answered.
+ *   <li>after the reply to a key command, if no further input has arrived. A synchronous client has
+ *       nothing in flight then, and loses nothing if it checks the connection before sending;
+ *   <li>not after PING, HELLO, CLIENT and the like, which clients use to validate a connection just
+ *       before using it;
+ *   <li>after {@link #TIMEOUT} if the client is idle or never pauses. Requests already accepted are
+ *       still answered.
  * </ul>
  *
- * <p>Used in the connection's event loop.
+ * <p>Used on the connection's event loop.
  */
 final class ConnectionDrain {
   /** Longer than all but the rarest callers pause; short beside the time a restart takes. */
@@ -54,6 +52,6 @@ final class ConnectionDrain {
     return wanted
         && requested
         && last != null
-        && !(last.evaluation() instanceof Evaluation.ByConnection);
+        && !(last.scope() instanceof ExecutionScope.ByConnection);
   }
 }

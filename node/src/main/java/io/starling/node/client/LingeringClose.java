@@ -8,10 +8,9 @@ import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a connection ends when its last reply was given. Closing a socket with unread input resets
- * it, and a reset destroys replies that the client has not read yet. So only the sending half is
- * closed at first; what still comes is thrown away, until the client closes too or {@link
- * #LINGER_SECONDS} have passed.
+ * Closes a connection without losing its last replies. Closing a socket with unread input resets
+ * it, which discards replies the client has not read. So output is shut down first, and input is
+ * discarded until the client closes or {@link #LINGER_SECONDS} have passed.
  */
 final class LingeringClose {
   private static final int LINGER_SECONDS = 1;

@@ -1,6 +1,6 @@
 package io.starling.node.command;
 
-import io.starling.node.command.Evaluation.BySegment;
+import io.starling.node.command.ExecutionScope.BySegment;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.ErrorCode;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param arity number of arguments, names included; negative if it is the least number
  * @param flags what is known before it runs; iterated in the order of declaration
  * @param keys where its keys are
- * @param evaluation who evaluates it
+ * @param scope who evaluates it
  * @param description for COMMAND DOCS
  * @param subcommands of a container such as CLIENT; else empty
  */
@@ -25,7 +25,7 @@ public record Command(
     int arity,
     Set<CommandFlag> flags,
     KeyRange keys,
-    Evaluation evaluation,
+    ExecutionScope scope,
     Description description,
     List<Command> subcommands) {
 
@@ -69,12 +69,12 @@ public record Command(
   /** The same command with what is to be told about it. */
   Command since(String version, String summary) {
     Description described = new Description(description.group(), version, summary);
-    return new Command(name, arity, flags, keys, evaluation, described, subcommands);
+    return new Command(name, arity, flags, keys, scope, described, subcommands);
   }
 
   /** The same command as a container. */
   Command with(List<Command> rows) {
-    return new Command(name, arity, flags, keys, evaluation, description, rows);
+    return new Command(name, arity, flags, keys, scope, description, rows);
   }
 
   /** Evaluates the command in a segment; never throws because of the arguments. */

@@ -10,10 +10,10 @@ import static io.starling.node.command.KeyRange.ONE;
 import static io.starling.node.command.KeyRange.PAIRS;
 
 import io.starling.node.command.Command.Description;
-import io.starling.node.command.Evaluation.ByConnection;
-import io.starling.node.command.Evaluation.ByEverySegment;
-import io.starling.node.command.Evaluation.BySegment;
-import io.starling.node.command.Evaluation.Split;
+import io.starling.node.command.ExecutionScope.ByConnection;
+import io.starling.node.command.ExecutionScope.ByEverySegment;
+import io.starling.node.command.ExecutionScope.BySegment;
+import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.reply.Reply;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -37,14 +37,14 @@ public final class CommandTable {
   private static final Set<CommandFlag> GROW = flags(WRITE, DENYOOM);
   private static final Set<CommandFlag> GROW_FAST = flags(WRITE, DENYOOM, FAST);
 
-  private static final Evaluation EVERY_SEGMENT = new ByEverySegment();
+  private static final ExecutionScope EVERY_SEGMENT = new ByEverySegment();
 
   private static final List<Command> STRINGS =
       List.of(
           string("get", 2, READ_FAST, ONE, StringReads::get).since("1.0.0", "Returns a value."),
           string("set", -3, GROW, ONE, StringWrites::set).since("1.0.0", "Sets a value."),
           string("getex", -2, EDIT_FAST, ONE, StringWrites::getex)
-              .since("6.2.0", "Returns a value and changes its deadline."),
+              .since("6.2.0", "Returns a value and changes its expiry."),
           string("getdel", 2, EDIT_FAST, ONE, StringWrites::getdel)
               .since("6.2.0", "Returns a value and deletes its key."),
           string("getset", 3, GROW_FAST, ONE, StringWrites::getset)
@@ -52,15 +52,15 @@ public final class CommandTable {
           string("mget", -2, READ_FAST, ALL, split(StringReads::mget, Split.IN_ORDER))
               .since("1.0.0", "Returns several values."),
           string("mset", -3, GROW, PAIRS, split(Batches::mset, Split.ALL_OK))
-              .since("1.0.1", "Sets several values; those of one segment together."),
+              .since("1.0.1", "Sets several values, atomically within each segment."),
           string("msetnx", -3, GROW, PAIRS, Batches::msetnx)
               .since("1.0.1", "Sets several values if none of the keys exists."),
           string("setnx", 3, GROW_FAST, ONE, StringWrites::setnx)
               .since("1.0.0", "Sets a value if the key does not exist."),
           string("setex", 4, GROW, ONE, StringWrites::setex)
-              .since("2.0.0", "Sets a value and a deadline in seconds."),
+              .since("2.0.0", "Sets a value with a time to live in seconds."),
           string("psetex", 4, GROW, ONE, StringWrites::psetex)
-              .since("2.6.0", "Sets a value and a deadline in milliseconds."),
+              .since("2.6.0", "Sets a value with a time to live in milliseconds."),
           string("append", 3, GROW_FAST, ONE, Ranges::append).since("2.0.0", "Appends to a value."),
           string("strlen", 2, READ_FAST, ONE, StringReads::strlen)
               .since("2.2.0", "Returns the length of a value."),
@@ -70,50 +70,52 @@ public final class CommandTable {
               .since("1.0.0", "Returns a part of a value; the old name of GETRANGE."),
           string("setrange", 4, GROW, ONE, Ranges::setrange)
               .since("2.2.0", "Overwrites a part of a value."),
-          string("incr", 2, GROW_FAST, ONE, Counters::incr).since("1.0.0", "Adds one."),
-          string("decr", 2, GROW_FAST, ONE, Counters::decr).since("1.0.0", "Subtracts one."),
+          string("incr", 2, GROW_FAST, ONE, Counters::incr)
+              .since("1.0.0", "Increments an integer by one."),
+          string("decr", 2, GROW_FAST, ONE, Counters::decr)
+              .since("1.0.0", "Decrements an integer by one."),
           string("incrby", 3, GROW_FAST, ONE, Counters::incrby)
-              .since("1.0.0", "Adds a whole number."),
+              .since("1.0.0", "Increments an integer by an amount."),
           string("decrby", 3, GROW_FAST, ONE, Counters::decrby)
-              .since("1.0.0", "Subtracts a whole number."),
+              .since("1.0.0", "Decrements an integer by an amount."),
           string("incrbyfloat", 3, GROW_FAST, ONE, Counters::incrbyfloat)
-              .since("2.6.0", "Adds a number."));
+              .since("2.6.0", "Increments a floating-point number."));
 
   private static final List<Command> KEYS =
       List.of(
           generic("del", -2, EDIT, ALL, split(Keyspace::del, Split.SUM))
               .since("1.0.0", "Deletes keys."),
           generic("unlink", -2, EDIT_FAST, ALL, split(Keyspace::del, Split.SUM))
-              .since("4.0.0", "Deletes keys, just as DEL does."),
+              .since("4.0.0", "Deletes keys; same as DEL."),
           generic("exists", -2, READ_FAST, ALL, split(Keyspace::exists, Split.SUM))
               .since("1.0.0", "Counts the keys that exist."),
           generic("touch", -2, READ_FAST, ALL, split(Keyspace::exists, Split.SUM))
-              .since("3.2.1", "Counts the keys that exist, as a use of them."),
+              .since("3.2.1", "Marks keys as accessed and counts those that exist."),
           generic("type", 2, READ_FAST, ONE, Keyspace::type)
               .since("1.0.0", "Returns the type of a value."),
           generic("expire", -3, EDIT_FAST, ONE, Expiry::expire)
-              .since("1.0.0", "Sets a deadline, in seconds from now."),
+              .since("1.0.0", "Sets a key's time to live in seconds."),
           generic("pexpire", -3, EDIT_FAST, ONE, Expiry::pexpire)
-              .since("2.6.0", "Sets a deadline, in milliseconds from now."),
+              .since("2.6.0", "Sets a key's time to live in milliseconds."),
           generic("expireat", -3, EDIT_FAST, ONE, Expiry::expireat)
-              .since("1.2.0", "Sets a deadline, in seconds since 1970."),
+              .since("1.2.0", "Sets a key's expiry as Unix time in seconds."),
           generic("pexpireat", -3, EDIT_FAST, ONE, Expiry::pexpireat)
-              .since("2.6.0", "Sets a deadline, in milliseconds since 1970."),
+              .since("2.6.0", "Sets a key's expiry as Unix time in milliseconds."),
           generic("persist", 2, EDIT_FAST, ONE, Expiry::persist)
-              .since("2.2.0", "Removes a deadline."),
+              .since("2.2.0", "Removes a key's expiry."),
           generic("ttl", 2, READ_FAST, ONE, Lifetimes::ttl)
-              .since("1.0.0", "Returns the seconds left."),
+              .since("1.0.0", "Returns the time to live in seconds."),
           generic("pttl", 2, READ_FAST, ONE, Lifetimes::pttl)
-              .since("2.6.0", "Returns the milliseconds left."),
+              .since("2.6.0", "Returns the time to live in milliseconds."),
           generic("expiretime", 2, READ_FAST, ONE, Lifetimes::expiretime)
-              .since("7.0.0", "Returns a deadline in seconds since 1970."),
+              .since("7.0.0", "Returns the expiry as Unix time in seconds."),
           generic("pexpiretime", 2, READ_FAST, ONE, Lifetimes::pexpiretime)
-              .since("7.0.0", "Returns a deadline in milliseconds since 1970."));
+              .since("7.0.0", "Returns the expiry as Unix time in milliseconds."));
 
   private static final List<Command> SIZES =
       List.of(
           server("memory", -2, Collections.emptySet(), NONE, new ByConnection())
-              .since("4.0.0", "Commands about the memory that entries take.")
+              .since("4.0.0", "Memory usage commands.")
               .with(
                   List.of(
                       server(
@@ -122,15 +124,16 @@ public final class CommandTable {
                               READ,
                               new KeyRange(2, 2, 1),
                               split(MemoryUsage::usage, Split.REFUSED))
-                          .since("4.0.0", "Returns the bytes that an entry takes."))));
+                          .since("4.0.0", "Returns an entry's size in bytes."))));
 
   private static final List<Command> WHOLE_CLUSTER =
       List.of(
           generic("scan", -2, READ, NONE, EVERY_SEGMENT)
-              .since("2.8.0", "Walks through all keys step by step."),
+              .since("2.8.0", "Iterates over all keys with a cursor."),
           generic("keys", 2, READ, NONE, EVERY_SEGMENT)
               .since("1.0.0", "Returns all keys that match a pattern."),
-          generic("randomkey", 1, READ, NONE, EVERY_SEGMENT).since("1.0.0", "Returns some key."),
+          generic("randomkey", 1, READ, NONE, EVERY_SEGMENT)
+              .since("1.0.0", "Returns a random key."),
           server("dbsize", 1, READ_FAST, NONE, EVERY_SEGMENT).since("1.0.0", "Counts all keys."),
           server("flushall", -1, EDIT, NONE, EVERY_SEGMENT).since("1.0.0", "Deletes all keys."),
           server("flushdb", -1, EDIT, NONE, EVERY_SEGMENT).since("1.0.0", "Deletes all keys."));
@@ -139,13 +142,13 @@ public final class CommandTable {
   private static final List<Command> INTERNAL =
       List.of(
           internal("segment.scan", -2, READ, WholeSegment::scan)
-              .since("", "Returns some keys, and where to go on."),
+              .since("", "Returns a page of keys and the next cursor."),
           internal("segment.keys-in-slot", 3, READ, WholeSegment::keysInSlot)
-              .since("", "Returns some keys of a slot, and where to go on."),
+              .since("", "Returns a page of a slot's keys and the next cursor."),
           internal("segment.count-in-slot", 3, READ, WholeSegment::countInSlot)
-              .since("", "Counts some keys of a slot, and where to go on."),
+              .since("", "Counts a page of a slot's keys and returns the next cursor."),
           internal("segment.random", 2, READ, WholeSegment::random)
-              .since("", "Returns a key near a place."),
+              .since("", "Returns a key near a scan position."),
           internal("segment.count", 1, READ_FAST, WholeSegment::count)
               .since("", "Counts the segment's keys."),
           internal("segment.flush", 1, EDIT, WholeSegment::flush)
@@ -203,7 +206,7 @@ public final class CommandTable {
   /** The same, with what {@link #forSegment} has found. */
   public static Reply evaluate(
       @Nullable Command command, SegmentView view, List<byte[]> arguments) {
-    if (command != null && command.evaluation() instanceof BySegment bySegment) {
+    if (command != null && command.scope() instanceof BySegment bySegment) {
       return command.evaluate(bySegment, view, arguments);
     }
     return CommandErrors.unknownCommand(arguments);
@@ -215,8 +218,8 @@ public final class CommandTable {
   }
 
   private static Command string(
-      String name, int arity, Set<CommandFlag> flags, KeyRange keys, Evaluation evaluation) {
-    return row("string", name, arity, flags, keys, evaluation);
+      String name, int arity, Set<CommandFlag> flags, KeyRange keys, ExecutionScope scope) {
+    return row("string", name, arity, flags, keys, scope);
   }
 
   private static Command generic(
@@ -225,13 +228,13 @@ public final class CommandTable {
   }
 
   private static Command generic(
-      String name, int arity, Set<CommandFlag> flags, KeyRange keys, Evaluation evaluation) {
-    return row("generic", name, arity, flags, keys, evaluation);
+      String name, int arity, Set<CommandFlag> flags, KeyRange keys, ExecutionScope scope) {
+    return row("generic", name, arity, flags, keys, scope);
   }
 
   private static Command server(
-      String name, int arity, Set<CommandFlag> flags, KeyRange keys, Evaluation evaluation) {
-    return row("server", name, arity, flags, keys, evaluation);
+      String name, int arity, Set<CommandFlag> flags, KeyRange keys, ExecutionScope scope) {
+    return row("server", name, arity, flags, keys, scope);
   }
 
   private static Command internal(
@@ -239,7 +242,7 @@ public final class CommandTable {
     return row("internal", name, arity, flags, NONE, split(evaluator, Split.REFUSED));
   }
 
-  private static Evaluation split(SegmentCommand evaluator, Split split) {
+  private static ExecutionScope split(SegmentCommand evaluator, Split split) {
     return new BySegment(evaluator, split);
   }
 
@@ -249,9 +252,9 @@ public final class CommandTable {
       int arity,
       Set<CommandFlag> flags,
       KeyRange keys,
-      Evaluation evaluation) {
+      ExecutionScope scope) {
     Description undescribed = new Description(group, "", "");
-    return new Command(name, arity, flags, keys, evaluation, undescribed, List.of());
+    return new Command(name, arity, flags, keys, scope, undescribed, List.of());
   }
 
   private static Set<CommandFlag> flags(CommandFlag first, CommandFlag... rest) {

@@ -9,7 +9,7 @@ import static io.starling.node.command.CommandFlag.NO_AUTH;
 import static io.starling.node.command.CommandFlag.STALE;
 
 import io.starling.node.command.Command.Description;
-import io.starling.node.command.Evaluation.ByConnection;
+import io.starling.node.command.ExecutionScope.ByConnection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -33,17 +33,22 @@ final class ConnectionCommands {
 
   private static final List<Command> OF_CLIENT =
       List.of(
-          connection("client|id", 2, ALWAYS_DIRECT, "5.0.0", "Returns this connection's number."),
+          connection("client|id", 2, ALWAYS_DIRECT, "5.0.0", "Returns the connection's ID."),
           connection("client|getname", 2, ALWAYS_DIRECT, "2.6.9", "Returns the connection's name."),
           connection("client|setname", 3, ALWAYS_DIRECT, "2.6.9", "Names the connection."),
-          connection("client|setinfo", 4, ALWAYS_DIRECT, "7.2.0", "Tells of the client library."),
+          connection(
+              "client|setinfo", 4, ALWAYS_DIRECT, "7.2.0", "Sets the library name or version."),
           connection("client|info", 2, ALWAYS_DIRECT, "6.2.0", "Describes this connection."),
           connection("client|list", -2, OPERATOR, "2.4.0", "Describes open connections."),
           connection("client|kill", -3, OPERATOR, "2.4.0", "Closes connections."),
-          connection("client|no-evict", 3, OPERATOR, "7.0.0", "Accepted, and without effect."),
-          connection("client|no-touch", 3, ALWAYS_DIRECT, "7.2.0", "Accepted, without effect."),
+          connection("client|no-evict", 3, OPERATOR, "7.0.0", "Accepted but has no effect."),
+          connection("client|no-touch", 3, ALWAYS_DIRECT, "7.2.0", "Accepted but has no effect."),
           connection(
-              "client|levels", -2, ALWAYS_DIRECT, "7.0.0", "Chooses how safe and how fresh."));
+              "client|levels",
+              -2,
+              ALWAYS_DIRECT,
+              "7.0.0",
+              "Gets or sets the write and read consistency levels."));
 
   private static final List<Command> OF_COMMAND =
       List.of(
@@ -57,13 +62,13 @@ final class ConnectionCommands {
       List.of(
           server("config|get", -3, OPERATOR, "2.0.0", "Returns settings by pattern."),
           server("config|set", -4, OPERATOR, "2.0.0", "Changes settings of this node."),
-          server("config|resetstat", 2, OPERATOR, "2.0.0", "Sets the counters of INFO to zero."));
+          server("config|resetstat", 2, OPERATOR, "2.0.0", "Resets the INFO counters."));
 
   private static final List<Command> OF_CLUSTER =
       List.of(
-          cluster("cluster|info", 2, LOST, "3.0.0", "Tells whether every slot is served."),
+          cluster("cluster|info", 2, LOST, "3.0.0", "Reports the cluster state."),
           cluster("cluster|nodes", 2, LOST, "3.0.0", "Lists the nodes and their slots, as text."),
-          cluster("cluster|slots", 2, LOST, "3.0.0", "Maps runs of slots to nodes."),
+          cluster("cluster|slots", 2, LOST, "3.0.0", "Maps slot ranges to nodes."),
           cluster("cluster|shards", 2, LOST, "7.0.0", "Groups nodes by the slots they serve."),
           cluster("cluster|myid", 2, LOST, "3.0.0", "Returns this node's id."),
           cluster("cluster|keyslot", 3, LOST, "3.0.0", "Returns the hash slot of a key."),
@@ -72,23 +77,23 @@ final class ConnectionCommands {
 
   static final List<Command> ROWS =
       List.of(
-          connection("ping", -1, QUICK, "1.0.0", "Answers PONG, or what it is given."),
-          connection("echo", 2, ALWAYS_QUICK, "1.0.0", "Answers what it is given."),
+          connection("ping", -1, QUICK, "1.0.0", "Returns PONG or the given message."),
+          connection("echo", 2, ALWAYS_QUICK, "1.0.0", "Returns the given message."),
           connection("auth", -2, GREETING, "1.0.0", "Authenticates the connection."),
-          connection("hello", -1, GREETING, "6.0.0", "Agrees on the protocol version."),
+          connection("hello", -1, GREETING, "6.0.0", "Negotiates the protocol version."),
           connection("select", 2, ALWAYS_QUICK, "1.0.0", "Selects a database; only 0 exists."),
           connection("quit", -1, GREETING, "1.0.0", "Closes the connection."),
-          connection("reset", 1, GREETING, "6.2.0", "Makes the connection as good as new."),
-          connection("client", -2, PLAIN, "2.4.0", "Commands about connections.").with(OF_CLIENT),
+          connection("reset", 1, GREETING, "6.2.0", "Resets the connection's state."),
+          connection("client", -2, PLAIN, "2.4.0", "Client connection commands.").with(OF_CLIENT),
           server("command", -1, ALWAYS, "2.8.13", "Describes all commands.").with(OF_COMMAND),
-          server("info", -1, ALWAYS, "1.0.0", "Returns figures about this node."),
-          server("config", -2, PLAIN, "2.0.0", "Commands about settings.").with(OF_CONFIG),
+          server("info", -1, ALWAYS, "1.0.0", "Returns this node's statistics."),
+          server("config", -2, PLAIN, "2.0.0", "Configuration commands.").with(OF_CONFIG),
           server("time", 1, ALWAYS_QUICK, "2.6.0", "Returns this node's wall-clock time."),
-          generic("wait", 3, WAITING, "3.0.0", "Returns how many copies hold earlier writes."),
-          cluster("cluster", -2, PLAIN, "3.0.0", "Commands about the cluster.").with(OF_CLUSTER),
-          cluster("readonly", 1, ALWAYS_QUICK, "3.0.0", "Lets any member's copy answer reads."),
-          cluster("readwrite", 1, ALWAYS_QUICK, "3.0.0", "Lets only primaries answer reads."),
-          cluster("asking", 1, QUICK, "3.0.0", "Precedes a command sent because of ASK."));
+          generic("wait", 3, WAITING, "3.0.0", "Returns how many replicas hold earlier writes."),
+          cluster("cluster", -2, PLAIN, "3.0.0", "Cluster commands.").with(OF_CLUSTER),
+          cluster("readonly", 1, ALWAYS_QUICK, "3.0.0", "Allows reads from any replica."),
+          cluster("readwrite", 1, ALWAYS_QUICK, "3.0.0", "Restricts reads to primaries."),
+          cluster("asking", 1, QUICK, "3.0.0", "Precedes a command redirected by ASK."));
 
   private ConnectionCommands() {}
 

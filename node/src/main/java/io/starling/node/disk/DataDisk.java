@@ -49,7 +49,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   private final DiskSettings settings;
   private final DataDirectory directory;
   private final DiskSpace space;
-  private final NodeQuota room;
+  private final NodeQuota quota;
   private final FileMetadataStore metadata;
   private final MappedJournal journal;
   private final StoreCatalogue stores;
@@ -80,7 +80,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     recovery.markSuspects();
     boolean pageCacheSurvived = directory.isSameBoot() && !failure.isDiskError();
     directory.beginUse();
-    this.room = context.room();
+    this.quota = context.quota();
     this.space = DiskSpace.of(settings.directory(), settings.reserveBytes());
     this.journal = MappedJournal.open(directory.journal(), settings.journal(), space);
     this.loads = new LoadRecords(metadata);
@@ -126,7 +126,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
             new Checkpoint(journal, stores, context.loops()),
             storeThread,
             new SplittableRandom(directory.nodeId().low()),
-            () -> settings.checkpointBytesFor(room.usedBytes()));
+            () -> settings.checkpointBytesFor(quota.usedBytes()));
   }
 
   /** Recovery has no loop to stall, and may need the space of a replaced file at once. */
@@ -144,13 +144,13 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
    * @param damage told of damaged entries
    * @param loops waits until every loop has ended its turn
    * @param diskFailed told once if a sync fails: what is durable is then unknown
-   * @param room told whether the disk is short of space
+   * @param quota told whether the disk is short of space
    */
   public record DiskContext(
       StoreCatalogue.DamageListener damage,
       Checkpoint.TurnBarrier loops,
       Consumer<RuntimeException> diskFailed,
-      NodeQuota room) {}
+      NodeQuota quota) {}
 
   /**
    * Opens the data directory and brings back what an unclean stop left in the journal.
@@ -351,7 +351,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     metadata.close();
     directory.markCleanStop();
     directory.close();
-    LOG.info("stopped cleanly");
+    LOG.info("Node stopped cleanly");
   }
 
   /** What the disk thread does. */
@@ -372,11 +372,11 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     @Override
     public void housekeeping() {
       boolean isShort = !space.hasRoomFor(0);
-      room.diskShort(isShort);
+      quota.diskShort(isShort);
       if (isShort && !wasShort) {
-        LOG.warn("the disk is full but for its reserve: writes are refused until there is room");
+        LOG.warn("Free disk space is down to the reserve; rejecting writes until space is freed");
       } else if (!isShort && wasShort) {
-        LOG.info("there is room on the disk again: writes go on");
+        LOG.info("Disk space is available again; accepting writes");
       }
       wasShort = isShort;
       // The journal is cut before it lacks room for its next file: deletes need one, too.

@@ -30,7 +30,12 @@ public record DiskSettings(
   public DiskSettings {
     if (reserveBytes < 0 || checkpointBytes < 1 || syncInterval.toMillis() < 1) {
       throw new IllegalArgumentException(
-          reserveBytes + ", " + checkpointBytes + " bytes, synced each " + syncInterval);
+          "invalid disk settings: reserve "
+              + reserveBytes
+              + " bytes, checkpoint "
+              + checkpointBytes
+              + " bytes, sync interval "
+              + syncInterval);
     }
   }
 

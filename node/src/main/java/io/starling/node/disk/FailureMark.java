@@ -58,7 +58,7 @@ final class FailureMark {
       try {
         Files.writeString(place, content);
       } catch (IOException ill) {
-        LOG.error("no mark can be left at {}: {}", place, ill.toString());
+        LOG.error("Could not write failure marker {}: {}", place, ill.toString());
       }
     }
   }

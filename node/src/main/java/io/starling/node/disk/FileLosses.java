@@ -44,7 +44,9 @@ final class FileLosses implements LossListener {
 
   @Override
   public void beforeLoss(int segment) {
-    LOG.warn("Segment {}: a file is missing, truncated or unreadable; this copy is lost", segment);
+    LOG.warn(
+        "Segment {}: a file is missing, truncated or unreadable; the local replica is lost",
+        segment);
     recovery.markDurably(segment, marks -> CopyMarks.LOST);
   }
 

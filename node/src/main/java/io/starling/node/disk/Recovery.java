@@ -73,12 +73,13 @@ final class Recovery {
     if (directory.previousStop() == PreviousStop.MACHINE_STOPPED
         && (!synced || directory.recoveryBrokeOff())) {
       LOG.warn(
-          "the machine stopped without a clean stop: all copies are verified before they count");
+          "Machine stopped without a clean shutdown; local replicas must be verified"
+              + " before they count towards a quorum");
       segments.all().keySet().forEach(segment -> mark(segment, CopyMarks::asSuspect));
     }
     if (failure.isThere()) {
       LOG.warn(
-          "{}: all copies are verified before they count",
+          "Local replicas must be verified before they count towards a quorum: {}",
           failure.isDiskError()
               ? "a disk sync failed before the last stop"
               : "the previous start failed while opening the stores");
@@ -136,10 +137,10 @@ final class Recovery {
                   StoreReplay.applyFloor(notes.floors().floorOf(segment, Version.ZERO), store));
     }
     if (!wasCleanStop() && summary.records() > 0) {
-      LOG.info("replayed {} writes of the journal after an unclean stop", summary.records());
+      LOG.info("Replayed {} journal records after an unclean shutdown", summary.records());
     }
     if (summary.isDamaged(directory.previousStop())) {
-      LOG.warn("the journal is damaged, all copies are verified: {}", summary);
+      LOG.warn("The journal is damaged; verifying all local replicas: {}", summary);
       segments.all().keySet().forEach(segment -> mark(segment, CopyMarks::asSuspect));
     }
     judge(stores.openings(), replayed);
@@ -167,12 +168,12 @@ final class Recovery {
             case Recovered recovered -> {
               if (isDamaged(recovered, replayed.contains(segment) ? TORN_ENTRIES_MAX : 0)) {
                 LOG.warn(
-                    "segment {}: {}; its copy is verified and repaired from other members",
+                    "Segment {}: {}; verifying the local replica and repairing it from other members",
                     segment,
                     recovered);
                 mark(segment, CopyMarks::asSuspect);
               } else if (wasCleanStop() && !failure.isThere()) {
-                LOG.warn("segment {}: the index of its files was damaged and is repaired", segment);
+                LOG.warn("Segment {}: repaired a damaged file index", segment);
               }
             }
             case Quarantined quarantined -> {

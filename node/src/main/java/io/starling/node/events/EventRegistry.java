@@ -14,9 +14,7 @@ import java.util.function.BinaryOperator;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The events that this node knows. Books that were merged with each other, in any order, are equal.
- */
+/** The planned load events known to this node. Registries converge when merged in any order. */
 public final class EventRegistry {
   /** Events that are remembered, at most. */
   public static final int EVENTS_MAX = 256;
@@ -39,7 +37,7 @@ public final class EventRegistry {
       Comparator.comparingLong(SeenEffect::untilMillis).thenComparingDouble(SeenEffect::factor);
 
   /** For so long before now and from now, events that come again are told one by one. */
-  private static final long TOLD_MILLIS = Duration.ofDays(56).toMillis();
+  private static final long REPORTED_MILLIS = Duration.ofDays(56).toMillis();
 
   private final TreeMap<Name, PlannedEvent> events = new TreeMap<>();
 
@@ -131,7 +129,8 @@ public final class EventRegistry {
     return events.values().stream()
         .filter(each -> !each.removed())
         .filter(each -> each.firstSlot() <= lastSlot && each.lastSlot() >= firstSlot)
-        .flatMap(each -> each.between(nowMillis - TOLD_MILLIS, nowMillis + TOLD_MILLIS).stream())
+        .flatMap(
+            each -> each.between(nowMillis - REPORTED_MILLIS, nowMillis + REPORTED_MILLIS).stream())
         .map(
             event -> {
               SeenEffect effect = seen.get(event.kind());

@@ -33,17 +33,20 @@ public record PlannedEvent(
   public PlannedEvent {
     if (firstSlot < 0 || lastSlot > SLOT_MAX || firstSlot > lastSlot) {
       throw new IllegalArgumentException(
-          "slots %d to %d: they go from 0 to %d".formatted(firstSlot, lastSlot, SLOT_MAX));
+          "invalid slot range %d to %d: must be ascending and within 0 to %d"
+              .formatted(firstSlot, lastSlot, SLOT_MAX));
     }
     if (event.isStrengthKnown() && !(event.factor() > 0 && event.factor() <= FACTOR_MAX)) {
       throw new IllegalArgumentException(
-          "a factor is above 0 and at most %,d, not %s".formatted(FACTOR_MAX, event.factor()));
+          "the factor must be above 0 and at most %,d, not %s"
+              .formatted(FACTOR_MAX, event.factor()));
     }
     if (event.kind().isBlank() || event.kind().length() > KIND_LENGTH_MAX) {
-      throw new IllegalArgumentException("a name has 1 to " + KIND_LENGTH_MAX + " characters");
+      throw new IllegalArgumentException(
+          "the name must have 1 to " + KIND_LENGTH_MAX + " characters");
     }
     if (!repetition.leavesTimeFor(Duration.ofMillis(event.toMillis() - event.fromMillis()))) {
-      throw new IllegalArgumentException("it would come again before it is over");
+      throw new IllegalArgumentException("the event is too long for its repeat interval");
     }
   }
 

@@ -63,7 +63,8 @@ final class AnswerSender {
     crowded.add(to);
     Reply lost =
         Reply.failure(
-            ErrorCode.UNKNOWN, "the write was applied, but there is no room for its reply");
+            ErrorCode.UNKNOWN,
+            "the write was applied, but its reply was dropped because the peer send queue is full");
     boolean unused = link.send(to, mayHaveWritten ? new Answer(id, lost) : new NotServedHere(id));
   }
 

@@ -3,15 +3,14 @@ package io.starling.node.forwarding;
 import java.time.Duration;
 
 /**
- * How a loop treats requests that cannot be answered at once.
+ * Timeouts and limits for requests that an event loop cannot answer immediately.
  *
- * @param timeout how long a request may wait for its reply; a fail-over takes less than a second
- * @param followerReadMax how long a read that another node than the primary is to answer may take,
- *     before the primary is asked
- * @param waitingMax requests of a loop that may wait for a primary, and as many that may be
- *     forwarded; more are refused
- * @param partBytes at which a part of a long list is complete that goes to another node; one of
- *     three times as much goes whole
+ * @param timeout how long a request may wait for its reply; failover takes less than a second
+ * @param followerReadMax how long to wait for a follower read before asking the primary
+ * @param waitingMax per-loop limit on waiting requests, and separately on forwarded ones; further
+ *     requests are rejected
+ * @param partBytes target size of each part of a long list sent to a peer; a list of up to three
+ *     times this size is sent whole
  */
 public record DispatcherSettings(
     Duration timeout, Duration followerReadMax, int waitingMax, int partBytes) {
@@ -44,8 +43,7 @@ public record DispatcherSettings(
   public DispatcherSettings {
     if (timeout.isNegative() || timeout.isZero() || waitingMax < 1 || partBytes < 1) {
       throw new IllegalArgumentException(
-          "patience %s for %d requests, parts of %d bytes"
-              .formatted(timeout, waitingMax, partBytes));
+          "settings must be positive: timeout %s, %d waiting requests, part size %d bytes".formatted(timeout, waitingMax, partBytes));
     }
   }
 }

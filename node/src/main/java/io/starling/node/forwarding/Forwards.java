@@ -4,7 +4,6 @@ import io.starling.node.forwarding.PipelineOrder.Line;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +39,10 @@ final class Forwards {
   private final Map<Long, Forwarded> byId = new LinkedHashMap<>();
 
   /** How many writes are under way, by connection and segment. */
-  private final Map<Origin, Integer> writes = new HashMap<>();
+  private final Map<Origin, Integer> writes = new LinkedHashMap<>();
 
   /** For each node, the oldest request that it has answered since the last tick. */
-  private final Map<NodeId, Attempt> oldestAnswered = new HashMap<>();
+  private final Map<NodeId, Attempt> oldestAnswered = new LinkedHashMap<>();
 
   private record Origin(long connection, int segment) {
     static Origin of(SegmentRequest request) {

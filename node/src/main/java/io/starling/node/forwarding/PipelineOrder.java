@@ -5,7 +5,7 @@ import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -62,7 +62,7 @@ final class PipelineOrder {
     }
   }
 
-  private final Map<Name, Line> lines = new HashMap<>();
+  private final Map<Name, Line> lines = new LinkedHashMap<>();
 
   /** By turn. */
   private final SortedMap<Long, Attempt> waiting = new TreeMap<>();

@@ -7,10 +7,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 
 /**
- * Whose forwarded requests were refused here lately: what the same node sends of the same
- * connection for the same segment is refused too, until it resumes. It was sent before the refusal
- * was known there. What is older than the patience of a request needs no entry: nobody waits for
- * what was sent then.
+ * Preserves pipeline order after a forwarded request is rejected. Later requests from the same
+ * node, connection and segment were sent before the sender knew, so they are also rejected until it
+ * resumes. Entries expire after the request timeout, when no such request is still awaited.
  */
 final class RejectedPipelines {
   private record Line(NodeId from, long connection, int segment) {

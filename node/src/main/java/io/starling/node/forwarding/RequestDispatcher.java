@@ -27,26 +27,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one loop: served here, forwarded to the primary, or kept until somebody serves
- * their segment.
+ * Serves an event loop's requests locally, forwards them to the primary, or queues them until their
+ * segment is available.
  *
- * <p>A request is forwarded once, and again only after an explicit refusal (ARCHITECTURE.md 3.4).
- * What a refusal, a timeout or a lost peer means for the client is decided here and nowhere else:
+ * <p>A forwarded request is resent only after an explicit rejection. This class alone maps
+ * rejections, timeouts and lost peers to client errors:
  *
  * <ul>
- *   <li>never evaluated, nobody serves within {@link DispatcherSettings#timeout}: CLUSTERDOWN,
- *       certainly not applied;
- *   <li>perhaps evaluated, no answer: UNKNOWN if it may write; a read is tried again.
+ *   <li>never executed, and no primary within {@link DispatcherSettings#timeout}: CLUSTERDOWN,
+ *       definitely not applied;
+ *   <li>possibly executed, no reply: UNKNOWN for a write; a read is retried.
  * </ul>
  *
- * <p>The requests of one connection for one segment are evaluated in the order in which they came
- * ({@link PipelineOrder}), with two exceptions: one that is answered UNKNOWN may be applied later,
- * and a read on a detour may see what was written behind it.
+ * <p>Requests from one connection to one segment execute in arrival order ({@link PipelineOrder}),
+ * with two exceptions: a write answered with UNKNOWN may be applied later, and a follower read may
+ * see later writes.
  *
- * <p>A read may make one detour: the primary sends it on to another holder of a copy, which answers
- * on the primary's word; or this node is one, and the segment so hot that it answers unasked. If
- * that comes to nothing for whatever reason, a short wait included, the primary is asked to answer
- * it itself.
+ * <p>A read gets one attempt as a follower read, either because the primary redirects it or because
+ * this node holds a replica of a hot segment. The primary confirms the versions read. If the
+ * attempt fails or times out, the primary serves the read.
  */
 public final class RequestDispatcher {
   /** Of the patience: a write is not forwarded with less time left for its answer. */
@@ -105,7 +104,7 @@ public final class RequestDispatcher {
 
   private final PipelineOrder order = new PipelineOrder();
   private final Forwards forwarded;
-  private final RejectedPipelines refusedLines;
+  private final RejectedPipelines rejectedPipelines;
   private final AnswerSender answers;
   private final OverloadTimeouts timeouts;
   private int awaitingWord;
@@ -127,7 +126,7 @@ public final class RequestDispatcher {
     this.nextId = firstId;
     this.idStep = idStep;
     this.forwards = forwards;
-    this.refusedLines = new RejectedPipelines(settings.longestWait().toNanos());
+    this.rejectedPipelines = new RejectedPipelines(settings.longestWait().toNanos());
     this.answers = new AnswerSender(context::send, settings.partBytes());
     this.forwarded = new Forwards(order, settings, context::tryAgainSoon);
     this.timeouts = new OverloadTimeouts(context, settings, forwarded, order, underWay);
@@ -140,7 +139,7 @@ public final class RequestDispatcher {
     try {
       takeUp(attempt, now);
     } catch (RuntimeException bug) {
-      attempt.receive(Reply.failure(ErrorCode.UNKNOWN, "an internal error: see the node's log"));
+      attempt.receive(Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log"));
       throw bug;
     }
   }
@@ -257,7 +256,8 @@ public final class RequestDispatcher {
     if (attempt.isLate(now.monotonicNanos())) {
       refuse(attempt);
     } else if (order.waiting().size() >= settings.waitingMax()) {
-      turnAway(attempt, Reply.failure(ErrorCode.BUSY, "too many requests wait for a primary"));
+      turnAway(
+          attempt, Reply.failure(ErrorCode.BUSY, "too many requests are waiting for a primary"));
     } else {
       order.await(attempt);
     }
@@ -269,7 +269,7 @@ public final class RequestDispatcher {
         attempt,
         Reply.failure(
             ErrorCode.CLUSTERDOWN,
-            "no primary serves segment " + attempt.request().segment() + " at present"));
+            "no primary is available for segment " + attempt.request().segment()));
   }
 
   private void turnAway(Attempt attempt, Reply why) {
@@ -287,7 +287,8 @@ public final class RequestDispatcher {
             sendBack,
             now.monotonicNanos() + settings.timeout().toNanos(),
             nextTurn++);
-    if (refusedLines.include(from, message) || (answers.isCrowded(from) && !attempt.mayWrite())) {
+    if (rejectedPipelines.include(from, message)
+        || (answers.isCrowded(from) && !attempt.mayWrite())) {
       refuseForwarded(from, message.id(), message.request(), now);
       return;
     }
@@ -315,13 +316,13 @@ public final class RequestDispatcher {
   }
 
   private void refuseForwarded(NodeId from, long id, SegmentRequest request, Now now) {
-    refusedLines.add(from, request, now.monotonicNanos());
-    tellIfAnotherLeads(from, request.segment());
+    rejectedPipelines.add(from, request, now.monotonicNanos());
+    reportIfAnotherLeads(from, request.segment());
     boolean unused = context.send(from, new NotServedHere(id));
   }
 
   /** Goes before the refusal: or else it would come back, until the news has got around. */
-  private void tellIfAnotherLeads(NodeId asker, int segment) {
+  private void reportIfAnotherLeads(NodeId asker, int segment) {
     if (!context.self().equals(context.primaryOf(segment))) {
       context.tellWhoLeads(asker, segment);
     }
@@ -395,7 +396,7 @@ public final class RequestDispatcher {
 
   /** The connection from a peer broke: an answer that was under way is lost. */
   public void disconnected(NodeId peer, Now now) {
-    giveUpForwarded(each -> each.to().equals(peer), now, "the connection to its primary broke");
+    giveUpForwarded(each -> each.to().equals(peer), now, "the connection to the primary was lost");
   }
 
   private void giveUpForwarded(Predicate<Forwarded> which, Now now, String why) {
@@ -426,7 +427,7 @@ public final class RequestDispatcher {
     timeouts.tick(now.monotonicNanos());
     goOn(now);
     endOldDoubts(now);
-    refusedLines.expire(now.monotonicNanos());
+    rejectedPipelines.expire(now.monotonicNanos());
     answers.tick();
     tryAgain(now);
     underWay.expire(now.monotonicNanos());
@@ -439,7 +440,7 @@ public final class RequestDispatcher {
           each ->
               forwarded.holdsUpOthers(each, now.monotonicNanos()) && context.isSilent(each.to()),
           now,
-          "its primary has fallen silent");
+          "the primary stopped responding");
     }
   }
 
@@ -448,7 +449,7 @@ public final class RequestDispatcher {
     giveUpForwarded(
         each -> each.isInVain(context::isSilent, now.monotonicNanos()),
         now,
-        "its primary did not answer in time");
+        "timed out waiting for the primary");
   }
 
   /**

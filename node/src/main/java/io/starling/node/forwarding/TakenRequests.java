@@ -41,7 +41,7 @@ final class TakenRequests {
         attempt.mayWrite()
             ? Reply.failure(
                 ErrorCode.UNKNOWN,
-                "the write may or may not be applied: no majority has confirmed it in time")
-            : Reply.failure(ErrorCode.TRYAGAIN, "what was read was not confirmed in time"));
+                "the write may or may not be applied: timed out waiting for a majority")
+            : Reply.failure(ErrorCode.TRYAGAIN, "timed out waiting for the read to be confirmed"));
   }
 }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The histories that this node keeps. A segment has one from when it was first asked something. */
+/** The load histories of this node's segments. A history starts at a segment's first request. */
 public final class LoadHistoryStore implements SegmentObserver {
   /**
    * Segments with a history, at most; beyond that no further one gets any. They take 90 KiB each in
@@ -32,7 +32,7 @@ public final class LoadHistoryStore implements SegmentObserver {
   private final TreeMap<Integer, LoadHistory<SegmentQuantity>> segments = new TreeMap<>();
 
   /** From when on segments have changed because somebody told of them. */
-  private final TreeMap<Integer, Long> toldFromMillis = new TreeMap<>();
+  private final TreeMap<Integer, Long> reportedFromMillis = new TreeMap<>();
 
   /** Of which more of the past has become known, and nobody has asked yet. */
   private final TreeSet<Integer> pastLearned = new TreeSet<>();
@@ -143,10 +143,10 @@ public final class LoadHistoryStore implements SegmentObserver {
     parts.add(new HistoryPart(HistoryPart.NODE, HistoryCodec.encode(node, sinceMillis)));
     segments.forEach(
         (segment, history) -> {
-          long from = Math.min(sinceMillis, toldFromMillis.getOrDefault(segment, sinceMillis));
+          long from = Math.min(sinceMillis, reportedFromMillis.getOrDefault(segment, sinceMillis));
           parts.add(new HistoryPart(segment, HistoryCodec.encode(history, from)));
         });
-    toldFromMillis.clear();
+    reportedFromMillis.clear();
     return parts;
   }
 
@@ -164,7 +164,7 @@ public final class LoadHistoryStore implements SegmentObserver {
     LoadHistory<SegmentQuantity> history = known == null ? begin(part.segment()) : known;
     if (history != null) {
       long from = HistoryCodec.merge(history, part.history(), nowMillis);
-      toldFromMillis.merge(part.segment(), from, Math::min);
+      reportedFromMillis.merge(part.segment(), from, Math::min);
       if (nowMillis - from > PAST_MILLIS && from < nowMillis) {
         pastLearned.add(part.segment());
       }

@@ -18,7 +18,10 @@ public record LeaseSettings(Duration length, Duration renewal) {
   public LeaseSettings {
     if (length.toMillis() < 50 || renewal.compareTo(length.dividedBy(2)) > 0) {
       throw new IllegalArgumentException(
-          "a lease of " + length + " renewed each " + renewal + ": too short");
+          "lease "
+              + length
+              + " must be at least 50 ms and at least twice the renewal interval "
+              + renewal);
     }
   }
 

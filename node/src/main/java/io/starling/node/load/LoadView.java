@@ -47,7 +47,8 @@ public final class LoadView {
   private NodeReport report(NodeId node) {
     NodeReport known = reports.get(node);
     if (known == null) {
-      throw new IllegalArgumentException("no report of " + node + " among " + reports.keySet());
+      throw new IllegalArgumentException(
+          "no report from node " + node + " among " + reports.keySet());
     }
     return known;
   }

@@ -30,7 +30,7 @@ final class BugGuard {
   /** A part has ended early. */
   void met(RuntimeException bug) {
     if (bugs++ % BUGS_PER_LINE == 0) {
-      LOG.error("a step of loop {} ended early, the {}. time", loop, bugs, bug);
+      LOG.error("Unexpected exception in event loop {} (occurrence {})", loop, bugs, bug);
     }
   }
 }

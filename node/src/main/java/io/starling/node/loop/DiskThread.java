@@ -154,7 +154,7 @@ public final class DiskThread implements AutoCloseable {
     } catch (RuntimeException failure) {
       failed.accept(failure);
     } catch (Error error) {
-      failed.accept(new IllegalStateException("the disk thread cannot go on", error));
+      failed.accept(new IllegalStateException("fatal error in the disk thread", error));
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }

@@ -42,8 +42,7 @@ final class LateTicks {
     }
     if (lateNanos >= WORTH_SAYING_NANOS) {
       LOG.warn(
-          "loop {} came {} ms late; its thread worked for {} ms meanwhile, the garbage collector for"
-              + " {} ms",
+          "Event loop {} was delayed by {} ms (thread CPU time {} ms, garbage collection {} ms)",
           loop,
           TimeUnit.NANOSECONDS.toMillis(lateNanos),
           TimeUnit.NANOSECONDS.toMillis(worked - workedNanos),

@@ -8,22 +8,16 @@ import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaSettings;
 
 /**
- * What all loops of a node share.
+ * Dependencies shared by all event loops of a node.
  *
- * @param clock of the machine
- * @param transport to the other nodes
- * @param disk of the node
- * @param room of the node, in memory and on disk
- * @param replicas settings of the replicas
- * @param dispatcher settings for requests
- * @param metrics what the node measures
- * @param listener hears of every transition, in the loop where it happens; must not block
+ * @param quota the node's memory and disk limits
+ * @param listener called for each replica transition on the loop where it occurs; must not block
  */
 public record LoopContext(
     NodeClock clock,
     PeerTransport transport,
     NodeDisk disk,
-    NodeQuota room,
+    NodeQuota quota,
     ReplicaSettings replicas,
     DispatcherSettings dispatcher,
     NodeMetrics metrics,

@@ -60,7 +60,7 @@ public final class NodeClock {
 
   private static long bootTimeNanos(LibC libc, Pointer buffer) {
     if (libc.clock_gettime(CLOCK_BOOTTIME, buffer) != 0) {
-      throw new IllegalStateException("CLOCK_BOOTTIME was there and is no more");
+      throw new IllegalStateException("clock_gettime(CLOCK_BOOTTIME) failed");
     }
     return TimeUnit.SECONDS.toNanos(buffer.getLong(0)) + buffer.getLong(8);
   }

@@ -92,7 +92,7 @@ public final class NodeLoop {
             context.replicas(),
             output,
             random,
-            context.room().ofLoop(place.loop()),
+            context.quota().ofLoop(place.loop()),
             context.clock().now());
     this.dispatcher =
         new RequestDispatcher(

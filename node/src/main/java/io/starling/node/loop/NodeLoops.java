@@ -107,7 +107,7 @@ public final class NodeLoops {
     try {
       receiver.receive(from, payload);
     } catch (IllegalArgumentException malformed) {
-      LOG.warn("dropped a message of {}: {}", from, malformed.getMessage());
+      LOG.warn("Dropped a malformed message from {}: {}", from, malformed.getMessage());
     }
   }
 

@@ -60,7 +60,7 @@ final class PeerSender {
     try (OutputStream stream = new ByteBufOutputStream(out)) {
       message.writeTo(stream);
     } catch (IOException impossible) {
-      throw new UncheckedIOException("a buffer refused to grow", impossible);
+      throw new UncheckedIOException("could not encode a peer message", impossible);
     }
   }
 }

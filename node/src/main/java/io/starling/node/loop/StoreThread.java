@@ -79,7 +79,7 @@ public final class StoreThread implements AutoCloseable {
     } catch (RuntimeException failure) {
       giveUp(failure);
     } catch (Error error) {
-      giveUp(new IllegalStateException("the thread of the stores cannot go on", error));
+      giveUp(new IllegalStateException("fatal error in the store thread", error));
     } finally {
       workingNanos.addAndGet(System.nanoTime() - start);
     }

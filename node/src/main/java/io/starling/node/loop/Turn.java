@@ -59,7 +59,7 @@ public final class Turn {
   public void awaitAtMost(long millis) {
     try {
       if (!done.await(millis, TimeUnit.MILLISECONDS)) {
-        throw new IllegalStateException("a loop did not answer within " + millis + " ms");
+        throw new IllegalStateException("event loop did not respond within " + millis + " ms");
       }
     } catch (InterruptedException e) {
       throw interrupted(e);
@@ -69,7 +69,7 @@ public final class Turn {
 
   private static IllegalStateException interrupted(InterruptedException cause) {
     Thread.currentThread().interrupt();
-    return new IllegalStateException("interrupted while waiting for a loop", cause);
+    return new IllegalStateException("interrupted while waiting for an event loop", cause);
   }
 
   private void rethrow() {

@@ -24,7 +24,7 @@ public final class TurningLoops {
   /** Runs something in a loop and waits for it, however long its turn takes. */
   public static void inTurn(NodeLoop loop, Runnable task) {
     Turn.in(loop::run, task)
-        .await(TURN_MILLIS_MAX, () -> LOG.warn("an event loop is held up, and others wait for it"));
+        .await(TURN_MILLIS_MAX, () -> LOG.warn("Still waiting for a stalled event loop"));
   }
 
   /** Comes in the loop of the segment, in the middle of a scan; or while the disk is opened. */

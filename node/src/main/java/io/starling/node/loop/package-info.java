@@ -1,7 +1,6 @@
 /**
- * The edge of the protocol: event loops that run the shards on real sockets, disks and clocks
- * (ARCHITECTURE.md 7). Of the classes here {@link io.starling.node.forwarding.RequestDispatcher}
- * knows nothing of those: simulated nodes have it as well.
+ * Event loops that run the shards on real sockets, disks and clocks. Request routing, which the
+ * simulator shares, is in {@code forwarding}.
  *
  * <p>Thread rule: a {@link io.starling.node.loop.NodeLoop} belongs to one Netty event loop and
  * touches its shard, its stores and its requests only there. Blocking work is done by threads of

@@ -9,7 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the machine, or the container, lets this process use. */
+/** The resource limits that the machine or container imposes on this process. */
 public final class MachineResources {
   private static final Path INTERFACES = Path.of("/sys/class/net");
   private static final double BYTES_OF_A_MEGABIT = 1e6 / 8;
@@ -50,7 +50,7 @@ public final class MachineResources {
   private static double megabitsOf(Path networkInterface) {
     try {
       return Double.parseDouble(Files.readString(networkInterface.resolve("speed")).strip());
-    } catch (IOException | NumberFormatException untold) {
+    } catch (IOException | NumberFormatException fallback) {
       return 0;
     }
   }

@@ -67,7 +67,7 @@ public final class Scheduling {
               new Scheduling(LibraryLoader.create(LibC.class).failImmediately().load("c")))
           : Optional.empty();
     } catch (LinkageError e) {
-      LOG.debug("threads are scheduled as they were", e);
+      LOG.debug("Cannot load the C library; thread scheduling is unchanged", e);
       return Optional.empty();
     }
   }
@@ -148,7 +148,7 @@ public final class Scheduling {
         }
       }
     } catch (IOException e) {
-      LOG.debug("{} is scheduled as it was", name, e);
+      LOG.debug("Could not change the scheduling of thread {}", name, e);
     }
   }
 

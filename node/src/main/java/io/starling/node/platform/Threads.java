@@ -23,7 +23,7 @@ public final class Threads {
           case AUTO -> EventLoops.open(LOOP, settings.loops());
           case NEVER -> EventLoops.openWithoutIoUring(LOOP, settings.loops());
         };
-    LOG.info("{} event loop(s) on {}", settings.loops(), EventLoops.describe(loops));
+    LOG.info("Using {} event loop(s) on {}", settings.loops(), EventLoops.describe(loops));
     return loops;
   }
 

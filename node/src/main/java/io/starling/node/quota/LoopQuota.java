@@ -3,8 +3,8 @@ package io.starling.node.quota;
 import io.starling.storage.eviction.EvictionPolicy;
 
 /**
- * One loop's share in the room of its node. The loop measures all its copies from time to time and
- * notes what its own writes change in between, so that no write has to look at every segment.
+ * One event loop's view of the {@link NodeQuota}. The loop measures its replicas periodically and
+ * adds the effect of each write in between, so a write never has to visit every segment.
  */
 public final class LoopQuota {
   /** How far a backup goes beyond the limit: primaries must be the first to refuse. */

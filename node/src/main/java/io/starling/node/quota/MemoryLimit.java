@@ -14,7 +14,7 @@ public record MemoryLimit(long bytes, EvictionPolicy policy) {
 
   public MemoryLimit {
     if (bytes < 0) {
-      throw new IllegalArgumentException("a limit is not negative: " + bytes);
+      throw new IllegalArgumentException("the memory limit must not be negative: " + bytes);
     }
   }
 

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
-/** What all loops of a node share of its memory and disk. Safe in any thread. */
+/** Memory and disk limits and usage, shared by all event loops of a node. Thread-safe. */
 public final class NodeQuota {
   private final AtomicReference<MemoryLimit> limit;
   private final AtomicLongArray usedByLoop;

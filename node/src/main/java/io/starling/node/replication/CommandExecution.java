@@ -29,7 +29,7 @@ final class CommandExecution {
   /** The answer to a command that could be carried out but for damage in the own copy. */
   static final Reply DAMAGED =
       Reply.failure(
-          ErrorCode.ERR, "an entry is damaged on disk and no other member can take over just now");
+          ErrorCode.ERR, "an entry is damaged on disk and no other replica can take over now");
 
   /** What became of a command. */
   enum Outcome {
@@ -41,19 +41,19 @@ final class CommandExecution {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private final WriteStream stream;
 
   CommandExecution(
       Replica replica,
       ReplicaContext context,
-      ProgressTracker recipients,
+      ProgressTracker followers,
       PendingWrites pending,
       WriteStream stream) {
     this.replica = replica;
     this.context = context;
-    this.recipients = recipients;
+    this.followers = followers;
     this.pending = pending;
     this.stream = stream;
   }
@@ -66,11 +66,12 @@ final class CommandExecution {
     ReplicaSettings settings = context.settings();
     if (pending.size() >= settings.pendingWritesMax()
         || pending.bytes() >= settings.pendingBytesMax()) {
-      return Reply.failure(ErrorCode.BUSY, "too many writes of this segment wait for a majority");
-    }
-    if (request.levels().write() == WriteLevel.ALL && !recipients.allMembersInSync()) {
       return Reply.failure(
-          ErrorCode.NOREPLICAS, "level all needs every member in sync, and one is not");
+          ErrorCode.BUSY, "too many writes to this segment are waiting for a majority");
+    }
+    if (request.levels().write() == WriteLevel.ALL && !followers.allMembersInSync()) {
+      return Reply.failure(
+          ErrorCode.NOREPLICAS, "write level 'all' requires every replica to be in sync");
     }
     return refusalForWantOfRoom(request);
   }
@@ -93,13 +94,13 @@ final class CommandExecution {
   /** What only removes needs no memory; every write needs some room on disk. */
   private @Nullable Reply refusalForWantOfRoom(SegmentRequest request) {
     boolean needsMemory = request.is(CommandFlag.DENYOOM);
-    int spare = request.levels().write() == WriteLevel.ALL ? 0 : recipients.spareMembers();
-    int disksFull = recipients.membersShortOf(Shortage.DISK);
+    int spare = request.levels().write() == WriteLevel.ALL ? 0 : followers.spareMembers();
+    int disksFull = followers.membersShortOf(Shortage.DISK);
     if (disksFull > spare) {
-      return Reply.failure(ErrorCode.DISKFULL, "too many members have no room on disk");
+      return Reply.failure(ErrorCode.DISKFULL, "too many replicas are out of disk space");
     }
-    if (needsMemory && disksFull + recipients.membersShortOf(Shortage.MEMORY) > spare) {
-      return Reply.failure(ErrorCode.OOM, "too many members use all of their 'maxmemory'");
+    if (needsMemory && disksFull + followers.membersShortOf(Shortage.MEMORY) > spare) {
+      return Reply.failure(ErrorCode.OOM, "too many replicas have reached 'maxmemory'");
     }
     return needsMemory ? context.eviction().refusal() : null;
   }
@@ -122,19 +123,22 @@ final class CommandExecution {
     context.eviction().used(view, context.nanos());
     if (view.changedBytes() > BATCH_BYTES_MAX) {
       receiver.receive(
-          Reply.failure(ErrorCode.ERR, "a batch may set " + BATCH_BYTES_MAX + " bytes at most"));
+          Reply.failure(ErrorCode.ERR, "batch exceeds the limit of " + BATCH_BYTES_MAX + " bytes"));
     } else if (view.hasChanges() && stream.isBlocked() && !mayPassBlockedWrite(view)) {
       receiver.receive(
           mayWrite
               ? stream.blockedFailure()
-              : Reply.failure(ErrorCode.TRYAGAIN, "it depends on a write that is not committed"));
+              : Reply.failure(ErrorCode.TRYAGAIN, "command depends on an uncommitted write"));
     } else {
       boolean wrote = mayWrite && view.hasChanges();
       Waiter waiter = new Waiter(reply.get(), wrote, receiver);
       awaitTouched(view, waiter);
-      if (view.hasChanges() && !isWritten(view, request, waiter)) {
-        waiter.withdraw();
-        return Outcome.DAMAGED;
+      if (view.hasChanges()) {
+        Outcome outcome = write(view, request, waiter);
+        if (outcome == Outcome.DAMAGED) {
+          waiter.withdraw();
+          return outcome;
+        }
       }
       waiter.answerIfDone();
     }
@@ -146,7 +150,7 @@ final class CommandExecution {
    * removal waits.
    */
   private boolean mayRemoveExpired(boolean mayWrite) {
-    return mayWrite || !recipients.tooManyDisksFull();
+    return mayWrite || !followers.tooManyDisksFull();
   }
 
   /** Deletes must go on while members are full: they are what makes room. */
@@ -166,11 +170,12 @@ final class CommandExecution {
     }
   }
 
-  /** False if what it would replace is damaged: nothing has happened then. */
-  private boolean isWritten(CommandView view, SegmentRequest request, Waiter waiter) {
-    // Of a read that removes what has expired nobody has asked how many are to hold that.
+  /** Writes the command's changes, or nothing if an entry that it would replace is damaged. */
+  private Outcome write(CommandView view, SegmentRequest request, Waiter waiter) {
+    // The client's write level does not apply to a read that removes expired keys.
     WriteLevel level = request.is(CommandFlag.WRITE) ? request.levels().write() : WriteLevel.QUORUM;
     replica.demand().written(view.changedBytes());
-    return stream.write(view, level, waiter);
+    boolean accepted = stream.write(view, level, waiter);
+    return accepted ? Outcome.TAKEN : Outcome.DAMAGED;
   }
 }

@@ -38,7 +38,7 @@ final class CopyRepair {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final EntryRepair recall;
+  private final EntryRepair entryRepair;
   private final TreeSet<Key> damagedKeys = new TreeSet<>();
 
   /** What shows up again under a key that was just forgotten cannot be reached by that key. */
@@ -58,7 +58,7 @@ final class CopyRepair {
   CopyRepair(Replica replica, ReplicaContext context) {
     this.replica = replica;
     this.context = context;
-    this.recall = new EntryRepair(replica, context);
+    this.entryRepair = new EntryRepair(replica, context);
   }
 
   /** Takes a step that reads or changes the copy; damage that it meets is noted and ends it. */
@@ -96,9 +96,9 @@ final class CopyRepair {
     if (damagedKeys.size() >= KEYS_MAX || forgotten.contains(key)) {
       lost = true;
     } else if (damagedKeys.add(key)) {
-      tellOnce("the entry of a key is damaged");
+      tellOnce("found a damaged entry");
       noteIfForeign(key);
-    } else if (replica.configuration().members().size() > 1 || recall.isAwaiting()) {
+    } else if (replica.configuration().members().size() > 1 || entryRepair.isAwaiting()) {
       findings++; // Whoever passes over it does so again when it is back.
     }
   }
@@ -128,7 +128,7 @@ final class CopyRepair {
   private void noteDifference() {
     if (!leafDiffers) {
       leafDiffers = true;
-      tellOnce("entries are not as they were written");
+      tellOnce("stored entries do not match their Merkle hashes");
     }
   }
 
@@ -197,19 +197,19 @@ final class CopyRepair {
 
   /** Whether others may still give back what is damaged in the copy of an open primary. */
   private boolean isComingBack() {
-    boolean awaited = !lost && !damagedKeys.isEmpty() && recall.goOn(damagedKeys);
+    boolean awaited = !lost && !damagedKeys.isEmpty() && entryRepair.goOn(damagedKeys);
     told = isNeeded();
     return awaited && !leafDiffers;
   }
 
   /** Whether an entry may be here in a moment. */
   boolean isAwaitingOthers() {
-    return !lost && !leafDiffers && recall.isAwaiting();
+    return !lost && !leafDiffers && entryRepair.isAwaiting();
   }
 
   /** Another holder says what it has of a key that this primary asked for. */
   void told(NodeId by, EntryTold answer) {
-    recall.told(by, answer, damagedKeys);
+    entryRepair.told(by, answer, damagedKeys);
     told = isNeeded();
     tick();
   }
@@ -246,8 +246,8 @@ final class CopyRepair {
 
   private void forgetAll() {
     if (lost) {
-      replica.replaceCopy();
-      replica.copyRepaired();
+      replica.local().replace();
+      replica.local().repaired();
     }
   }
 
@@ -275,7 +275,7 @@ final class CopyRepair {
     }
     if (!lost) {
       told = false;
-      replica.copyRepaired();
+      replica.local().repaired();
     }
   }
 

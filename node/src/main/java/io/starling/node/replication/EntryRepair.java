@@ -23,13 +23,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets back what is damaged in the copy of a primary: asks one other holder of the segment after
- * the other for the entries, one at a time.
+ * Restores damaged entries on a primary by fetching them one at a time from the other replicas in
+ * turn.
  *
- * <p>Any of them will do, however old its copy, for entries are taken only if they are the very
- * ones that were lost, and all that was lost where they lay ({@link SegmentCopy#restore}). So no
- * majority is needed, and the primary keeps its role: a disk turns out to be damaged when all that
- * it holds is read, which is when a dead member is replaced.
+ * <p>Even a stale replica is a safe source, because {@link SegmentCopy#restore} accepts only the
+ * exact and complete set of lost entries. Repair therefore needs no majority and the primary keeps
+ * its role. That matters because damage is often found by the full scan that replaces a dead
+ * member.
  */
 final class EntryRepair {
   /** What is kept until all has come that lay together. */
@@ -153,12 +153,12 @@ final class EntryRepair {
     List<Key> together = damaged.stream().filter(key -> run(key) == run).toList();
     if (!together.isEmpty() && told.keySet().containsAll(together) && isRestored(together)) {
       takeOutSound(damaged, key -> run(key) == run);
-    } else if (toldBytes() > BYTES_MAX) {
+    } else if (receivedBytes() > BYTES_MAX) {
       told.clear();
     }
   }
 
-  private long toldBytes() {
+  private long receivedBytes() {
     return told.values().stream().mapToLong(each -> each.entry().value().length).sum();
   }
 

@@ -26,20 +26,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A new primary before it serves: it gathers the copies of a majority and merges them into its own
- * (ARCHITECTURE.md 3.3, steps 1 and 2).
+ * The view change: before serving, a new primary merges the copies of a majority into its own.
  *
  * <pre>
- * GATHERING -> PULLING:   a majority of unsuspected copies is known; or all members, if none exists,
- *                         but for those whose loss an operator accepts. If every copy is lost,
- *                         only after an operator has accepted that ({@link TotalLoss})
- * PULLING   -> GATHERING: a while after a pull broke off, for it may be for want of room
- * PULLING   -> led:       the own copy is the merge of them all
+ * GATHERING -> PULLING:   a majority of non-suspect copies has replied; failing that, all members
+ *                         except those whose loss an operator accepted. If every copy is lost,
+ *                         an operator must accept that first ({@link TotalLoss})
+ * PULLING   -> GATHERING: a pull failed; retried after a pause, since space may be short
+ * PULLING   -> leader:    all copies are merged
  * </pre>
  *
- * Copies of the highest base are pulled first. After one of them the own copy counts as one of that
- * base: what it held of earlier epochs and the other does not know was never acknowledged. If it is
- * suspect and the others suffice, that goes for all that it held.
+ * Copies with the highest base epoch are pulled first. The local copy then takes that base: its
+ * entries from earlier epochs that the source lacks were never acknowledged. If the local copy is
+ * suspect and the others suffice, this applies to all of its entries.
  */
 final class EpochRecovery implements Role {
   /** A member, what it said of its copy, and the base with which that counts. */
@@ -78,7 +77,7 @@ final class EpochRecovery implements Role {
    * no majority, or no room for the merge: another member may find them.
    */
   @Override
-  public List<NodeId> lendersToAsk() {
+  public List<NodeId> grantorsToAsk() {
     long timeout = 4 * context.settings().lease().grantedNanos();
     boolean hopeless =
         (gathering || brokenOff)
@@ -89,7 +88,7 @@ final class EpochRecovery implements Role {
 
   /** It serves nothing yet, but what is lent now it need not ask for then. */
   @Override
-  public void lentBy(NodeId member, long trustedUntilNanos) {
+  public void leaseGrantedBy(NodeId member, long trustedUntilNanos) {
     lease.grantedBy(member, trustedUntilNanos);
   }
 

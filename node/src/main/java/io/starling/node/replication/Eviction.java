@@ -62,7 +62,7 @@ final class Eviction {
     }
   }
 
-  private final LoopQuota room;
+  private final LoopQuota quota;
   private final RandomGenerator random;
   private final KeyUse use;
   private final EvictionRequests requests;
@@ -83,8 +83,8 @@ final class Eviction {
   private boolean stalled;
   private boolean backupIsFarOver;
 
-  Eviction(NodeId self, LoopQuota room, ReplicaOutput output, RandomGenerator random) {
-    this.room = room;
+  Eviction(NodeId self, LoopQuota quota, ReplicaOutput output, RandomGenerator random) {
+    this.quota = quota;
     this.random = random;
     this.use = new KeyUse(random);
     this.requests = new EvictionRequests(output, random);
@@ -103,7 +103,7 @@ final class Eviction {
     if (bytes > 0) {
       writtenSinceCount = true;
       budget = Math.min(BUDGET, budget + BUDGET_PER_WRITE + bytes / WRITTEN_BYTES_PER_BUDGET_UNIT);
-      if (bytes >= room.limitBytes() / LARGE_WRITE_DIVISOR && bytes < room.limitBytes()) {
+      if (bytes >= quota.limitBytes() / LARGE_WRITE_DIVISOR && bytes < quota.limitBytes()) {
         use.protect(view, bytes, nowNanos);
       }
     }
@@ -111,15 +111,15 @@ final class Eviction {
 
   /** Evicts for a command that may need memory, and tells whether it must wait for more. */
   boolean mustWait(long nowNanos) {
-    if (room.excessBytes() == 0 || !evicts()) {
+    if (quota.excessBytes() == 0 || !evicts()) {
       return backupIsFarOver;
     }
-    if (ledKeys == 0 && (writtenSinceCount || room.nodeEvictableKeys() == 0)) {
+    if (ledKeys == 0 && (writtenSinceCount || quota.nodeEvictableKeys() == 0)) {
       countKeys();
     }
     double share = share(ledKeys);
-    if (share * room.loopCount() * MINOR_SHARE_DIVISOR >= 1) {
-      long leftToOthers = (long) ((1 - share) * room.evictionMarginBytes() / 2);
+    if (share * quota.loopCount() * MINOR_SHARE_DIVISOR >= 1) {
+      long leftToOthers = (long) ((1 - share) * quota.evictionMarginBytes() / 2);
       own.bytes = netExcess() + (balance.leadsTooMany() ? headroom() : -leftToOthers);
       evict(own, nowNanos);
     }
@@ -128,19 +128,19 @@ final class Eviction {
 
   /** The refusal of a command that may need memory and need not wait; null if it may run. */
   @Nullable Reply refusal() {
-    if (room.isDiskShort()) {
+    if (quota.isDiskShort()) {
       return Reply.failure(
-          ErrorCode.DISKFULL, "the disk is nearly full: writes go on when there is room again");
+          ErrorCode.DISKFULL, "the disk is nearly full; writes are rejected until space is freed");
     }
-    return room.excessBytes() == 0 || canMakeRoom()
+    return quota.excessBytes() == 0 || canMakeRoom()
         ? null
         : Reply.failure(ErrorCode.OOM, "command not allowed when used memory > 'maxmemory'.");
   }
 
   /** Whether a backup takes a write that needs memory. */
   boolean admitsReplicatedWrite() {
-    return room.hasRoomForBackup()
-        || (evicts() && !stalled && room.excessBytes() <= BACKUP_EXCESS_MAX);
+    return quota.hasRoomForBackup()
+        || (evicts() && !stalled && quota.excessBytes() <= BACKUP_EXCESS_MAX);
   }
 
   /** A backup wants bytes evicted. One that is behind may hold what was evicted long ago. */
@@ -161,16 +161,16 @@ final class Eviction {
     budget = BUDGET;
     evictedSinceTick = 0;
     backupIsFarOver = false;
-    use.watch(room.policy(), room.entriesExpected(), nowNanos);
+    use.watch(quota.policy(), quota.entriesExpected(), nowNanos);
     watchProgress(nowNanos);
     if (!evicts()) {
       return;
     }
     countKeys();
-    balance.update(replicas, room.policy());
+    balance.update(replicas, quota.policy());
     long excess = netExcess();
     if (excess > 0) {
-      requests.send(replicas, room.policy(), keys -> quota(excess, keys), nowNanos);
+      requests.send(replicas, quota.policy(), keys -> quota(excess, keys), nowNanos);
       own.bytes = quota(excess, ledKeys) + (balance.leadsTooMany() ? headroom() : 0);
       evict(own, nowNanos);
     }
@@ -184,8 +184,8 @@ final class Eviction {
   }
 
   private void watchProgress(long nowNanos) {
-    long excess = room.excessBytes();
-    boolean farOver = evicts() && Math.min(excess, excessAtLastTick) > room.evictionMarginBytes();
+    long excess = quota.excessBytes();
+    boolean farOver = evicts() && Math.min(excess, excessAtLastTick) > quota.evictionMarginBytes();
     boolean fell = excess < excessAtLastTick;
     if (!farOver || fell) {
       progressAtNanos = nowNanos;
@@ -196,21 +196,21 @@ final class Eviction {
   }
 
   private boolean evicts() {
-    return room.policy() != EvictionPolicy.NOEVICTION;
+    return quota.policy() != EvictionPolicy.NOEVICTION;
   }
 
   private boolean canMakeRoom() {
-    return evicts() && !stalled && (room.policy().watchesUse() || room.nodeEvictableKeys() > 0);
+    return evicts() && !stalled && (quota.policy().watchesUse() || quota.nodeEvictableKeys() > 0);
   }
 
   private boolean isFarOver() {
-    return netExcess() > room.evictionMarginBytes() || !room.hasRoomForBackup();
+    return netExcess() > quota.evictionMarginBytes() || !quota.hasRoomForBackup();
   }
 
   /** The excess of the node once the queued removals of this loop are applied. */
   private long netExcess() {
     removing.removeIf(replica -> queuedBytes(replica) == 0);
-    long excess = room.excessBytes();
+    long excess = quota.excessBytes();
     for (Replica replica : removing) {
       excess -= queuedBytes(replica);
     }
@@ -225,26 +225,26 @@ final class Eviction {
     long held = 0;
     ledKeys = 0;
     for (Replica replica : replicas) {
-      long keys = VictimPool.evictableKeys(replica, room.policy());
+      long keys = VictimPool.evictableKeys(replica, quota.policy());
       held += keys;
       ledKeys += replica.isPrimary() ? keys : 0;
     }
-    room.evictableKeys(held);
+    quota.evictableKeys(held);
     writtenSinceCount = false;
   }
 
   /** What this loop frees below the limit, so that other primaries need not evict for a while. */
   private long headroom() {
-    return (long) (share(ledKeys) * room.evictionMarginBytes());
+    return (long) (share(ledKeys) * quota.evictionMarginBytes());
   }
 
   private double share(long keys) {
-    return (double) keys / Math.max(1, room.nodeEvictableKeys());
+    return (double) keys / Math.max(1, quota.nodeEvictableKeys());
   }
 
   /** The part of the excess that falls to so many keys. A fraction of a key is drawn by lot. */
   private long quota(long excess, long keys) {
-    double excessKeys = (double) room.nodeEvictableKeys() * excess / (room.limitBytes() + excess);
+    double excessKeys = (double) quota.nodeEvictableKeys() * excess / (quota.limitBytes() + excess);
     boolean drawn = random.nextDouble() < share(keys) * Math.max(1, excessKeys);
     return drawn ? (long) Math.ceil(share(keys) * excess) : 0;
   }
@@ -262,7 +262,7 @@ final class Eviction {
   }
 
   private boolean findVictims(Demand demand, long nowNanos) {
-    EvictionPolicy policy = room.policy();
+    EvictionPolicy policy = quota.policy();
     if (!demand.pool.hasVictims(policy)) {
       List<Replica> primaries =
           replicas.stream()

@@ -1,8 +1,8 @@
 package io.starling.node.replication;
 
 /**
- * The writes that a serving primary makes without being asked: it removes expired keys and purges
- * tombstones, within the {@link CleanupBudget} of its loop.
+ * Removes expired keys and purges tombstones on a serving primary, within the {@link CleanupBudget}
+ * of its event loop.
  */
 final class ExpiryAndTombstoneGc {
   private final Replica replica;
@@ -13,14 +13,14 @@ final class ExpiryAndTombstoneGc {
   ExpiryAndTombstoneGc(
       Replica replica,
       ReplicaContext context,
-      ProgressTracker recipients,
+      ProgressTracker followers,
       PendingWrites pending,
       WriteStream stream,
       Handover handover) {
     this.replica = replica;
     this.context = context;
     this.expiry = new Expiry(replica, context, stream);
-    this.purge = new TombstonePurge(replica, context, recipients, pending, stream, handover);
+    this.purge = new TombstonePurge(replica, context, followers, pending, stream, handover);
   }
 
   /** See {@link TombstonePurge#handedOver}. */

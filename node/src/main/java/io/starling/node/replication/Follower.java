@@ -203,12 +203,12 @@ final class Follower implements Role {
       return;
     }
     try {
-      SegmentCopy copy = replica.openCopy();
+      SegmentCopy copy = replica.local().open();
       long bytesBefore = copy.usedBytes();
       boolean isNews = append.write().version().isAfter(sync.equalThrough());
       long position = isNews ? copy.apply(append.write()) : copy.lastPosition();
       if (replica.isMember()) {
-        context.room().changed(copy.usedBytes() - bytesBefore);
+        context.quota().changed(copy.usedBytes() - bytesBefore);
       }
       boolean counts = isSound();
       context
@@ -306,7 +306,7 @@ final class Follower implements Role {
   }
 
   @Override
-  public void refusedToLend() {
+  public void refusedLease() {
     if (!replica.isEpochDurable()) {
       // The primary is alive; it is this node's disk that is late.
       newPrimaryUntilNanos = context.nanos() + context.settings().lease().grantedNanos();
@@ -325,14 +325,14 @@ final class Follower implements Role {
   }
 
   @Override
-  public List<NodeId> lendersToAsk() {
-    return successorLeases == null ? List.of() : successorLeases.lendersToAsk(context.nanos());
+  public List<NodeId> grantorsToAsk() {
+    return successorLeases == null ? List.of() : successorLeases.grantorsToAsk(context.nanos());
   }
 
   @Override
-  public void lentBy(NodeId member, long trustedUntilNanos) {
+  public void leaseGrantedBy(NodeId member, long trustedUntilNanos) {
     if (successorLeases != null) {
-      successorLeases.lentBy(member, trustedUntilNanos);
+      successorLeases.leaseGrantedBy(member, trustedUntilNanos);
     }
   }
 

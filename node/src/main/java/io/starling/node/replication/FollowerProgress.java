@@ -5,16 +5,16 @@ import io.starling.storage.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another holder of the segment, as the primary sees it: a member, or a learner on its way to
- * become one.
+ * The primary's record of the replication state of one member or learner.
  *
  * <pre>
- * BEHIND  -> SYNCING: it can be reached, and a synchronisation was offered
- * SYNCING -> IN_SYNC: it said, durably, that it equals the primary
- * any     -> BEHIND:  a write was given up for it, or the synchronisation broke
+ * BEHIND  -> SYNCING: the follower is reachable and a sync was offered
+ * SYNCING -> IN_SYNC: the follower durably recorded that it matches the primary
+ * any     -> BEHIND:  a write to it was abandoned, or the sync failed
  * </pre>
  *
- * From SYNCING on, every write is kept until it has it; so nothing is missing when it is IN_SYNC.
+ * From SYNCING on, each write is retained until the follower has it, so an IN_SYNC follower has no
+ * gaps.
  */
 final class FollowerProgress {
   enum State {

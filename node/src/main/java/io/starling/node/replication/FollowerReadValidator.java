@@ -16,14 +16,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A primary's word on the versions of its keys, for those who answer reads from their own copies:
- * the other side of {@link ConfirmedReads}.
+ * Confirms key versions on the primary so that followers can serve reads from their own copies. The
+ * counterpart of {@link ConfirmedReads}.
  *
- * <p>It is given under the same conditions as an answer to a read, and waits as one does for what
- * is pending on the keys. When that is committed the versions are looked up anew: the asker has
- * been sent whatever was written meanwhile, and what is older it holds no more. A key that is
- * written without a pause is refused after a few rounds. So is one that has expired, since that
- * needs a tombstone first, and a damaged one.
+ * <p>A confirmation has the same preconditions as a read and also waits for pending writes to its
+ * keys. Versions are looked up again after those commit, because the follower has been sent the
+ * newer writes and no longer holds older values. A key is refused if it is still being written
+ * after a few rounds, has expired (it needs a tombstone first), or is damaged.
  */
 final class FollowerReadValidator {
   /** Questions of a segment that may wait for commits; others are refused. */
@@ -69,7 +68,7 @@ final class FollowerReadValidator {
       }
     }
     if (!words.isEmpty()) {
-      tell(from, words);
+      reply(from, words);
     }
   }
 
@@ -112,7 +111,7 @@ final class FollowerReadValidator {
             ? refusal(question)
             : answerOrAwait(from, question, round + 1);
     if (word != null) {
-      tell(from, List.of(word));
+      reply(from, List.of(word));
     }
   }
 
@@ -146,7 +145,7 @@ final class FollowerReadValidator {
     return Optional.of(versions);
   }
 
-  private void tell(NodeId from, List<Word> words) {
+  private void reply(NodeId from, List<Word> words) {
     context
         .output()
         .send(

@@ -91,7 +91,7 @@ final class FollowerSync {
   private void beMadeEqual(NodeId primary, SyncMessage.ToTarget message) {
     if (message instanceof SyncOffer offer && isNew(offer)) {
       if (replica.copy() != null || replica.isMember()) {
-        acceptMarked(primary, offer, replica.openCopy());
+        acceptMarked(primary, offer, replica.local().open());
       } else {
         prepare(primary, offer);
       }
@@ -169,7 +169,7 @@ final class FollowerSync {
       refuse(primary, offer, SyncFailure.NOT_ADMITTED);
     } else {
       try {
-        accept(primary, offer, replica.beginLoad(load));
+        accept(primary, offer, replica.local().beginLoad(load));
       } catch (StoreFullException full) {
         refuse(primary, offer, SyncFailure.TARGET_FULL);
       }
@@ -231,14 +231,16 @@ final class FollowerSync {
   private void madeEqual(NodeId primary, SyncOutcome outcome) {
     if (outcome instanceof SyncOutcome.MadeEqual equal) {
       equalThrough = equal.marker();
-      replica.markEqual(
-          replica.configuration().epoch(),
-          () -> {
-            if (!replica.isWedged()) {
-              replica.learnerIsEqual();
-              context.output().send(primary, replica.carry(equal.reply()));
-            }
-          });
+      replica
+          .local()
+          .markEqual(
+              replica.configuration().epoch(),
+              () -> {
+                if (!replica.isWedged()) {
+                  replica.local().setEqualLearner(true);
+                  context.output().send(primary, replica.carry(equal.reply()));
+                }
+              });
     }
   }
 

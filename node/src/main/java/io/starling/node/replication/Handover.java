@@ -39,13 +39,13 @@ import org.jspecify.annotations.Nullable;
 final class Handover {
   private final Replica replica;
   private final ReplicaContext context;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private final LeaderSync sync;
   private final FollowerReadValidator confirmations;
   private final Configuration configuration;
   private final ReplicaReadinessCheck readinessCheck;
-  private final HandoverLatencyProbe rehearsal;
+  private final HandoverLatencyProbe latencyProbe;
   private @Nullable Placement<NodeId> target;
   private long readsBefore;
   private @Nullable Ramp ramp;
@@ -64,19 +64,19 @@ final class Handover {
   Handover(
       Replica replica,
       ReplicaContext context,
-      ProgressTracker recipients,
+      ProgressTracker followers,
       PendingWrites pending,
       LeaderSync sync,
       FollowerReadValidator confirmations) {
     this.replica = replica;
     this.context = context;
-    this.recipients = recipients;
+    this.followers = followers;
     this.pending = pending;
     this.sync = sync;
     this.confirmations = confirmations;
     this.configuration = replica.configuration();
     this.readinessCheck = new ReplicaReadinessCheck(context, configuration);
-    this.rehearsal = new HandoverLatencyProbe(context, configuration);
+    this.latencyProbe = new HandoverLatencyProbe(context, configuration);
     this.notBeforeNanos = context.nanos();
     this.stageAtNanos = context.nanos();
     this.signAtNanos = context.nanos();
@@ -98,7 +98,7 @@ final class Handover {
     return new MoveProgress(
         goal,
         replica.isWedged() ? MoveProgress.Stage.PROPOSED : stage,
-        recipients.all().stream()
+        followers.all().stream()
             .filter(each -> each.isLearner() && goal.members().contains(each.node()))
             .map(sync::progress)
             .toList());
@@ -136,10 +136,10 @@ final class Handover {
     List<NodeId> learners = new ArrayList<>(desired.members());
     learners.addAll(aim.learners());
     learners.removeAll(configuration.members());
-    recipients.next(desired.members());
-    recipients.retainLearners(learners).forEach(this::letGo);
+    followers.next(desired.members());
+    followers.retainLearners(learners).forEach(this::letGo);
     for (NodeId node : learners) {
-      if (!recipients.addLearner(node)) {
+      if (!followers.addLearner(node)) {
         // So many learners have come and gone that this epoch has no place for another one.
         renew();
       }
@@ -160,14 +160,14 @@ final class Handover {
    * primary has proposed, or ever will in this term, and is let go.
    */
   void reported(NodeId from, LearnerReport report) {
-    FollowerProgress recipient = recipients.find(from);
-    if (recipient == null) {
+    FollowerProgress follower = followers.find(from);
+    if (follower == null) {
       release(from, report.term());
-    } else if (recipient.isLearner()) {
-      if (report.state() == LearnerReport.State.STAGED && report.term() == recipient.slot()) {
-        recipient.noteStaged();
+    } else if (follower.isLearner()) {
+      if (report.state() == LearnerReport.State.STAGED && report.term() == follower.slot()) {
+        follower.noteStaged();
       }
-      want(recipient, /* durably= */ false);
+      want(follower, /* durably= */ false);
     }
   }
 
@@ -195,9 +195,9 @@ final class Handover {
 
   /** If all have just answered the rehearsal, and nothing is under way, that was the roll call. */
   private void seal(Placement<NodeId> wanted) {
-    boolean justHeard = rehearsal.hasJustHeard(concerned(wanted));
+    boolean justHeard = latencyProbe.hasJustHeard(concerned(wanted));
     sealed = true;
-    rehearsal.forget();
+    latencyProbe.forget();
     sealedAtNanos = context.nanos();
     readinessCheck.begin();
     context
@@ -285,8 +285,8 @@ final class Handover {
   /** A node says that it holds its copy. */
   void present(NodeId node, PresenceTold told) {
     readinessCheck.answered(node, told);
-    rehearsal.answered(node, told);
-    if (!sealed && rehearsal.isUnderWay() && !replica.isWedged()) {
+    latencyProbe.answered(node, told);
+    if (!sealed && latencyProbe.isUnderWay() && !replica.isWedged()) {
       tick();
     }
   }
@@ -305,7 +305,7 @@ final class Handover {
     PendingWrite oldest = pending.oldestUncommitted();
     return (oldest == null || oldest.createdAtNanos() - since > 0)
         && concerned(wanted).stream()
-            .map(recipients::find)
+            .map(followers::find)
             .allMatch(
                 each ->
                     each == null || !pending.isOwed(each.slot(), each.followsSinceNanos(), since));
@@ -320,16 +320,16 @@ final class Handover {
       return true;
     }
     int segment = configuration.segment();
-    if (!rehearsal.isDue() || !context.handovers().tryTake(segment, context.nanos())) {
+    if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, context.nanos())) {
       return false;
     }
     boolean prompt =
-        rehearsal.isOver(
+        latencyProbe.isOver(
             wanted.members().stream()
                 .filter(node -> context.peers().isReachable(node, context.nanos()))
                 .toList());
     boolean good = prompt && canDrain(wanted);
-    if (!good && (prompt || !rehearsal.isUnderWay())) {
+    if (!good && (prompt || !latencyProbe.isUnderWay())) {
       context.handovers().giveBack(segment);
     }
     return good;
@@ -342,7 +342,7 @@ final class Handover {
   /** The epoch is over, or the hand-over is. */
   void end() {
     endRamp();
-    rehearsal.forget();
+    latencyProbe.forget();
     context.handovers().giveBack(configuration.segment());
   }
 
@@ -400,9 +400,9 @@ final class Handover {
     if (node.equals(context.self())) {
       return renewing || !replica.repair().isNeeded() || allStay();
     }
-    FollowerProgress recipient = recipients.find(node);
-    return recipient != null
-        && recipient.isInSync()
+    FollowerProgress follower = followers.find(node);
+    return follower != null
+        && follower.isInSync()
         && context.peers().isReachable(node, context.nanos());
   }
 
@@ -442,12 +442,12 @@ final class Handover {
     boolean due = context.nanos() - stageAtNanos >= 0;
     boolean all = true;
     for (NodeId node : wanted.members()) {
-      FollowerProgress recipient = recipients.find(node);
-      if (recipient != null && recipient.isLearner() && !recipient.isStaged()) {
+      FollowerProgress follower = followers.find(node);
+      if (follower != null && follower.isLearner() && !follower.isStaged()) {
         all = false;
         if (due) {
           stageAtNanos = context.nanos() + context.settings().resendAfter().toNanos();
-          want(recipient, /* durably= */ true);
+          want(follower, /* durably= */ true);
         }
       }
     }
@@ -460,10 +460,10 @@ final class Handover {
       return false;
     }
     for (NodeId node : renewing ? List.<NodeId>of() : nodes) {
-      FollowerProgress recipient = recipients.find(node);
-      if (recipient != null
-          && recipient.isInSync()
-          && pending.isOwed(recipient.slot(), recipient.followsSinceNanos(), context.nanos())) {
+      FollowerProgress follower = followers.find(node);
+      if (follower != null
+          && follower.isInSync()
+          && pending.isOwed(follower.slot(), follower.followsSinceNanos(), context.nanos())) {
         return false;
       }
     }

@@ -6,15 +6,14 @@ import io.starling.storage.id.NodeId;
 import java.util.List;
 
 /**
- * Finds a good moment for a seal. Nobody serves a segment from its seal until the next epoch is
- * open, and that takes some answers of those who will hold it: as long as their loops are late, or
- * that of this primary. So they are called before, and the seal comes when they have just answered
- * soon. If they do not for a long while it comes nevertheless: a move comes to its end.
+ * Delays a seal until the next members respond quickly. A segment is unavailable from the seal
+ * until the next epoch opens, which takes several round trips and so grows with event loop lag on
+ * any participant. After a timeout the seal proceeds anyway, so that the move finishes.
  *
  * <pre>
- * RESTS  -> CALLED: a hand-over wants to seal
- * CALLED -> RESTS:  not all have answered soon; it is tried again after a pause
- * CALLED -> over:   all have, or it has been tried for too long
+ * idle    -> probing: a handover is ready to seal
+ * probing -> idle:    a reply was slow; retry after a pause
+ * probing -> done:    all replies were fast, or the timeout expired
  * </pre>
  */
 final class HandoverLatencyProbe {

@@ -10,19 +10,19 @@ final class LaggingReplicas {
 
   private final Configuration configuration;
   private final ReplicaContext context;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private final LeaderSync sync;
 
   LaggingReplicas(
       Configuration configuration,
       ReplicaContext context,
-      ProgressTracker recipients,
+      ProgressTracker followers,
       PendingWrites pending,
       LeaderSync sync) {
     this.configuration = configuration;
     this.context = context;
-    this.recipients = recipients;
+    this.followers = followers;
     this.pending = pending;
     this.sync = sync;
   }
@@ -31,32 +31,32 @@ final class LaggingReplicas {
    * A replica that lost power may have lost what it acknowledged. It is synchronised before it
    * counts again, and no tombstone is dropped until then.
    */
-  void distrustIf(boolean suspect, FollowerProgress recipient) {
-    if (suspect && recipient.isInSync()) {
-      fallBehind(recipient, "a member may have lost what it held");
+  void distrustIf(boolean suspect, FollowerProgress follower) {
+    if (suspect && follower.isInSync()) {
+      fallBehind(follower, "a replica may have lost data");
     }
   }
 
   /** Gives up on replicas that have not acknowledged a write that committed long ago. */
   void giveUpOnSilent(WriteDelivery delivery) {
-    for (FollowerProgress recipient : recipients.all()) {
-      if (recipient.isTracked() && delivery.isOwedTooLong(recipient)) {
-        fallBehind(recipient, "a member does not answer");
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.isTracked() && delivery.isOwedTooLong(follower)) {
+        fallBehind(follower, "a replica is not responding");
       }
     }
-    pending.release(recipients.trackedSlots());
+    pending.release(followers.trackedSlots());
   }
 
-  private void fallBehind(FollowerProgress recipient, String reason) {
-    sync.fallBehind(recipient);
-    if (!recipient.isLearner()) {
+  private void fallBehind(FollowerProgress follower, String reason) {
+    sync.fallBehind(follower);
+    if (!follower.isLearner()) {
       pending.abandonWaitersForAll(reason);
-    } else if (recipient.countFallingBehind() == LEARNER_FALLS_MAX) {
+    } else if (follower.countFallingBehind() == LEARNER_FALLS_MAX) {
       context
           .output()
           .happened(
               new ReplicaEvent.LearnerLost(
-                  configuration.segment(), configuration.epoch(), recipient.node()));
+                  configuration.segment(), configuration.epoch(), follower.node()));
     }
   }
 }

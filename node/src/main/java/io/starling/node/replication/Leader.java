@@ -65,13 +65,13 @@ final class Leader implements Role {
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private final WriteStream stream;
   private final LeaderSync sync;
   private final LaggingReplicas lagging;
   private final Handover handover;
-  private final ExpiryAndTombstoneGc upkeep;
+  private final ExpiryAndTombstoneGc expiryAndGc;
   private final CommandExecution execution;
   private final FollowerReadValidator confirmations;
   private final HeldLease lease;
@@ -87,27 +87,30 @@ final class Leader implements Role {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();
-    this.recipients = new ProgressTracker(configuration, context.self());
+    this.followers = new ProgressTracker(configuration, context.self());
     this.pending =
-        new PendingWrites(configuration.majority(), recipients.memberSlots(), context.backlog());
-    this.stream = new WriteStream(replica, context, recipients, pending);
-    this.sync = new LeaderSync(replica, context, recipients, pending, stream::marker);
-    this.lagging = new LaggingReplicas(configuration, context, recipients, pending, sync);
+        new PendingWrites(configuration.majority(), followers.memberSlots(), context.backlog());
+    this.stream = new WriteStream(replica, context, followers, pending);
+    this.sync = new LeaderSync(replica, context, followers, pending, stream::marker);
+    this.lagging = new LaggingReplicas(configuration, context, followers, pending, sync);
     this.confirmations =
         new FollowerReadValidator(replica, context, pending, () -> refusalToServe() == null);
-    this.handover = new Handover(replica, context, recipients, pending, sync, confirmations);
-    this.upkeep = new ExpiryAndTombstoneGc(replica, context, recipients, pending, stream, handover);
-    this.execution = new CommandExecution(replica, context, recipients, pending, stream);
+    this.handover = new Handover(replica, context, followers, pending, sync, confirmations);
+    this.expiryAndGc =
+        new ExpiryAndTombstoneGc(replica, context, followers, pending, stream, handover);
+    this.execution = new CommandExecution(replica, context, followers, pending, stream);
     this.lease = lease;
     this.succeeds = succeeds;
     this.leaseSeenNanos = context.nanos();
     this.closedSinceNanos = context.nanos();
-    replica.markEqual(
-        configuration.epoch(),
-        () -> {
-          selfReady = true;
-          openIfReady();
-        });
+    replica
+        .local()
+        .markEqual(
+            configuration.epoch(),
+            () -> {
+              selfReady = true;
+              openIfReady();
+            });
   }
 
   /** The primary of an epoch whose copy is the merge of a majority. */
@@ -122,7 +125,7 @@ final class Leader implements Role {
   static Leader successor(Replica replica, ReplicaContext context, HeldLease lease) {
     Leader successor = new Leader(replica, context, lease, /* succeeds= */ true);
     successor.sync.letClientsGoFirst();
-    successor.upkeep.handedOver();
+    successor.expiryAndGc.handedOver();
     return successor;
   }
 
@@ -136,15 +139,15 @@ final class Leader implements Role {
   }
 
   boolean isFullyInSync() {
-    return open && recipients.allInSync();
+    return open && followers.allInSync();
   }
 
   List<NodeId> equalMembers() {
-    return open ? recipients.equalMembers() : List.of();
+    return open ? followers.equalMembers() : List.of();
   }
 
   @Override
-  public void lentBy(NodeId member, long trustedUntilNanos) {
+  public void leaseGrantedBy(NodeId member, long trustedUntilNanos) {
     lease.grantedBy(member, trustedUntilNanos);
     tellIfServing();
   }
@@ -159,9 +162,9 @@ final class Leader implements Role {
    * write of it has been without one, for two lease times: others can then take over.
    */
   @Override
-  public List<NodeId> lendersToAsk() {
+  public List<NodeId> grantorsToAsk() {
     boolean wants = !replica.isWedged() && !isStuck();
-    return wants ? recipients.otherMembers() : List.of();
+    return wants ? followers.otherMembers() : List.of();
   }
 
   private boolean isStuck() {
@@ -170,7 +173,7 @@ final class Leader implements Role {
       return context.nanos() - closedSinceNanos > CLOSED_LEASES_MAX * lease;
     }
     return context.nanos() - leaseSeenNanos > 2 * lease + stream.delivery().congestionNanos()
-        || (isWritePendingTooLong() && !recipients.tooManyFull());
+        || (isWritePendingTooLong() && !followers.tooManyFull());
   }
 
   /** With too many members full no other primary could commit it either. */
@@ -228,7 +231,7 @@ final class Leader implements Role {
     return succeeds
         && request.levels().write() == WriteLevel.ALL
         && request.is(CommandFlag.WRITE)
-        && !recipients.allMembersInSync()
+        && !followers.allMembersInSync()
         && context.nanos() - closedSinceNanos < context.settings().resendAfter().toNanos();
   }
 
@@ -252,7 +255,7 @@ final class Leader implements Role {
       return;
     }
     Optional<NodeId> next =
-        recipients.successor(node -> context.peers().isReachable(node, context.nanos()));
+        followers.successor(node -> context.peers().isReachable(node, context.nanos()));
     if (next.isPresent()) {
       givingWay = true;
       replica
@@ -277,7 +280,7 @@ final class Leader implements Role {
 
   /** Whether it may make writes that no client asked for, and that can as well wait. */
   private boolean mayWriteByItself() {
-    return refusalToServe() == null && !recipients.tooManyDisksFull();
+    return refusalToServe() == null && !followers.tooManyDisksFull();
   }
 
   /** Whether this primary can give up entries: it serves, and not too much is under way. */
@@ -289,42 +292,41 @@ final class Leader implements Role {
 
   @Override
   public void receive(NodeId from, ReplicaMessage message) {
-    FollowerProgress recipient = recipients.find(from);
+    FollowerProgress follower = followers.find(from);
     if (message instanceof LearnerReport report) {
       handover.reported(from, report);
     } else if (message instanceof VersionsWanted wanted) {
-      confirmations.wanted(from, wanted, recipient != null && recipient.isInSync());
+      confirmations.wanted(from, wanted, follower != null && follower.isInSync());
     }
-    if (recipient == null) {
+    if (follower == null) {
       return;
     }
-    recipient.hear();
+    follower.hear();
     switch (message) {
       case Appended appended -> {
-        appended(recipient, appended);
+        appended(follower, appended);
         handover.goOn();
       }
-      case AppendRefused refused -> recipient.refused(refused.shortage());
+      case AppendRefused refused -> follower.refused(refused.shortage());
       case Sync step -> {
-        sync.receive(recipient, step.step());
+        sync.receive(follower, step.step());
         openIfReady();
       }
-      case EvictionWanted it ->
-          context.eviction().requested(recipient, it.bytes(), context.nanos());
-      case BarrierReached reached -> recipient.barrierReached(reached.sequence());
+      case EvictionWanted it -> context.eviction().requested(follower, it.bytes(), context.nanos());
+      case BarrierReached reached -> follower.barrierReached(reached.sequence());
       case CopySummary summary -> {
-        sync.answered(recipient);
+        sync.answered(follower);
         if (!summary.suspect()) {
           askAgainForLeases();
         }
-        lagging.distrustIf(summary.suspect(), recipient);
+        lagging.distrustIf(summary.suspect(), follower);
       }
       case LearnerReport report -> {
         boolean lacks = report.state() == State.EMPTY || report.state() == State.LOADING;
-        lagging.distrustIf(recipient.isLearner() && lacks, recipient);
+        lagging.distrustIf(follower.isLearner() && lacks, follower);
       }
       case PresenceTold told -> {
-        recipient.lossProbe().answered(told, context.nanos());
+        follower.lossProbe().answered(told, context.nanos());
         handover.present(from, told);
         handover.goOn();
       }
@@ -356,20 +358,20 @@ final class Leader implements Role {
     }
   }
 
-  private void appended(FollowerProgress recipient, Appended appended) {
+  private void appended(FollowerProgress follower, Appended appended) {
     PendingWrite taken = pending.find(appended.sequence());
-    recipient.took(taken != null && taken.write() instanceof Write.Put put && put.setsValue());
-    recipient.acknowledged(appended.sequence(), context.nanos());
-    boolean counts = appended.counts() && !recipient.isLearner();
-    stream.held(appended.sequence(), recipient.slot(), counts);
-    lagging.distrustIf(!appended.counts(), recipient);
+    follower.took(taken != null && taken.write() instanceof Write.Put put && put.setsValue());
+    follower.acknowledged(appended.sequence(), context.nanos());
+    boolean counts = appended.counts() && !follower.isLearner();
+    stream.held(appended.sequence(), follower.slot(), counts);
+    lagging.distrustIf(!appended.counts(), follower);
   }
 
   private void openIfReady() {
     boolean ready =
         succeeds
             ? replica.succession().isNoted()
-            : selfReady && recipients.membersInSync() >= configuration.majority();
+            : selfReady && followers.membersInSync() >= configuration.majority();
     if (!open && ready) {
       open = true;
       leaseSeenNanos = context.nanos();
@@ -413,7 +415,7 @@ final class Leader implements Role {
 
   @Override
   public List<NodeId> learners() {
-    return recipients.learners();
+    return followers.learners();
   }
 
   int compareCopies(CopyComparison.Listener listener) {
@@ -445,14 +447,14 @@ final class Leader implements Role {
     if (open) {
       handover.tick();
       if (mayWriteByItself()) {
-        upkeep.tick();
+        expiryAndGc.tick();
       }
     }
   }
 
   private void giveUpOnFull() {
-    if (recipients.tooManyFull() && isWritePendingTooLong()) {
-      pending.abandonWaitersForCommit("too many members have no room, in memory or on disk");
+    if (followers.tooManyFull() && isWritePendingTooLong()) {
+      pending.abandonWaitersForCommit("too many replicas are out of memory or disk space");
     }
   }
 

@@ -41,7 +41,7 @@ final class LeaderSync {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private final Supplier<Version> marker;
   private final TreeMap<NodeId, SourceSession> sessions = new TreeMap<>();
@@ -60,12 +60,12 @@ final class LeaderSync {
   LeaderSync(
       Replica replica,
       ReplicaContext context,
-      ProgressTracker recipients,
+      ProgressTracker followers,
       PendingWrites pending,
       Supplier<Version> marker) {
     this.replica = replica;
     this.context = context;
-    this.recipients = recipients;
+    this.followers = followers;
     this.pending = pending;
     this.marker = marker;
     this.compareAtNanos = context.nanos() + context.random().nextLong(compareInterval());
@@ -77,7 +77,7 @@ final class LeaderSync {
    */
   void letClientsGoFirst() {
     long moment = context.settings().lease().grantedNanos() / CLIENTS_FIRST_PART;
-    recipients.all().forEach(recipient -> pause(recipient, Duration.ofNanos(moment)));
+    followers.all().forEach(follower -> pause(follower, Duration.ofNanos(moment)));
   }
 
   void tick() {
@@ -85,15 +85,14 @@ final class LeaderSync {
     if (!sessions.isEmpty()) {
       sessions.values().stream().toList().forEach(session -> session.tick(context.nanos()));
     }
-    for (FollowerProgress recipient : recipients.all()) {
-      if (recipient.isExcluded()
-          && context.peers().isReachable(recipient.node(), context.nanos())) {
-        recipient.include();
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.isExcluded() && context.peers().isReachable(follower.node(), context.nanos())) {
+        follower.include();
       }
-      Long notBefore = tryAgainNanos.get(recipient.node());
+      Long notBefore = tryAgainNanos.get(follower.node());
       boolean due = notBefore == null || context.nanos() - notBefore >= 0;
-      if (recipient.state() != State.SYNCING && due) {
-        approach(recipient);
+      if (follower.state() != State.SYNCING && due) {
+        approach(follower);
       }
     }
     compareIfDue();
@@ -107,31 +106,34 @@ final class LeaderSync {
       return;
     }
     compareAtNanos = context.nanos() + compareInterval();
-    for (FollowerProgress recipient : recipients.all()) {
-      if (mayCompare(recipient)) {
-        offer(recipient);
+    for (FollowerProgress follower : followers.all()) {
+      if (mayCompare(follower)) {
+        offer(follower);
       }
     }
   }
 
   /** Takes a permit if so. */
-  private boolean mayCompare(FollowerProgress recipient) {
-    boolean idle = recipient.isInSync() && !sessions.containsKey(recipient.node());
-    return idle && context.permits().tryAcquire(recipient.node());
+  private boolean mayCompare(FollowerProgress follower) {
+    boolean idle = follower.isInSync() && !sessions.containsKey(follower.node());
+    return idle && context.permits().tryAcquire(follower.node());
   }
 
   /** Compares with every recipient now, and tells what came of it; how many there are. */
   int compare(CopyComparison.Listener listener) {
-    for (FollowerProgress recipient : recipients.all()) {
-      if (mayCompare(recipient)) {
-        listeners.put(recipient.node(), listener);
-        offer(recipient);
+    for (FollowerProgress follower : followers.all()) {
+      if (mayCompare(follower)) {
+        listeners.put(follower.node(), listener);
+        offer(follower);
       } else {
-        String why = recipient.isInSync() ? "others are being compared" : "it is not in sync";
-        listener.compared(recipient.node(), new NotCompared(why));
+        String why =
+            follower.isInSync()
+                ? "other comparisons are in progress"
+                : "the replica is not in sync";
+        listener.compared(follower.node(), new NotCompared(why));
       }
     }
-    return recipients.all().size();
+    return followers.all().size();
   }
 
   private long compareInterval() {
@@ -143,73 +145,72 @@ final class LeaderSync {
    * that is in sync: without writes nothing else makes it speak, and who is silent takes over
    * nothing.
    */
-  private void approach(FollowerProgress recipient) {
-    if (!recipient.knowsEpoch()
-        || !context.peers().isReachable(recipient.node(), context.nanos())) {
-      context.output().send(recipient.node(), new Gather(replica.configuration()));
-      pause(recipient);
-    } else if (recipient.state() == State.BEHIND
+  private void approach(FollowerProgress follower) {
+    if (!follower.knowsEpoch() || !context.peers().isReachable(follower.node(), context.nanos())) {
+      context.output().send(follower.node(), new Gather(replica.configuration()));
+      pause(follower);
+    } else if (follower.state() == State.BEHIND
         && !replica.ownCopy().isPurging()
-        && (!recipient.isLearner() || context.moveBudget().mayBegin(recipient.node(), isSmall()))
-        && context.permits().tryAcquire(recipient.node())) {
-      start(recipient);
+        && (!follower.isLearner() || context.moveBudget().mayBegin(follower.node(), isSmall()))
+        && context.permits().tryAcquire(follower.node())) {
+      start(follower);
     }
   }
 
   /** A sign of life has come: no need to wait any longer. */
-  void answered(FollowerProgress recipient) {
-    tryAgainNanos.remove(recipient.node());
+  void answered(FollowerProgress follower) {
+    tryAgainNanos.remove(follower.node());
   }
 
-  private void pause(FollowerProgress recipient) {
-    pause(recipient, context.settings().resendAfter());
+  private void pause(FollowerProgress follower) {
+    pause(follower, context.settings().resendAfter());
   }
 
-  private void pause(FollowerProgress recipient, Duration time) {
-    tryAgainNanos.put(recipient.node(), context.nanos() + time.toNanos());
+  private void pause(FollowerProgress follower, Duration time) {
+    tryAgainNanos.put(follower.node(), context.nanos() + time.toNanos());
   }
 
-  private void start(FollowerProgress recipient) {
-    if (recipient.isLearner()) {
+  private void start(FollowerProgress follower) {
+    if (follower.isLearner()) {
       boolean small = isSmall();
-      if (small || shipping.add(recipient.node())) {
-        context.moveBudget().begun(recipient.node(), small);
+      if (small || shipping.add(follower.node())) {
+        context.moveBudget().begun(follower.node(), small);
       }
     }
-    recipient.follow(context.nanos());
-    shipment(recipient.node()).begun();
-    offer(recipient);
+    follower.follow(context.nanos());
+    shipment(follower.node()).begun();
+    offer(follower);
   }
 
   private boolean isSmall() {
     return context.loadTurns().isSmall(replica.ownCopy().usedBytes());
   }
 
-  private void offer(FollowerProgress recipient) {
+  private void offer(FollowerProgress follower) {
     SyncSettings settings = context.settings().sync();
-    if (recipient.isLearner()) {
+    if (follower.isLearner()) {
       settings = settings.withFramesUpTo(context.moveBudget().frameBytesMax());
     }
     SourceSession session =
         SourceSession.push(
-            new SyncChannel(context.nextId(), settings, new Output(recipient)),
+            new SyncChannel(context.nextId(), settings, new Output(follower)),
             new SourceCopy(
                 replica.ownCopy(),
                 marker,
                 pending::uncommittedBatch,
                 () -> !replica.isOpen(),
                 replica.repair()::found));
-    sessions.put(recipient.node(), session);
+    sessions.put(follower.node(), session);
     session.start(context.nanos());
   }
 
-  void receive(FollowerProgress recipient, SyncMessage message) {
-    SourceSession session = sessions.get(recipient.node());
+  void receive(FollowerProgress follower, SyncMessage message) {
+    SourceSession session = sessions.get(follower.node());
     if (session == null || !(message instanceof SyncMessage.ToSource toSource)) {
       return;
     }
-    if (recipient.isLearner() && toSource instanceof SyncFrameReceived) {
-      context.moveBudget().goOn(() -> goOn(recipient, session, toSource), context.nanos());
+    if (follower.isLearner() && toSource instanceof SyncFrameReceived) {
+      context.moveBudget().goOn(() -> goOn(follower, session, toSource), context.nanos());
     } else {
       session.received(toSource, context.nanos());
     }
@@ -223,22 +224,22 @@ final class LeaderSync {
 
   /** What was held back comes to nothing if another session has begun meanwhile. */
   private void goOn(
-      FollowerProgress recipient, SourceSession session, SyncMessage.ToSource message) {
-    if (sessions.get(recipient.node()) == session) {
+      FollowerProgress follower, SourceSession session, SyncMessage.ToSource message) {
+    if (sessions.get(follower.node()) == session) {
       replica.repair().watch(() -> session.received(message, context.nanos()));
       if (session.hasShipped()) {
-        noteShipped(recipient.node());
+        noteShipped(follower.node());
       }
     }
   }
 
   /** A recipient has missed something: it must be made equal again. */
-  void fallBehind(FollowerProgress recipient) {
-    boolean full = recipient.shortage() != null;
-    recipient.become(State.BEHIND);
-    cancel(recipient.node(), "it did not take what was written meanwhile");
+  void fallBehind(FollowerProgress follower) {
+    boolean full = follower.shortage() != null;
+    follower.become(State.BEHIND);
+    cancel(follower.node(), "the replica missed concurrent writes");
     if (full) {
-      pause(recipient, FULL_PAUSE);
+      pause(follower, FULL_PAUSE);
     }
   }
 
@@ -247,13 +248,13 @@ final class LeaderSync {
    * session and give its permit back.
    */
   void letGo(FollowerProgress learner) {
-    cancel(learner.node(), "it is wanted no more");
+    cancel(learner.node(), "the learner was removed");
     shipments.remove(learner.node());
   }
 
   /** The connection to a node broke: what was under way with it is lost. */
   void disconnected(NodeId peer) {
-    cancel(peer, "the connection broke");
+    cancel(peer, "the connection was lost");
   }
 
   private void cancel(NodeId node, String why) {
@@ -289,36 +290,36 @@ final class LeaderSync {
     FollowerSync.finishPurge(replica);
   }
 
-  private void finished(FollowerProgress recipient, SyncOutcome outcome) {
-    SourceSession session = sessions.remove(recipient.node());
+  private void finished(FollowerProgress follower, SyncOutcome outcome) {
+    SourceSession session = sessions.remove(follower.node());
     if (session != null) {
-      shipment(recipient.node()).received(session.progress().bytesReceived());
+      shipment(follower.node()).received(session.progress().bytesReceived());
     }
-    tell(recipient.node(), session, outcome);
-    context.permits().release(recipient.node());
-    noteShipped(recipient.node());
+    tell(follower.node(), session, outcome);
+    context.permits().release(follower.node());
+    noteShipped(follower.node());
     if (outcome instanceof SyncOutcome.PeerEqual equal) {
-      inSync(recipient, equal.marker());
+      inSync(follower, equal.marker());
     } else {
-      recipient.become(State.BEHIND);
+      follower.become(State.BEHIND);
       boolean full = outcome.equals(new SyncOutcome.Failed(SyncFailure.TARGET_FULL));
-      pause(recipient, full ? FULL_PAUSE : context.settings().resendAfter());
-      if (!recipient.isLearner()) {
-        pending.abandonWaitersForAll("a member is not known to be equal any more");
+      pause(follower, full ? FULL_PAUSE : context.settings().resendAfter());
+      if (!follower.isLearner()) {
+        pending.abandonWaitersForAll("a replica is no longer known to be in sync");
       }
     }
     if (outcome.equals(new SyncOutcome.Failed(SyncFailure.TARGET_BUSY))) {
       long until = context.nanos() + context.settings().resendAfter().toNanos();
-      context.moveBudget().busy(recipient.node(), until);
+      context.moveBudget().busy(follower.node(), until);
     } else if (outcome instanceof SyncOutcome.Failed failed) {
-      shipment(recipient.node()).failed(failed.reason());
+      shipment(follower.node()).failed(failed.reason());
     }
-    if (outcome.equals(new SyncOutcome.Failed(SyncFailure.TARGET_FULL)) && recipient.isLearner()) {
+    if (outcome.equals(new SyncOutcome.Failed(SyncFailure.TARGET_FULL)) && follower.isLearner()) {
       context
           .output()
           .happened(
               new ReplicaEvent.LearnerLost(
-                  replica.segment(), replica.configuration().epoch(), recipient.node()));
+                  replica.segment(), replica.configuration().epoch(), follower.node()));
     }
     if (outcome.equals(new SyncOutcome.Failed(SyncFailure.SOURCE_DAMAGED))) {
       replica.repair().foundDifference();
@@ -336,16 +337,16 @@ final class LeaderSync {
     } else if (outcome instanceof SyncOutcome.PeerEqual) {
       listener.compared(node, new Equal());
     } else {
-      listener.compared(node, new NotCompared("the comparison broke off"));
+      listener.compared(node, new NotCompared("the comparison was aborted"));
     }
   }
 
   /** All that is part of the marker is held by the recipient, durably: as good as acknowledged. */
-  private void inSync(FollowerProgress recipient, Version through) {
-    boolean caughtUp = !recipient.isInSync();
-    recipient.become(State.IN_SYNC);
+  private void inSync(FollowerProgress follower, Version through) {
+    boolean caughtUp = !follower.isInSync();
+    follower.become(State.IN_SYNC);
     if (through.epoch() == replica.configuration().epoch()) {
-      pending.heldThrough(through.sequence(), recipient.slot(), !recipient.isLearner());
+      pending.heldThrough(through.sequence(), follower.slot(), !follower.isLearner());
     }
     if (caughtUp) {
       context
@@ -354,30 +355,30 @@ final class LeaderSync {
               new ReplicaEvent.CaughtUp(
                   replica.segment(),
                   replica.configuration().epoch(),
-                  recipient.node(),
-                  recipient.isLearner(),
-                  shipment(recipient.node()).bytesReceived()));
+                  follower.node(),
+                  follower.isLearner(),
+                  shipment(follower.node()).bytesReceived()));
     }
   }
 
   private final class Output implements SyncOutput {
-    private final FollowerProgress recipient;
+    private final FollowerProgress follower;
 
-    Output(FollowerProgress recipient) {
-      this.recipient = recipient;
+    Output(FollowerProgress follower) {
+      this.follower = follower;
     }
 
     @Override
     public void send(SyncMessage message) {
-      if (recipient.isLearner() && message instanceof SyncFrame frame) {
+      if (follower.isLearner() && message instanceof SyncFrame frame) {
         context.moveBudget().spend(FrameCodec.expandedLength(frame.bytes()), context.nanos());
       }
-      context.output().send(recipient.node(), replica.carry(message));
+      context.output().send(follower.node(), replica.carry(message));
     }
 
     @Override
     public void finished(SyncOutcome outcome) {
-      LeaderSync.this.finished(recipient, outcome);
+      LeaderSync.this.finished(follower, outcome);
     }
   }
 }

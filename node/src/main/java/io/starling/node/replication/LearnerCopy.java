@@ -71,7 +71,7 @@ final class LearnerCopy {
   void release(Release release) {
     if (release.term() >= term) {
       term = release.term();
-      replica.dropLearnerCopy();
+      replica.local().dropLearnerCopy();
     }
   }
 
@@ -115,7 +115,7 @@ final class LearnerCopy {
       report();
     }
     if (!isStaged() && silentNanos() > timeoutNanos()) {
-      replica.dropLearnerCopy();
+      replica.local().dropLearnerCopy();
     }
   }
 

@@ -5,15 +5,15 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.storage.id.NodeId;
 
 /**
- * To whom a member lends its segment: to the primary of the known epoch, while nothing about the
- * next one has been promised; and to the heir that this primary has proposed ({@link
- * SuccessorLeases}).
+ * Decides which node a member grants a segment's lease to: the current primary, as long as the
+ * member has made no promise for the next epoch, or the successor that this primary proposed
+ * ({@link SuccessorLeases}).
  */
 final class LeaseGrantPolicy {
   private LeaseGrantPolicy() {}
 
   /** Whether it is lent, from now on. Who gets nothing is told why, if that helps. */
-  static boolean lend(Replica replica, ReplicaContext context, NodeId asker, long epoch) {
+  static boolean grantLease(Replica replica, ReplicaContext context, NodeId asker, long epoch) {
     Configuration known = replica.configuration();
     if (epoch < known.epoch()) {
       context.output().send(asker, new Decided(known));
@@ -24,7 +24,7 @@ final class LeaseGrantPolicy {
       return false;
     }
     if (!replica.isEpochDurable() || replica.marks().suspect()) {
-      replica.role().refusedToLend();
+      replica.role().refusedLease();
       return false;
     }
     context.granted().grant(known.segment(), context.nanos());

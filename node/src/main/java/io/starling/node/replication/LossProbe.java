@@ -5,10 +5,9 @@ import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Tells what is lost from what is late. Messages to a node arrive in order or never: once it has
- * answered a question, nothing that was sent before that question is on its way any more. So TCP
- * finds its losses (RFC 8985), and not by time alone: to send again what is only late makes it
- * later.
+ * Distinguishes lost messages from delayed ones. Messages to a node arrive in order or not at all,
+ * so once it answers a probe, nothing sent earlier is still in flight. TCP detects loss the same
+ * way (RFC 8985). Retransmitting on a timer alone would add load to a slow link.
  */
 final class LossProbe {
   private boolean asks;

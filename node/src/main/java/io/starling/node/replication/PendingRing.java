@@ -26,7 +26,7 @@ final class PendingRing implements Iterable<PendingWrite> {
     long place = sequence - firstSequence;
     if (place < span) {
       throw new IllegalArgumentException(
-          "sequence " + sequence + " after " + (firstSequence + span - 1));
+          "sequence " + sequence + " is out of order after " + (firstSequence + span - 1));
     }
     while (place >= slots.length) {
       grow();
@@ -99,7 +99,7 @@ final class PendingRing implements Iterable<PendingWrite> {
       public PendingWrite next() {
         PendingWrite found = hasNext() ? slots[index(next)] : null;
         if (found == null) {
-          throw new NoSuchElementException("after the newest write");
+          throw new NoSuchElementException("no more pending writes");
         }
         next++;
         return found;

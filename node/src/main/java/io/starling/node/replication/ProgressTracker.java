@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All to whom a primary sends its writes: the other members, and learners. */
+/** The {@link FollowerProgress} of every member and learner that a primary replicates to. */
 final class ProgressTracker {
   /** The bit of the primary itself in a set of holders. */
   static final int SELF_SLOT = 0;
 
-  private final List<FollowerProgress> recipients = new ArrayList<>();
+  private final List<FollowerProgress> followers = new ArrayList<>();
   private final List<NodeId> otherMembers;
   private final int majority;
   private final long memberSlots;
@@ -25,12 +25,12 @@ final class ProgressTracker {
   ProgressTracker(Configuration configuration, NodeId self) {
     this.majority = configuration.majority();
     this.otherMembers = configuration.othersThan(self);
-    otherMembers.forEach(member -> recipients.add(new FollowerProgress(member, nextSlot++, false)));
-    this.memberSlots = slotsOf(recipient -> true) | 1L << SELF_SLOT;
+    otherMembers.forEach(member -> followers.add(new FollowerProgress(member, nextSlot++, false)));
+    this.memberSlots = slotsOf(follower -> true) | 1L << SELF_SLOT;
   }
 
   List<FollowerProgress> all() {
-    return recipients;
+    return followers;
   }
 
   List<NodeId> otherMembers() {
@@ -42,19 +42,19 @@ final class ProgressTracker {
   }
 
   private List<NodeId> nodesOf(Predicate<FollowerProgress> which) {
-    List<NodeId> nodes = new ArrayList<>(recipients.size());
-    for (FollowerProgress recipient : recipients) {
-      if (which.test(recipient)) {
-        nodes.add(recipient.node());
+    List<NodeId> nodes = new ArrayList<>(followers.size());
+    for (FollowerProgress follower : followers) {
+      if (which.test(follower)) {
+        nodes.add(follower.node());
       }
     }
     return List.copyOf(nodes);
   }
 
   @Nullable FollowerProgress find(NodeId node) {
-    for (FollowerProgress recipient : recipients) {
-      if (recipient.node().equals(node)) {
-        return recipient;
+    for (FollowerProgress follower : followers) {
+      if (follower.node().equals(node)) {
+        return follower;
       }
     }
     return null;
@@ -70,14 +70,14 @@ final class ProgressTracker {
     if (find(node) != null) {
       return true;
     }
-    return nextSlot < Long.SIZE && recipients.add(new FollowerProgress(node, nextSlot++, true));
+    return nextSlot < Long.SIZE && followers.add(new FollowerProgress(node, nextSlot++, true));
   }
 
   /** Lets go of the learners that are not among these nodes. */
   List<FollowerProgress> retainLearners(List<NodeId> wanted) {
-    List<FollowerProgress> dropped = new ArrayList<>(recipients);
-    dropped.removeIf(recipient -> !recipient.isLearner() || wanted.contains(recipient.node()));
-    recipients.removeAll(dropped);
+    List<FollowerProgress> dropped = new ArrayList<>(followers);
+    dropped.removeIf(follower -> !follower.isLearner() || wanted.contains(follower.node()));
+    followers.removeAll(dropped);
     return dropped;
   }
 
@@ -104,9 +104,9 @@ final class ProgressTracker {
 
   private long slotsOf(Predicate<FollowerProgress> which) {
     long slots = 0;
-    for (FollowerProgress recipient : recipients) {
-      if (which.test(recipient)) {
-        slots |= 1L << recipient.slot();
+    for (FollowerProgress follower : followers) {
+      if (which.test(follower)) {
+        slots |= 1L << follower.slot();
       }
     }
     return slots;
@@ -126,14 +126,14 @@ final class ProgressTracker {
 
   /** The members that equal the primary, but for itself. */
   List<NodeId> equalMembers() {
-    return nodesOf(recipient -> !recipient.isLearner() && recipient.isInSync());
+    return nodesOf(follower -> !follower.isLearner() && follower.isInSync());
   }
 
   /** Members that equal the primary, itself counted. */
   int membersInSync() {
     int count = 1;
-    for (FollowerProgress recipient : recipients) {
-      if (!recipient.isLearner() && recipient.isInSync()) {
+    for (FollowerProgress follower : followers) {
+      if (!follower.isLearner() && follower.isInSync()) {
         count++;
       }
     }
@@ -145,7 +145,7 @@ final class ProgressTracker {
   }
 
   boolean allInSync() {
-    return recipients.stream().allMatch(FollowerProgress::isInSync);
+    return followers.stream().allMatch(FollowerProgress::isInSync);
   }
 
   /** Members that a majority can do without. */
@@ -156,8 +156,8 @@ final class ProgressTracker {
   /** Members that refuse writes for want of this. */
   int membersShortOf(Shortage what) {
     int count = 0;
-    for (FollowerProgress recipient : recipients) {
-      if (!recipient.isLearner() && recipient.shortage() == what) {
+    for (FollowerProgress follower : followers) {
+      if (!follower.isLearner() && follower.shortage() == what) {
         count++;
       }
     }

@@ -122,6 +122,6 @@ final class Ramp {
   /** What is to be said of a newcomer that failed. */
   String failure() {
     long all = Math.max(sent, confirmations.asked() - askedBefore);
-    return returned + " of " + all + " reads came back unanswered";
+    return "the target failed to serve " + returned + " of " + all + " reads";
   }
 }

@@ -13,7 +13,6 @@ import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Evaluation.NotServed;
 import io.starling.node.replication.protocol.Evaluation.Reason;
 import io.starling.node.replication.protocol.MoveProgress;
-import io.starling.node.replication.protocol.PreparedLoad;
 import io.starling.node.replication.protocol.ReadReceiver;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
@@ -45,21 +44,15 @@ public final class Replica {
   private final int segment;
   private final ReplicaContext context;
   private final ConfigurationChain chain;
+  private final LocalCopy local;
   private final CopyRepair repair;
   private final Heat heat;
   private final DemandMeter demand;
   private final DurableRecord record;
   private final Succession succession;
   private long adoptedAtNanos;
-  private @Nullable SegmentCopy copy;
-
-  /** In which epoch the copy was made equal to the primary, by this process; 0: in none. */
-  private long equalEpoch;
-
-  private boolean equalLearner;
-  private int repairs;
   private Role role;
-  private final Runnable openCopyIfMember = this::openCopyIfMember;
+  private final Runnable openCopyIfMember;
   private final Runnable tickRole = this::tickRole;
 
   /**
@@ -70,6 +63,8 @@ public final class Replica {
     this.context = context;
     this.segment = record.chain().known().segment();
     this.record = new DurableRecord(context.output(), record);
+    this.local = new LocalCopy(this, context);
+    this.openCopyIfMember = local::openIfMember;
     this.repair = new CopyRepair(this, context);
     this.succession = new Succession(this, context, record);
     this.heat = new Heat(context.nanos());
@@ -83,9 +78,9 @@ public final class Replica {
             new ChainEdge(this, context, this.record),
             context.random());
     if (hasCopy || isMember()) {
-      repair.watch(this::openCopy);
+      repair.watch(local::open);
     }
-    this.equalLearner = copy != null && isStaged() && !record.marks().suspect();
+    local.setEqualLearner(copy() != null && isStaged() && !record.marks().suspect());
     this.role = new Follower(this, context, /* departs= */ false);
   }
 
@@ -104,7 +99,7 @@ public final class Replica {
     UndoneFlush.rollBack(this);
     chain.resume(context.nanos());
     if (!isMember() && !isStaged()) {
-      repair.watch(this::dropLearnerCopy);
+      repair.watch(local::dropLearnerCopy);
     }
     if (!isMember()) {
       role = new Follower(this, context, /* departs= */ true);
@@ -159,28 +154,28 @@ public final class Replica {
    * Lends the segment to a node that asks for it in an epoch, if it may: see {@link
    * LeaseGrantPolicy}.
    */
-  public boolean lend(NodeId asker, long epoch) {
-    return LeaseGrantPolicy.lend(this, context, asker, epoch);
+  public boolean grantLease(NodeId asker, long epoch) {
+    return LeaseGrantPolicy.grantLease(this, context, asker, epoch);
   }
 
   /** A member has lent this node the segment; its answer may come after a hand-over. */
-  public void lentBy(NodeId member, long epoch, long trustedUntilNanos) {
+  public void leaseGrantedBy(NodeId member, long epoch, long trustedUntilNanos) {
     long known = configuration().epoch();
     if (epoch == known || (epoch + 1 == known && isPrimary() && chain.isHandedOver())) {
-      role.lentBy(member, trustedUntilNanos);
+      role.leaseGrantedBy(member, trustedUntilNanos);
     }
   }
 
   /** The others to be asked for their lease now; empty if this node should not lead. */
-  public List<NodeId> lendersToAsk() {
-    return role.lendersToAsk();
+  public List<NodeId> grantorsToAsk() {
+    return role.grantorsToAsk();
   }
 
   /** Evaluates a request, or says why not and where to go. */
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply) {
     heat.used(context.nanos());
     boolean fromAnyCopy = request.levels().read() == ReadLevel.ONE && !marks().lost();
-    SegmentCopy own = copy;
+    SegmentCopy own = copy();
     if (fromAnyCopy && !isServing() && own != null && isMember() && !request.mayWrite()) {
       CommandView view = CommandView.toRead(own, context.now().wallMillis());
       Optional<Reply> answer = repair.soundly(() -> request.evaluate(view));
@@ -253,7 +248,11 @@ public final class Replica {
 
   /** The own copy; null if this node holds none. */
   public @Nullable SegmentCopy copy() {
-    return copy;
+    return local.get();
+  }
+
+  LocalCopy local() {
+    return local;
   }
 
   Role role() {
@@ -322,7 +321,7 @@ public final class Replica {
   /** Whether the cluster may yet need this node: its copy, or its word of who follows. */
   public boolean isNeeded() {
     boolean departs = role instanceof Follower follower && follower.isDeparting();
-    return isMember() || copy != null || departs;
+    return isMember() || copy() != null || departs;
   }
 
   /**
@@ -355,80 +354,23 @@ public final class Replica {
     return chain;
   }
 
-  /** The own copy, made if there is none. */
-  SegmentCopy openCopy() {
-    SegmentCopy present = copy;
-    if (present == null) {
-      present = context.output().openCopy(segment, marks().floor());
-      copy = present;
-    }
-    return present;
-  }
-
-  /** Begins the copy of a node that is no member, for a primary that fills it. */
-  SegmentCopy beginLoad(PreparedLoad prepared) {
-    copy = prepared.begin();
-    return ownCopy();
-  }
-
   /** The copy of a member. */
   SegmentCopy ownCopy() {
-    SegmentCopy present = copy;
+    SegmentCopy present = copy();
     if (present == null) {
       throw new IllegalStateException("no copy of segment " + segment + " at " + configuration());
     }
     return present;
   }
 
-  /** Notes, durably, that the copy equals the primary of this epoch. */
-  void markEqual(long epoch, Runnable then) {
-    equalEpoch = epoch;
-    SegmentCopy own = ownCopy();
-    if (!own.needsStoring()) {
-      record.markEqual(epoch, own.floor(), then);
-      return;
-    }
-    own.endLoad();
-    int repairsBefore = repairs;
-    context
-        .output()
-        .whenStored(
-            segment,
-            () -> {
-              boolean lasts = copy == own && configuration().epoch() == epoch;
-              if (lasts && repairs == repairsBefore && !repair.isNeeded()) {
-                own.stored();
-                record.markEqual(epoch, own.floor(), then);
-              }
-            });
-  }
-
-  /** What is on disk of this segment; {@link #markEqual} sees to the copy as well. */
+  /** What is on disk of this segment; {@link LocalCopy#markEqual} sees to the copy as well. */
   DurableRecord record() {
     return record;
   }
 
-  /** The copy, of a node that is no member, was made equal to the primary of this epoch. */
-  void learnerIsEqual() {
-    equalLearner = true;
-  }
-
   /** Whether the copy equals the primary of this epoch but for what the primary still sends. */
   boolean isEqualLearner() {
-    return equalLearner && copy != null;
-  }
-
-  /** Begins anew with an empty copy, as soon as there is room for one. */
-  void replaceCopy() {
-    dropCopy();
-    repair.watch(this::openCopy);
-  }
-
-  /** The copy is sound again, but not equal: whatever was under way with it begins anew. */
-  void copyRepaired() {
-    repairs++;
-    equalEpoch = 0;
-    role.copyChanged();
+    return local.isEqualLearner();
   }
 
   /** A step of a synchronisation in the present epoch. */
@@ -444,7 +386,7 @@ public final class Replica {
 
   /** The primary or a merge could not go on as it was: gathers anew. */
   void gatherAgain() {
-    role.end("a merge broke off");
+    role.end("the merge of replicas was aborted");
     role = succession.beginAgain();
   }
 
@@ -460,47 +402,17 @@ public final class Replica {
 
   /** A later epoch was decided: the role ends, and another one begins. */
   void adopted(Configuration previous, Configuration now) {
-    boolean wasEqual = copy != null && (isOpen() || equalEpoch == previous.epoch());
+    boolean wasEqual = copy() != null && (isOpen() || local.wasMadeEqualIn(previous.epoch()));
     role.end("epoch " + previous.epoch() + " has ended");
     adoptedAtNanos = context.nanos();
     context.output().happened(new ReplicaEvent.Adopted(now));
-    equalLearner = false;
-    repair.watch(this::openCopyIfMember);
+    local.setEqualLearner(false);
+    repair.watch(openCopyIfMember);
     if (!isMember() && !previous.hasMember(context.self())) {
-      repair.watch(this::dropLearnerCopy);
+      repair.watch(local::dropLearnerCopy);
     }
-    repair.watch(this::endLoad);
+    repair.watch(local::endLoad);
     role = succession.begin(previous, wasEqual);
     repair.watch(role::tick);
-  }
-
-  /** What a copy takes in another epoch may count at once: it is journalled. */
-  private void endLoad() {
-    if (copy != null) {
-      copy.endLoad();
-    }
-  }
-
-  private void openCopyIfMember() {
-    if (copy == null && isMember()) {
-      openCopy();
-    }
-  }
-
-  /** Drops the copy of a node that is no member; if the disk has no room for that, later. */
-  void dropLearnerCopy() {
-    if (copy != null) {
-      dropCopy();
-      role.copyChanged();
-      record.markDropped();
-    }
-  }
-
-  private void dropCopy() {
-    context.output().dropCopy(segment);
-    copy = null;
-    equalLearner = false;
-    equalEpoch = 0;
-    repair.copyDropped();
   }
 }

@@ -43,7 +43,7 @@ public final class ReplicaContext {
   private final GrantedLeases granted;
   private final PeerLiveness peers;
   private final PeerStalls stalls;
-  private final LoopQuota room;
+  private final LoopQuota quota;
   private final AcceptedLosses losses = new AcceptedLosses();
   private final HotKeys hotKeys = new HotKeys();
   private final ReplicationBacklog backlog = new ReplicationBacklog();
@@ -67,15 +67,15 @@ public final class ReplicaContext {
       ReplicaSettings settings,
       ReplicaOutput output,
       RandomGenerator random,
-      LoopQuota room,
+      LoopQuota quota,
       GrantedLeases granted,
       Now start) {
     this.self = self;
     this.settings = settings;
     this.output = output;
     this.random = random;
-    this.room = room;
-    this.eviction = new Eviction(self, room, output, random);
+    this.quota = quota;
+    this.eviction = new Eviction(self, quota, output, random);
     this.scrub = new Scrub(settings.audit(), start.monotonicNanos());
     this.granted = granted;
     this.now = start;
@@ -174,8 +174,8 @@ public final class ReplicaContext {
     return admitted.contains(segment);
   }
 
-  LoopQuota room() {
-    return room;
+  LoopQuota quota() {
+    return quota;
   }
 
   /** Keeps what this loop's primaries hold within the limit of the node. */
@@ -234,7 +234,7 @@ public final class ReplicaContext {
         reserveBytes += copy.usedBytes();
       }
     }
-    room.measured(usedBytes, reserveBytes);
+    quota.measured(usedBytes, reserveBytes);
     handovers.outOf(replicas.size());
     eviction.tick(replicas, nanos());
     scrub.tick(replicas, nanos());

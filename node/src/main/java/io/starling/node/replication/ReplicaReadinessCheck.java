@@ -9,14 +9,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Asks those who will hold a segment whether they still do. Who was in sync a moment ago may have
- * lost its disk since; where other members go, nobody else would have the copy.
+ * Checks before a handover that the next members still hold the segment. A replica that was just in
+ * sync may have lost its disk, and removing the old members would then lose the data.
  *
- * <p>No call can tell of what is lost after an answer. So the next members are proposed in the very
- * turn in which the last of them has answered, and everything has arrived. If nothing is under way
- * when a segment is sealed, which is done when a {@link HandoverLatencyProbe} has just been
- * answered by all, that is this turn, and the answers are as fresh as those of another call would
- * be. Else there is another call, while what is under way arrives.
+ * <p>A reply says nothing about later losses, so the new configuration is proposed in the loop
+ * iteration in which the last reply and the last pending write are in. If no write is in flight at
+ * the seal, the replies just given to {@link HandoverLatencyProbe} serve as the check. Otherwise a
+ * new check runs while the writes drain.
  */
 final class ReplicaReadinessCheck {
   private final ReplicaContext context;

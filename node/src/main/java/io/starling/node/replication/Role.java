@@ -21,12 +21,12 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
   void tick();
 
   /** The others to be asked for their lease now; empty if this node should not lead. */
-  default List<NodeId> lendersToAsk() {
+  default List<NodeId> grantorsToAsk() {
     return List.of();
   }
 
   /** A member has lent this node the segment until then, on this node's clock. */
-  default void lentBy(NodeId member, long trustedUntilNanos) {}
+  default void leaseGrantedBy(NodeId member, long trustedUntilNanos) {}
 
   /** What this node holds of leases that count in the next epoch; null if nothing. */
   default @Nullable HeldLease leaseFor(Configuration next) {
@@ -34,7 +34,7 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
   }
 
   /** The primary has asked for a lease, and the copy or the disk is not fit for that. */
-  default void refusedToLend() {}
+  default void refusedLease() {}
 
   /** A configuration is put to the vote. */
   default void proposed(NodeId from, Propose propose) {}

@@ -21,7 +21,7 @@ final class Shipment {
 
   /** One broke off. */
   void failed(SyncFailure reason) {
-    failed("the stream broke off: " + reason.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    failed("the transfer was aborted: " + reason.name().toLowerCase(Locale.ROOT).replace('_', ' '));
   }
 
   /** One was ended for a reason of which the session knows nothing. */

@@ -8,27 +8,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases of an <em>heir</em>: a node that the primary has proposed as its successor. It asks
- * for them while the members vote, and so serves as soon as it hears of the decision, which is a
- * round trip sooner. Until then they are good for nothing; why they count from then on says {@link
- * HeldLease}.
+ * Leases acquired in advance by the primary's proposed successor. Requesting them during the vote
+ * lets it serve as soon as it learns the decision, one round trip earlier. They have no effect
+ * before the decision; {@link HeldLease} explains why they are valid after it.
  *
- * <p>It asks for a moment only. Who has lent a segment lets nobody but the primary finish the vote,
- * and that one may have died.
+ * <p>The successor requests them only briefly: a member that has granted a lease lets only the
+ * primary finish the vote, and the primary may have died.
  */
 final class SuccessorLeases {
   /** Of a lease. */
   private static final int MOMENT_PART = 32;
 
   private final Configuration proposed;
-  private final List<NodeId> lenders;
+  private final List<NodeId> grantors;
   private final HeldLease lease;
   private final long asksUntilNanos;
 
   private SuccessorLeases(Configuration known, Configuration proposed, ReplicaContext context) {
     this.proposed = proposed;
-    this.lenders = proposed.othersThan(context.self()).stream().filter(known::hasMember).toList();
-    this.lease = new HeldLease(lenders, /* selfCounts= */ true);
+    this.grantors = proposed.othersThan(context.self()).stream().filter(known::hasMember).toList();
+    this.lease = new HeldLease(grantors, /* selfCounts= */ true);
     this.asksUntilNanos = context.nanos() + context.settings().lease().grantedNanos() / MOMENT_PART;
   }
 
@@ -43,11 +42,11 @@ final class SuccessorLeases {
   }
 
   /** Those who are members now and will stay so; none once the moment is over. */
-  List<NodeId> lendersToAsk(long nowNanos) {
-    return nowNanos - asksUntilNanos < 0 ? lenders : List.of();
+  List<NodeId> grantorsToAsk(long nowNanos) {
+    return nowNanos - asksUntilNanos < 0 ? grantors : List.of();
   }
 
-  void lentBy(NodeId member, long trustedUntilNanos) {
+  void leaseGrantedBy(NodeId member, long trustedUntilNanos) {
     lease.grantedBy(member, trustedUntilNanos);
   }
 

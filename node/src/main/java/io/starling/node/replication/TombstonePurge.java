@@ -31,7 +31,7 @@ final class TombstonePurge {
 
   private final Replica replica;
   private final ReplicaContext context;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private final WriteStream stream;
   private final Handover handover;
@@ -44,13 +44,13 @@ final class TombstonePurge {
   TombstonePurge(
       Replica replica,
       ReplicaContext context,
-      ProgressTracker recipients,
+      ProgressTracker followers,
       PendingWrites pending,
       WriteStream stream,
       Handover handover) {
     this.replica = replica;
     this.context = context;
-    this.recipients = recipients;
+    this.followers = followers;
     this.pending = pending;
     this.stream = stream;
     this.handover = handover;
@@ -61,8 +61,8 @@ final class TombstonePurge {
   /** The epoch was handed over to this primary, which has sent nothing in it yet. */
   void handedOver() {
     mayPurgeOlderEpochs = true;
-    var absent = recipients.all().stream().filter(each -> !isReachable(each)).toList();
-    if (absent.size() <= recipients.spareMembers()) {
+    var absent = followers.all().stream().filter(each -> !isReachable(each)).toList();
+    if (absent.size() <= followers.spareMembers()) {
       absent.forEach(FollowerProgress::exclude);
     }
   }
@@ -99,12 +99,12 @@ final class TombstonePurge {
   private boolean majorityHasThisBase() {
     return replica.marks().base() == replica.configuration().epoch()
         && !replica.repair().isNeeded()
-        && recipients.membersInSync() >= replica.configuration().majority();
+        && followers.membersInSync() >= replica.configuration().majority();
   }
 
   /** Whether a copy that must answer the barrier is not in sync. */
   private boolean isBlocked(boolean maySkipMembers) {
-    for (FollowerProgress each : recipients.all()) {
+    for (FollowerProgress each : followers.all()) {
       boolean skipped = each.isLearner() ? !each.isTracked() : maySkipMembers && each.isExcluded();
       if (!skipped && !each.isInSync()) {
         return true;
@@ -116,7 +116,7 @@ final class TombstonePurge {
   /** A new epoch would abort a synchronisation, and discard the copy of a newcomer. */
   private boolean isTimeToRenew() {
     boolean someAbsent = false;
-    for (FollowerProgress each : recipients.all()) {
+    for (FollowerProgress each : followers.all()) {
       if (each.state() == FollowerProgress.State.SYNCING) {
         return false;
       }
@@ -149,7 +149,7 @@ final class TombstonePurge {
     }
     Barrier barrier =
         new Barrier(replica.segment(), replica.configuration().epoch(), barrierSequence);
-    for (FollowerProgress each : recipients.all()) {
+    for (FollowerProgress each : followers.all()) {
       if (each.isInSync()) {
         context.output().send(each.node(), barrier);
       }
@@ -157,7 +157,7 @@ final class TombstonePurge {
   }
 
   private boolean allReachedBarrier() {
-    for (FollowerProgress each : recipients.all()) {
+    for (FollowerProgress each : followers.all()) {
       if (each.isInSync() && each.barrierReached() < barrierSequence) {
         return false;
       }
@@ -178,7 +178,7 @@ final class TombstonePurge {
     return context.settings().barrierInterval().toNanos() / (urgent ? CROWDED_SPEEDUP : 1);
   }
 
-  private boolean isReachable(FollowerProgress recipient) {
-    return context.peers().isReachable(recipient.node(), context.nanos());
+  private boolean isReachable(FollowerProgress follower) {
+    return context.peers().isReachable(follower.node(), context.nanos());
   }
 }

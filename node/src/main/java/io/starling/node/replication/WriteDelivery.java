@@ -22,25 +22,25 @@ final class WriteDelivery {
   private final Replica replica;
   private final ReplicaContext context;
   private final Configuration configuration;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private boolean throttling;
 
   WriteDelivery(
-      Replica replica, ReplicaContext context, ProgressTracker recipients, PendingWrites pending) {
+      Replica replica, ReplicaContext context, ProgressTracker followers, PendingWrites pending) {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();
-    this.recipients = recipients;
+    this.followers = followers;
     this.pending = pending;
   }
 
   void send(PendingWrite write) {
     Append append = append(write);
-    for (FollowerProgress recipient : recipients.all()) {
-      if (recipient.takesWrites()) {
+    for (FollowerProgress follower : followers.all()) {
+      if (follower.takesWrites()) {
         replica.demand().sent(write.bytes());
-        context.output().send(recipient.node(), append);
+        context.output().send(follower.node(), append);
       }
     }
   }
@@ -74,16 +74,16 @@ final class WriteDelivery {
       return;
     }
     boolean overdue = isOverdue(write);
-    for (FollowerProgress recipient : lacking(write)) {
-      LossProbe lossProbe = recipient.lossProbe();
+    for (FollowerProgress follower : lacking(write)) {
+      LossProbe lossProbe = follower.lossProbe();
       if (!lossProbe.hasPassed(sentAt)) {
         lossProbe
             .ask(context.random(), context.nanos(), resendAfterNanos())
-            .ifPresent(number -> context.output().send(recipient.node(), question(number)));
+            .ifPresent(number -> context.output().send(follower.node(), question(number)));
       } else if (overdue && context.nanos() - lossProbe.answeredAtNanos() >= resendAfterNanos()) {
         // If it had come, it would be synced and answered by now.
         write.sentAgain(context.nanos());
-        context.output().send(recipient.node(), append(write));
+        context.output().send(follower.node(), append(write));
       }
     }
   }
@@ -101,12 +101,12 @@ final class WriteDelivery {
   private List<FollowerProgress> lacking(PendingWrite write) {
     long silentSince = context.nanos() - resendAfterNanos();
     List<FollowerProgress> lacking = new ArrayList<>();
-    for (FollowerProgress recipient : recipients.all()) {
-      boolean needed = write.isCommitted() ? recipient.isTracked() : recipient.takesWrites();
+    for (FollowerProgress follower : followers.all()) {
+      boolean needed = write.isCommitted() ? follower.isTracked() : follower.takesWrites();
       if (needed
-          && !write.isHeldBy(recipient.slot())
-          && !recipient.isStillTaking(write.sequence(), silentSince)) {
-        lacking.add(recipient);
+          && !write.isHeldBy(follower.slot())
+          && !follower.isStillTaking(write.sequence(), silentSince)) {
+        lacking.add(follower);
       }
     }
     return lacking;
@@ -147,7 +147,7 @@ final class WriteDelivery {
   void throttle(PendingWrite write, Waiter waiter) {
     boolean learnerLags =
         pending.size() >= context.settings().pendingWritesMax() / THROTTLE_DIVISOR
-            && pending.isKeptForLearners(recipients.awaitedSlots());
+            && pending.isKeptForLearners(followers.awaitedSlots());
     if (learnerLags || (context.backlog().throttles(write) && allAreWorking())) {
       throttling = true;
       write.throttle(waiter);
@@ -155,18 +155,18 @@ final class WriteDelivery {
   }
 
   private boolean allAreWorking() {
-    return recipients.all().stream().filter(FollowerProgress::isTracked).allMatch(this::isWorking);
+    return followers.all().stream().filter(FollowerProgress::isTracked).allMatch(this::isWorking);
   }
 
   /** Only a replica that is alive and has room catches up when it is given time. */
-  private boolean isWorking(FollowerProgress recipient) {
-    return recipient.shortage() == null
-        && !context.peers().isSilent(recipient.node(), context.nanos());
+  private boolean isWorking(FollowerProgress follower) {
+    return follower.shortage() == null
+        && !context.peers().isSilent(follower.node(), context.nanos());
   }
 
   /** Nobody waits for a former member: it may have left because it was overloaded. */
   void acknowledged(PendingWrite write) {
-    if (throttling && write.isHeldByAll(recipients.awaitedSlots())) {
+    if (throttling && write.isHeldByAll(followers.awaitedSlots())) {
       write.endThrottle();
     }
   }
@@ -184,14 +184,14 @@ final class WriteDelivery {
    * Whether a recipient has not taken what is long committed. If many writes are pending there is
    * less time, but only for whom they are kept: others have some on their way at any moment.
    */
-  boolean isOwedTooLong(FollowerProgress recipient) {
+  boolean isOwedTooLong(FollowerProgress follower) {
     int max = context.settings().pendingWritesMax();
     boolean crowds =
-        pending.size() >= max / 2 && pending.isHeldUpBy(recipient.slot(), Math.max(1, max / 4));
+        pending.size() >= max / 2 && pending.isHeldUpBy(follower.slot(), Math.max(1, max / 4));
     return crowds
         || pending.isOwed(
-            recipient.slot(),
-            recipient.followsSinceNanos(),
-            context.nanos() - (isWorking(recipient) ? timeoutNanos() : twoLeasesNanos()));
+            follower.slot(),
+            follower.followsSinceNanos(),
+            context.nanos() - (isWorking(follower) ? timeoutNanos() : twoLeasesNanos()));
   }
 }

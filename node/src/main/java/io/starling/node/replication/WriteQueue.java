@@ -81,7 +81,7 @@ final class WriteQueue {
     List<Waiter> writers =
         dropped.stream().flatMap(group -> group.writers().stream()).map(Writer::waiter).toList();
     writers.forEach(writer -> writer.failIfWrote(failure));
-    String reason = "it depends on a write that was not applied";
+    String reason = "command depends on a write that was not applied";
     dropped.forEach(group -> group.readers().forEach(reader -> reader.abandon(reason)));
     boolean diskFull = failure instanceof Reply.Failure it && it.code() == ErrorCode.DISKFULL;
     writers.forEach(diskFull ? Waiter::committed : writer -> writer.abandon(reason));

@@ -37,7 +37,7 @@ final class WriteStream {
   private final Replica replica;
   private final ReplicaContext context;
   private final long epoch;
-  private final ProgressTracker recipients;
+  private final ProgressTracker followers;
   private final PendingWrites pending;
   private final WriteQueue queue;
   private final WriteDelivery delivery;
@@ -46,14 +46,14 @@ final class WriteStream {
   private boolean lingering;
 
   WriteStream(
-      Replica replica, ReplicaContext context, ProgressTracker recipients, PendingWrites pending) {
+      Replica replica, ReplicaContext context, ProgressTracker followers, PendingWrites pending) {
     this.replica = replica;
     this.context = context;
     this.epoch = replica.configuration().epoch();
-    this.recipients = recipients;
+    this.followers = followers;
     this.pending = pending;
     this.queue = pending.queue();
-    this.delivery = new WriteDelivery(replica, context, recipients, pending);
+    this.delivery = new WriteDelivery(replica, context, followers, pending);
   }
 
   WriteDelivery delivery() {
@@ -77,14 +77,14 @@ final class WriteStream {
 
   /** Whether the write in flight cannot commit until members have room again. */
   boolean isBlocked() {
-    return pending.hasInFlight() && recipients.tooManyFull();
+    return pending.hasInFlight() && followers.tooManyFull();
   }
 
   /** The answer to a write that would have to wait for a blocked one. */
   Reply blockedFailure() {
-    return recipients.tooManyDisksFull()
-        ? Reply.failure(ErrorCode.DISKFULL, "too many members have no room on disk")
-        : Reply.failure(ErrorCode.OOM, "too many members use all of their 'maxmemory'");
+    return followers.tooManyDisksFull()
+        ? Reply.failure(ErrorCode.DISKFULL, "too many replicas are out of disk space")
+        : Reply.failure(ErrorCode.OOM, "too many replicas have reached 'maxmemory'");
   }
 
   private boolean mustQueue() {
@@ -125,9 +125,9 @@ final class WriteStream {
       case StoreUnavailableException unavailable ->
           Reply.failure(ErrorCode.BUSY, String.valueOf(unavailable.getMessage()));
       case StoreFullException full ->
-          Reply.failure(ErrorCode.DISKFULL, "no room: " + full.getMessage());
+          Reply.failure(ErrorCode.DISKFULL, "out of disk space: " + full.getMessage());
       case OutcomeUnknownException full ->
-          Reply.failure(ErrorCode.UNKNOWN, "no room: " + full.getMessage());
+          Reply.failure(ErrorCode.UNKNOWN, "out of disk space: " + full.getMessage());
       case DamagedEntryException damaged -> {
         replica.repair().found(damaged.key());
         yield Reply.failure(ErrorCode.TRYAGAIN, "a damaged entry is being repaired");
@@ -241,7 +241,7 @@ final class WriteStream {
 
   /** Also after an unexpected exception: the same group must not be applied a second time. */
   private void failQueue(WriteGroup first, RuntimeException error) {
-    Reply failure = Reply.failure(ErrorCode.UNKNOWN, "an internal error: see the node's log");
+    Reply failure = Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
     try {
       failure = handle(error);
     } finally {
@@ -251,7 +251,7 @@ final class WriteStream {
       queue.fail(
           error instanceof StoreFullException
               ? failure
-              : Reply.failure(ErrorCode.TRYAGAIN, "an earlier write of this segment failed"));
+              : Reply.failure(ErrorCode.TRYAGAIN, "an earlier write to this segment failed"));
     }
   }
 
@@ -260,7 +260,7 @@ final class WriteStream {
     SegmentCopy copy = replica.ownCopy();
     long bytesBefore = copy.usedBytes();
     long position = copy.apply(write);
-    context.room().changed(copy.usedBytes() - bytesBefore);
+    context.quota().changed(copy.usedBytes() - bytesBefore);
     PendingWrite sent = new PendingWrite(write, commands, bytes, position, context.nanos());
     pending.add(sent);
     delivery.send(sent);
@@ -276,10 +276,10 @@ final class WriteStream {
       }
       case QUORUM -> sent.awaitCommit(waiter);
       case ALL -> {
-        if (recipients.allMembersInSync()) {
+        if (followers.allMembersInSync()) {
           sent.awaitAll(waiter);
         } else {
-          waiter.abandon("a member fell behind while the write was queued");
+          waiter.abandon("a replica fell behind while the write was queued");
         }
       }
     }
@@ -309,7 +309,7 @@ final class WriteStream {
         replica.demand().committed(context.nanos() - write.createdAtNanos());
       }
       delivery.acknowledged(write);
-      pending.release(recipients.trackedSlots());
+      pending.release(followers.trackedSlots());
       advance();
     }
   }

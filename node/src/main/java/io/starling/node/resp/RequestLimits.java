@@ -21,7 +21,7 @@ public record RequestLimits(
   public RequestLimits {
     if (argumentCountMax < 1 || argumentLengthMax < 1 || requestBytesMax < 1) {
       throw new IllegalArgumentException(
-          "limits of a request are at least 1: %d arguments, %d bytes each, %d bytes together"
+          "request limits must be at least 1: %d arguments, %d bytes each, %d bytes in total"
               .formatted(argumentCountMax, argumentLengthMax, requestBytesMax));
     }
   }

@@ -21,7 +21,7 @@ public record ReadShare(NodeId node, int percent) {
 
   public ReadShare {
     if (percent < 1 || percent > ALL) {
-      throw new IllegalArgumentException("a share of " + percent + " percent");
+      throw new IllegalArgumentException("read share must be 1 to 100 percent, not " + percent);
     }
   }
 

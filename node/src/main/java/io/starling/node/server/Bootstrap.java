@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node comes to belong to a cluster (ARCHITECTURE.md 3.1): it founds one, joins one, or has
- * been in one before. A node with seeds founds only if {@link ClusterBootstrap} elects it.
+ * Establishes a node's cluster at startup: creates one, joins one through a seed, or resumes the
+ * one on disk. A node with seeds creates a cluster only if {@link ClusterBootstrap} elects it.
  */
 final class Bootstrap {
 
@@ -48,7 +48,7 @@ final class Bootstrap {
   private static final long RETRY_MILLIS = 300;
 
   private final MetadataStore metadata;
-  private final CompletableFuture<ClusterMetadata> told = new CompletableFuture<>();
+  private final CompletableFuture<ClusterMetadata> received = new CompletableFuture<>();
   private volatile boolean welcoming;
 
   Bootstrap(MetadataStore metadata) {
@@ -94,7 +94,10 @@ final class Bootstrap {
     remember(facts);
     long unused = metadata.put(FOUNDING, new byte[0]);
     metadata.sync();
-    LOG.info("founded cluster {} with {} segments: others join with --seed", facts.id(), segments);
+    LOG.info(
+        "Created cluster {} with {} segments; other nodes can join with --seed",
+        facts.id(),
+        segments);
   }
 
   /**
@@ -104,14 +107,14 @@ final class Bootstrap {
    */
   ClusterMetadata join(NettyPeerTransport transport, List<PeerAddress> seeds)
       throws StartRefusedException, InterruptedException {
-    LOG.info("asks {} for a cluster to join", seeds);
+    LOG.info("Contacting seeds {} to join a cluster", seeds);
     SilentSeeds silent = new SilentSeeds(System.nanoTime());
     while (true) {
       for (PeerAddress seed : resolve(transport, seeds)) {
         if (ask(transport, seed, silent)) {
-          ClusterMetadata facts = told.join();
+          ClusterMetadata facts = received.join();
           remember(facts);
-          LOG.info("joined cluster {} at {}", facts.id(), seed);
+          LOG.info("Joined cluster {} through {}", facts.id(), seed);
           return facts;
         }
       }
@@ -145,10 +148,10 @@ final class Bootstrap {
               .toCompletableFuture()
               .get(ANSWER_MILLIS_MAX, TimeUnit.MILLISECONDS);
       boolean unused = transport.send(there, PeerKind.CLUSTER_METADATA, Unpooled.EMPTY_BUFFER);
-      if (toldWithin(RETRY_MILLIS)) {
+      if (receivedWithin(RETRY_MILLIS)) {
         return true;
       }
-      silent.failed(seed, new IOException("the node there is still starting"));
+      silent.failed(seed, new IOException("the seed is still starting"));
     } catch (TimeoutException late) {
       silent.failed(seed, late);
     } catch (ExecutionException failed) {
@@ -161,9 +164,9 @@ final class Bootstrap {
     return false;
   }
 
-  private boolean toldWithin(long millis) throws InterruptedException, ExecutionException {
+  private boolean receivedWithin(long millis) throws InterruptedException, ExecutionException {
     try {
-      LOG.debug("told {}", told.get(millis, TimeUnit.MILLISECONDS));
+      LOG.debug("Received cluster metadata {}", received.get(millis, TimeUnit.MILLISECONDS));
       return true;
     } catch (TimeoutException late) {
       return false;
@@ -199,10 +202,12 @@ final class Bootstrap {
     JoinRefused other = null;
     for (CompletableFuture<NodeId> answer : answers) {
       try {
-        LOG.debug("{} is of this cluster", answer.get(deadline - System.nanoTime(), NANOSECONDS));
+        LOG.debug(
+            "Seed {} belongs to this cluster",
+            answer.get(deadline - System.nanoTime(), NANOSECONDS));
         return;
       } catch (TimeoutException silent) {
-        LOG.debug("a seed is silent", silent);
+        LOG.debug("A seed did not respond", silent);
       } catch (ExecutionException failed) {
         if (failed.getCause() instanceof JoinRefused refused
             && refused.reason() == JoinRefused.Reason.OTHER_CLUSTER) {
@@ -213,11 +218,11 @@ final class Bootstrap {
     if (other != null) {
       throw new StartRefusedException(
           """
-          this node is alone in a cluster of its own, which it founded when it was started without \
-          a seed, and the seed belongs to another: %s.
-          To join that one, remove %s, or name an empty directory with --data: what it holds does not \
-          come along.
-          To look at what it holds, or to go on with it, start without --seed."""
+          this node created its own cluster when it was started without a seed, and the seed \
+          belongs to a different cluster: %s.
+          To join the seed's cluster, remove %s, or give an empty directory with --data; existing \
+          data is not carried over.
+          To keep using the existing data, start without --seed."""
               .formatted(other.text(), data));
     }
   }
@@ -240,7 +245,7 @@ final class Bootstrap {
 
   private void facts(NettyPeerTransport transport, NodeId from, ByteBuf payload) {
     if (payload.isReadable()) {
-      told.complete(ClusterMetadata.decode(payload.nioBuffer()));
+      received.complete(ClusterMetadata.decode(payload.nioBuffer()));
     } else {
       byte[] known = metadata.get(FACTS);
       if (known != null && welcoming) {

@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 final class ClientSettings {
   private final NodeSettings settings;
   private final ClusterMetadata facts;
-  private final NodeQuota room;
+  private final NodeQuota quota;
   private final AtomicReference<ConnectionSettings> connections;
 
-  ClientSettings(NodeSettings settings, ClusterMetadata facts, NodeQuota room) {
+  ClientSettings(NodeSettings settings, ClusterMetadata facts, NodeQuota quota) {
     this.settings = settings;
     this.facts = facts;
-    this.room = room;
+    this.quota = quota;
     String password = settings.security().password();
     this.connections =
         new AtomicReference<>(
@@ -50,7 +50,7 @@ final class ClientSettings {
 
   ConfigurationParameters parameters() {
     List<Parameter> rows = new ArrayList<>(ClientParameters.of(connections));
-    rows.addAll(MemoryParameters.of(room));
+    rows.addAll(MemoryParameters.of(quota));
     rows.addAll(NodeParameters.of(settings, facts));
     return new ParameterTable(rows);
   }

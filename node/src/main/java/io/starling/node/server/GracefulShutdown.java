@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node stops without anybody noticing: it gives its primary roles away first.
+ * Hands this node's primary roles to other nodes before it stops.
  *
- * @param leaving whether another node means to leave, too
+ * @param leaving whether a given node is also leaving
  */
 record GracefulShutdown(
     NodeId self,
@@ -40,7 +40,7 @@ record GracefulShutdown(
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    LOG.info("{} primaries left when stopping", configurations.primariesOf(self));
+    LOG.info("Stopping while still primary for {} segment(s)", configurations.primariesOf(self));
   }
 
   private boolean mayTakeOver(NodeId node) {

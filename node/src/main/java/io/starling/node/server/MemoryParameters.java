@@ -21,20 +21,20 @@ final class MemoryParameters {
 
   private MemoryParameters() {}
 
-  static List<Parameter> of(NodeQuota room) {
+  static List<Parameter> of(NodeQuota quota) {
     return List.of(
         Parameter.changeable(
             "maxmemory",
-            () -> Long.toString(room.limit().bytes()),
+            () -> Long.toString(quota.limit().bytes()),
             MemoryParameters::bytes,
             NO_SIZE,
-            bytes -> room.changeLimit(limit -> limit.withBytes(bytes))),
+            bytes -> quota.changeLimit(limit -> limit.withBytes(bytes))),
         Parameter.changeable(
             "maxmemory-policy",
-            () -> room.limit().policy().toString(),
+            () -> quota.limit().policy().toString(),
             text -> EvictionPolicy.named(text.toLowerCase(Locale.ROOT)),
             NO_POLICY,
-            policy -> room.changeLimit(limit -> limit.withPolicy(policy))));
+            policy -> quota.changeLimit(limit -> limit.withPolicy(policy))));
   }
 
   private static Optional<Long> bytes(String text) {

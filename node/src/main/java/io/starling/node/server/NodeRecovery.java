@@ -154,7 +154,7 @@ final class NodeRecovery {
       }
     }
     if (!settled) {
-      return new Refused("this node has just started and cannot tell yet which nodes are alive");
+      return new Refused("this node has just started and does not yet know which nodes are alive");
     }
     removed.add(nodes);
     return new Done("removing nodes " + nodes);
@@ -174,7 +174,7 @@ final class NodeRecovery {
             .flatMap(Optional::stream)
             .toList();
     if (forced.isEmpty()) {
-      return new Done("no order applies");
+      return new Done("no segment was reassigned");
     }
     LOG.warn("An operator forced new configurations on {}", SegmentList.of(forced));
     return new Done("reassigned " + SegmentList.of(forced));

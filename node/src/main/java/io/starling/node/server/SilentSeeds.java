@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class SilentSeeds {
   /** What speaks there, speaks otherwise. */
   static final String NO_PEER_PORT =
-      "something answers there, but not as a peer port does that this node could talk to: is it the"
-          + " --peer-port of a node, and is --peer-tls-cert set on all nodes or on none?";
+      "the peer handshake failed: check that this is a node's --peer-port, and that"
+          + " --peer-tls-cert is set on all nodes or on none";
 
   private static final Duration FIRST = Duration.ofSeconds(4);
   private static final Duration LONGEST = Duration.ofMinutes(10);
@@ -58,7 +58,7 @@ final class SilentSeeds {
             .map(each -> each.getKey() + ": " + each.getValue())
             .collect(Collectors.joining("; "));
     return Optional.of(
-        "no seed has let this node in for %d s, it goes on asking: %s"
+        "Could not join through any seed for %d s, still retrying: %s"
             .formatted(Duration.ofNanos(nowNanos - sinceNanos).toSeconds(), why));
   }
 
@@ -66,10 +66,10 @@ final class SilentSeeds {
   static String likely(Throwable failure) {
     @Nullable Throwable cause = failure.getCause();
     if (cause instanceof ConnectTimeoutException || cause instanceof NoRouteToHostException) {
-      return "that address does not answer: is it right, and does a firewall let the port through?";
+      return "host unreachable: check the address and firewall rules";
     }
     if (cause instanceof ConnectException) {
-      return "nothing listens there: is that node up, and is this its --peer-port?";
+      return "connection refused: check that the node is running and that this is its --peer-port";
     }
     if (cause != null && cause.getCause() instanceof SSLHandshakeException tls) {
       return "the TLS handshake failed ("

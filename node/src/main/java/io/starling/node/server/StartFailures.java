@@ -26,7 +26,7 @@ final class StartFailures {
       case UnknownFormatException unknown -> refusal(unknown, "");
       case DamagedMetadataException damaged -> refusal(damaged, "");
       case StoreUnavailableException unavailable -> refusal(unavailable, "");
-      case StoreFullException full -> refusal(full, ": make room there and start again");
+      case StoreFullException full -> refusal(full, ": free disk space and restart");
       case IOException broken -> refusal(broken, reason(broken));
       case UncheckedIOException broken -> refusal(broken, reason(broken));
       case RuntimeException ours -> throw ours;

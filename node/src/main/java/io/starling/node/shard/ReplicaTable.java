@@ -23,10 +23,10 @@ final class ReplicaTable {
   void add(Replica replica) {
     int segment = replica.segment();
     if (segment >= HashSlot.COUNT) {
-      throw new IllegalArgumentException("there is no segment " + segment);
+      throw new IllegalArgumentException("segment out of range: " + segment);
     }
     if (inOrder.putIfAbsent(segment, replica) != null) {
-      throw new IllegalStateException("segment " + segment + " twice");
+      throw new IllegalStateException("duplicate segment " + segment);
     }
     all = null;
     if (segment >= bySegment.length) {

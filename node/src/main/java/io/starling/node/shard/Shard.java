@@ -78,13 +78,13 @@ public final class Shard {
       ReplicaSettings settings,
       ShardOutput output,
       RandomGenerator random,
-      LoopQuota room,
+      LoopQuota quota,
       Now now) {
     this.place = place;
     this.output = output;
     GrantedLeases granted =
         new GrantedLeases(settings.lease(), place.mayHaveGranted(), now.monotonicNanos());
-    this.context = new ReplicaContext(place.self(), settings, output, random, room, granted, now);
+    this.context = new ReplicaContext(place.self(), settings, output, random, quota, granted, now);
     this.leaseRequests =
         new LeaseRequests(settings.lease(), random.nextLong(), place.loop(), place.loopCount());
     this.renewalNanos = settings.lease().renewal().toNanos();
@@ -133,7 +133,7 @@ public final class Shard {
     switch (message) {
       case LeaseRequest request -> {
         learnedLists.learn(from, request);
-        lend(from, request.nonce(), request.asked());
+        grantLease(from, request.nonce(), request.asked());
       }
       case LeaseRenewal renewal -> renew(from, renewal);
       case LeaseAnswer answer -> lent(from, answer);
@@ -150,26 +150,26 @@ public final class Shard {
     if (asked == null) {
       output.send(asker, new ListUnknown(renewal.nonce()));
     } else {
-      lend(asker, renewal.nonce(), asked);
+      grantLease(asker, renewal.nonce(), asked);
     }
   }
 
-  private void lent(NodeId lender, LeaseAnswer answer) {
+  private void lent(NodeId grantor, LeaseAnswer answer) {
     long now = context.now().monotonicNanos();
     leaseRequests
-        .tookNanos(lender, answer, now)
+        .tookNanos(grantor, answer, now)
         .ifPresent(
             nanos -> {
-              roundTrips.took(lender, nanos);
-              context.stalls().answered(lender, nanos, now);
+              roundTrips.took(grantor, nanos);
+              context.stalls().answered(grantor, nanos, now);
             });
     leaseRequests.answered(
-        lender,
+        grantor,
         answer,
         (segment, epoch, untilNanos) -> {
           Replica replica = replicas.get(segment);
           if (replica != null) {
-            replica.lentBy(lender, epoch, untilNanos);
+            replica.leaseGrantedBy(grantor, epoch, untilNanos);
           }
         });
   }
@@ -196,7 +196,7 @@ public final class Shard {
     context.peers().heard(from, now.monotonicNanos());
   }
 
-  private void lend(NodeId asker, long nonce, List<SegmentEpoch> list) {
+  private void grantLease(NodeId asker, long nonce, List<SegmentEpoch> list) {
     context.stalls().asked(asker, context.now().monotonicNanos());
     List<Integer> refused = new ArrayList<>();
     boolean concerned = false;
@@ -204,7 +204,7 @@ public final class Shard {
       if (asked.segment() % place.loopCount() == place.loop()) {
         concerned = true;
         Replica replica = replicas.get(asked.segment());
-        if (replica == null || !replica.lend(asker, asked.epoch())) {
+        if (replica == null || !replica.grantLease(asker, asked.epoch())) {
           refused.add(asked.segment());
         }
       }
@@ -355,8 +355,8 @@ public final class Shard {
     TreeMap<NodeId, List<SegmentEpoch>> askedByPeer = new TreeMap<>();
     for (Replica replica : replicas) {
       SegmentEpoch asked = new SegmentEpoch(replica.segment(), replica.configuration().epoch());
-      for (NodeId lender : replica.lendersToAsk()) {
-        askedByPeer.computeIfAbsent(lender, unused -> new ArrayList<>()).add(asked);
+      for (NodeId grantor : replica.grantorsToAsk()) {
+        askedByPeer.computeIfAbsent(grantor, unused -> new ArrayList<>()).add(asked);
       }
     }
     return askedByPeer;

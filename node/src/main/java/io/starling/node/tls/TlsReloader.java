@@ -79,7 +79,7 @@ final class TlsReloader<T> {
   private T build(TlsMaterial next) throws IOException {
     if (!next.keyMatchesCertificate()) {
       throw new IOException(
-          "the key in %s is not that of the first certificate in %s"
+          "the key in %s does not match the first certificate in %s"
               .formatted(files.key(), files.certificate()));
     }
     return factory.build(next);

@@ -72,7 +72,7 @@ public final class AppendCodec {
           ? encode(append, version, entries)
           : null;
     } catch (IOException impossible) {
-      throw new UncheckedIOException("a message is longer than was reckoned", impossible);
+      throw new UncheckedIOException("encoded message exceeds its computed size", impossible);
     }
   }
 

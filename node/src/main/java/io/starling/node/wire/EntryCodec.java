@@ -32,6 +32,6 @@ final class EntryCodec {
         && entries.get(0).key().equals(key)) {
       return new EntryTold(segment, epoch, key, entries.get(0).entry());
     }
-    throw new IllegalArgumentException("no entry of the key " + key);
+    throw new IllegalArgumentException("invalid entry for key " + key);
   }
 }

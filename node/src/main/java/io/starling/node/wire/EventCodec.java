@@ -40,18 +40,19 @@ public final class EventCodec {
     try {
       proto = EventMessageProto.parseFrom(bytes);
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no message about events", malformed);
+      throw new IllegalArgumentException("malformed event message", malformed);
     }
     return switch (proto.getBodyCase()) {
       case KNOWN -> new EventsKnown(proto.getKnown() & DIGEST_MAX);
       case TOLD -> {
         if (proto.getTold().getEventsCount() > EventRegistry.EVENTS_MAX) {
-          throw new IllegalArgumentException(proto.getTold().getEventsCount() + " events");
+          throw new IllegalArgumentException(
+              "too many events: " + proto.getTold().getEventsCount());
         }
         yield new EventsTold(
             proto.getTold().getEventsList().stream().map(EventCodec::decode).toList());
       }
-      case BODY_NOT_SET -> throw new IllegalArgumentException("an empty message about events");
+      case BODY_NOT_SET -> throw new IllegalArgumentException("empty event message");
     };
   }
 
@@ -100,7 +101,7 @@ public final class EventCodec {
       case REPETITION_DAILY -> Repetition.DAILY;
       case REPETITION_WEEKLY -> Repetition.WEEKLY;
       case REPETITION_YEARLY -> Repetition.YEARLY;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown repetition");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown event repetition");
     };
   }
 
@@ -109,7 +110,7 @@ public final class EventCodec {
       return null;
     }
     if (!(proto.getSeenFactor() > 0 && proto.getSeenFactor() < Double.POSITIVE_INFINITY)) {
-      throw new IllegalArgumentException("an effect of " + proto.getSeenFactor());
+      throw new IllegalArgumentException("invalid observed event factor: " + proto.getSeenFactor());
     }
     return new SeenEffect(proto.getSeenFactor(), proto.getSeenUntilMillis());
   }

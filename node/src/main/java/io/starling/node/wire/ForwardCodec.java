@@ -101,16 +101,16 @@ public final class ForwardCodec {
           ElsewhereProto node = proto.getElsewhere();
           yield new ReadElsewhere(proto.getId(), new NodeId(node.getNodeHigh(), node.getNodeLow()));
         }
-        case BODY_NOT_SET -> throw new IllegalArgumentException("an empty message");
+        case BODY_NOT_SET -> throw new IllegalArgumentException("empty forwarding message");
       };
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no forwarded request", malformed);
+      throw new IllegalArgumentException("malformed forwarding message", malformed);
     }
   }
 
   private static SegmentRequest request(ForwardProto proto) {
     if (proto.getArgumentsCount() == 0) {
-      throw new IllegalArgumentException("a request without a command");
+      throw new IllegalArgumentException("forwarded request has no command");
     }
     List<byte[]> arguments =
         proto.getArgumentsList().stream().map(ByteString::toByteArray).toList();
@@ -132,7 +132,7 @@ public final class ForwardCodec {
           case DETOUR_POSSIBLE -> FollowerRead.POSSIBLE;
           case DETOUR_TAKEN -> FollowerRead.TAKEN;
           case DETOUR_OVER -> FollowerRead.OVER;
-          case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown detour");
+          case UNRECOGNIZED -> throw new IllegalArgumentException("unknown follower read mode");
         };
     return new Levels(
         LevelCodec.fromProto(proto.getWriteLevel()),
@@ -151,7 +151,7 @@ public final class ForwardCodec {
       case NIL -> Reply.NIL;
       case ARRAY -> new Reply.Array(fromProto(proto.getArray()));
       case PAIRS -> new Reply.Pairs(fromProto(proto.getPairs()));
-      case BODY_NOT_SET -> throw new IllegalArgumentException("an empty reply");
+      case BODY_NOT_SET -> throw new IllegalArgumentException("empty forwarded reply");
     };
   }
 

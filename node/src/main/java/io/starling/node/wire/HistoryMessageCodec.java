@@ -40,7 +40,7 @@ public final class HistoryMessageCodec {
     try {
       proto = HistoryMessageProto.parseFrom(bytes);
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no message about past load", malformed);
+      throw new IllegalArgumentException("malformed load history message", malformed);
     }
     return switch (proto.getBodyCase()) {
       case WANTED ->
@@ -52,20 +52,21 @@ public final class HistoryMessageCodec {
           new HistoryTold(
               WriteCodec.segment(proto.getTold().getSegment()),
               bounded(proto.getTold().getHistory()).toByteArray());
-      case BODY_NOT_SET -> throw new IllegalArgumentException("an empty message about past load");
+      case BODY_NOT_SET -> throw new IllegalArgumentException("empty load history message");
     };
   }
 
   private static long since(HistoryWantedProto wanted) {
     if (wanted.getSinceMillis() < 0) {
-      throw new IllegalArgumentException("a history since " + wanted.getSinceMillis());
+      throw new IllegalArgumentException(
+          "negative load history start time: " + wanted.getSinceMillis());
     }
     return wanted.getSinceMillis();
   }
 
   private static ByteString bounded(ByteString history) {
     if (history.size() > HistoryCodec.BYTES_MAX) {
-      throw new IllegalArgumentException("a history of " + history.size() + " bytes");
+      throw new IllegalArgumentException("load history too large: " + history.size() + " bytes");
     }
     return history;
   }

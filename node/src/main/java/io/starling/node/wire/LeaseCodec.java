@@ -60,10 +60,10 @@ public final class LeaseCodec {
         case RENEWAL -> renewal(proto.getRenewal());
         case LIST_UNKNOWN -> new ListUnknown(proto.getListUnknown());
         case ANSWER -> answer(proto.getAnswer());
-        case BODY_NOT_SET -> throw new IllegalArgumentException("an empty message");
+        case BODY_NOT_SET -> throw new IllegalArgumentException("empty lease message");
       };
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no heartbeat", malformed);
+      throw new IllegalArgumentException("malformed lease message", malformed);
     }
   }
 
@@ -71,7 +71,11 @@ public final class LeaseCodec {
     if (proto.getSegmentsCount() != proto.getEpochsCount()
         || proto.getSegmentsCount() > LeaseRequest.SEGMENTS_MAX) {
       throw new IllegalArgumentException(
-          proto.getSegmentsCount() + " segments with " + proto.getEpochsCount() + " epochs");
+          "invalid lease list: "
+              + proto.getSegmentsCount()
+              + " segments with "
+              + proto.getEpochsCount()
+              + " epochs");
     }
     List<SegmentEpoch> asked = new ArrayList<>(proto.getSegmentsCount());
     for (int i = 0; i < proto.getSegmentsCount(); i++) {
@@ -86,7 +90,7 @@ public final class LeaseCodec {
 
   private static int list(int number) {
     if (number < 0 || number >= LeaseRequest.LISTS_MAX) {
-      throw new IllegalArgumentException("list " + number);
+      throw new IllegalArgumentException("lease list number out of range: " + number);
     }
     return number;
   }
@@ -95,7 +99,8 @@ public final class LeaseCodec {
     if (proto.getLoopCount() < 1
         || proto.getLoop() < 0
         || proto.getLoop() >= proto.getLoopCount()) {
-      throw new IllegalArgumentException("loop " + proto.getLoop() + " of " + proto.getLoopCount());
+      throw new IllegalArgumentException(
+          "invalid event loop index " + proto.getLoop() + " of " + proto.getLoopCount());
     }
     return new LeaseAnswer(
         proto.getNonce(), proto.getLoop(), proto.getLoopCount(), proto.getRefusedList());

@@ -29,7 +29,7 @@ public final class LevelCodec {
       case WRITE_LEVEL_QUORUM -> WriteLevel.QUORUM;
       case WRITE_LEVEL_ONE -> WriteLevel.ONE;
       case WRITE_LEVEL_ALL -> WriteLevel.ALL;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown write level");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown write level");
     };
   }
 
@@ -37,7 +37,7 @@ public final class LevelCodec {
     return switch (level) {
       case READ_LEVEL_PRIMARY -> ReadLevel.PRIMARY;
       case READ_LEVEL_ONE -> ReadLevel.ONE;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("an unknown read level");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown read level");
     };
   }
 }

@@ -62,7 +62,7 @@ public final class MigrationCodec {
     try {
       return fromProto(MigrationMessageProto.parseFrom(bytes));
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no message about a move", malformed);
+      throw new IllegalArgumentException("malformed migration message", malformed);
     }
   }
 
@@ -93,13 +93,13 @@ public final class MigrationCodec {
             wanted.getEpoch(),
             new NodeId(wanted.getToHigh(), wanted.getToLow()));
       }
-      case BODY_NOT_SET -> throw new IllegalArgumentException("an empty message about a move");
+      case BODY_NOT_SET -> throw new IllegalArgumentException("empty migration message");
     };
   }
 
   private static long size(long bytes) {
     if (bytes < 0) {
-      throw new IllegalArgumentException("a copy of " + bytes + " bytes");
+      throw new IllegalArgumentException("negative replica size: " + bytes + " bytes");
     }
     return bytes;
   }
@@ -134,7 +134,7 @@ public final class MigrationCodec {
       case MOVE_KIND_DRAIN -> MoveKind.DRAIN;
       case MOVE_KIND_BALANCE -> MoveKind.BALANCE;
       case MOVE_KIND_MANUAL -> MoveKind.MANUAL;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("a move of no known kind");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown migration kind");
     };
   }
 
@@ -146,7 +146,7 @@ public final class MigrationCodec {
       case DECLINE_REASON_NOT_CAUGHT_UP -> DeclineReason.NOT_CAUGHT_UP;
       case DECLINE_REASON_BUSY -> DeclineReason.BUSY;
       case DECLINE_REASON_OUTDATED -> DeclineReason.OUTDATED;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("declined for no known reason");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown decline reason");
     };
   }
 }

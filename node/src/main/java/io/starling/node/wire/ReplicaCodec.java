@@ -89,7 +89,7 @@ public final class ReplicaCodec {
     return switch (proto) {
       case SHORTAGE_DISK -> Shortage.DISK;
       case SHORTAGE_MEMORY -> Shortage.MEMORY;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("no room in nothing that is known");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown resource shortage");
     };
   }
 
@@ -108,7 +108,7 @@ public final class ReplicaCodec {
       case LEARNER_STATE_LOADING -> LearnerReport.State.LOADING;
       case LEARNER_STATE_EQUAL -> LearnerReport.State.EQUAL;
       case LEARNER_STATE_STAGED -> LearnerReport.State.STAGED;
-      case UNRECOGNIZED -> throw new IllegalArgumentException("a learner in no known state");
+      case UNRECOGNIZED -> throw new IllegalArgumentException("unknown learner state");
     };
   }
 
@@ -138,7 +138,7 @@ public final class ReplicaCodec {
     try {
       return fromProto(InPlace.parse(ReplicaMessageProto.parser(), bytes));
     } catch (InvalidProtocolBufferException | MalformedSyncMessageException malformed) {
-      throw new IllegalArgumentException("no message of a replica", malformed);
+      throw new IllegalArgumentException("malformed replication message", malformed);
     }
   }
 
@@ -191,7 +191,7 @@ public final class ReplicaCodec {
       case ENTRY_WANTED -> new EntryWanted(segment, epoch, WriteCodec.key(proto.getEntryWanted()));
       case ENTRY_TOLD -> EntryCodec.told(segment, epoch, proto.getEntryTold());
       case CONFIGURATION_WANTED -> new ConfigurationWanted(segment, epoch);
-      case BODY_NOT_SET -> throw new IllegalArgumentException("an empty message");
+      case BODY_NOT_SET -> throw new IllegalArgumentException("empty replication message");
     };
   }
 
@@ -234,7 +234,7 @@ public final class ReplicaCodec {
               marks.getLost(),
               marks.getFormerBase()));
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no record of a segment", malformed);
+      throw new IllegalArgumentException("malformed segment record", malformed);
     }
   }
 }

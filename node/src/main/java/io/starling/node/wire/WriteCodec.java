@@ -30,7 +30,7 @@ final class WriteCodec {
 
   static Key key(ByteString bytes) {
     if (bytes.size() > Key.LENGTH_MAX) {
-      throw new IllegalArgumentException("a key of " + bytes.size() + " bytes");
+      throw new IllegalArgumentException("key too long: " + bytes.size() + " bytes");
     }
     return Key.of(bytes.toByteArray());
   }
@@ -38,7 +38,7 @@ final class WriteCodec {
   /** A segment's index: unsigned on the wire, never so large that it were negative here. */
   static int segment(int index) {
     if (index < 0) {
-      throw new IllegalArgumentException("segment " + index);
+      throw new IllegalArgumentException("negative segment index: " + index);
     }
     return index;
   }
@@ -50,7 +50,7 @@ final class WriteCodec {
   /** The version that these fields of a {@link VersionProto} make. */
   static Version version(long epoch, long sequence) {
     if (epoch < 0 || sequence < 0) {
-      throw new IllegalArgumentException("version " + epoch + '.' + sequence);
+      throw new IllegalArgumentException("invalid version " + epoch + '.' + sequence);
     }
     return new Version(epoch, sequence);
   }
@@ -104,11 +104,12 @@ final class WriteCodec {
       Version version, byte[] key, byte[] value, long expireAtMillis, int flags) {
     if (key.length > Key.LENGTH_MAX || value.length > Entry.VALUE_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a key of " + key.length + " with a value of " + value.length + " bytes");
+          "entry too large: key " + key.length + " bytes, value " + value.length + " bytes");
     }
     boolean tombstone = (flags & EntryHeader.TOMBSTONE) != 0;
     if ((flags & ~KNOWN_FLAGS) != 0 || (tombstone && value.length > 0)) {
-      throw new IllegalArgumentException("flags " + flags + " with " + value.length + " bytes");
+      throw new IllegalArgumentException(
+          "invalid entry flags " + flags + " for a value of " + value.length + " bytes");
     }
     Entry entry =
         tombstone

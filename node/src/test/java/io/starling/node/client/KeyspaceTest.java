@@ -37,7 +37,7 @@ class KeyspaceTest {
     String value = "x".repeat(8 << 20);
     try (RawClient client = port.connect(PortMode.PLAIN)) {
       client.send(request("MSET", "a", "1", "{b}1", value, "{b}2", value));
-      assertTrue(client.readLine().startsWith("-ERR the command brings 16777"));
+      assertTrue(client.readLine().startsWith("-ERR the command has 16777"));
       client.send(request("MSET", "a", "1", "k".repeat(65_537), "2"));
       assertEquals("-ERR key is 65537 bytes; the limit is 65536", client.readLine());
       client.exchange("GET a\r\n", "$-1\r\n");
@@ -69,7 +69,7 @@ class KeyspaceTest {
     try (RawClient client = port.connect(PortMode.PLAIN)) {
       client.exchange(
           "MSET a 1 b 2 c 3 d 4\r\n",
-          "-UNKNOWN applied in some segments, not in others: TRYAGAIN later\r\n");
+          "-UNKNOWN command may be partially applied across segments: TRYAGAIN later\r\n");
       client.exchange("MGET a b c d\r\n", "-TRYAGAIN later\r\n");
     }
   }

@@ -203,7 +203,7 @@ class PipelineTest {
                 Collections.nCopies(request.arguments().size() - 1, new Reply.Bulk(value)));
     try (RawClient client = port.connect(PortMode.PLAIN)) {
       client.send("MGET a b c d e f g h i j k l m n o p\r\n");
-      assertTrue(client.readLine().startsWith("-ERR the values have more than 67108864 bytes"));
+      assertTrue(client.readLine().startsWith("-ERR the values exceed 67108864 bytes"));
     }
   }
 

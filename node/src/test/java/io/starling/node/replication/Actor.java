@@ -34,7 +34,7 @@ final class Actor implements ReplicaOutput {
   private final Deque<Runnable> disk = new ArrayDeque<>();
   private final List<ReplicaEvent> events = new ArrayList<>();
   private SegmentRecord durable;
-  private final NodeQuota room = NodeQuota.unlimited(1);
+  private final NodeQuota quota = NodeQuota.unlimited(1);
   private boolean diskHeld;
   private boolean syncsFirst;
   private boolean turnEnds;
@@ -57,7 +57,7 @@ final class Actor implements ReplicaOutput {
             ensemble.settings(),
             this,
             new SplittableRandom(id.low()),
-            room.ofLoop(0),
+            quota.ofLoop(0),
             new GrantedLeases(ensemble.settings().lease(), mayHaveGranted, now.monotonicNanos()),
             now);
     made.admit(new TreeSet<>(List.of(Ensemble.SEGMENT)));
@@ -124,7 +124,7 @@ final class Actor implements ReplicaOutput {
 
   /** From now on its entries may take so much. */
   void limitMemory(long bytes) {
-    room.changeLimit(was -> was.withBytes(bytes));
+    quota.changeLimit(was -> was.withBytes(bytes));
   }
 
   /** From now on a write is synced before it is acknowledged. */

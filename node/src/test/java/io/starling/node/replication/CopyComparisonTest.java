@@ -65,7 +65,7 @@ class CopyComparisonTest {
     ensemble.submit('a', "SET k w");
     ensemble.pass(2_000);
     assertEquals(OptionalInt.of(2), compare('a'));
-    assertEquals(List.of("b Equal[]", "c NotCompared[why=it is not in sync]"), heard);
+    assertEquals(List.of("b Equal[]", "c NotCompared[why=the replica is not in sync]"), heard);
   }
 
   @Test

@@ -225,17 +225,17 @@ public final class Ensemble {
 
   private void renewLeases(Actor asker) {
     long epoch = asker.replica().configuration().epoch();
-    for (NodeId lender : asker.replica().lendersToAsk()) {
-      Actor member = actors.get(lender);
+    for (NodeId grantor : asker.replica().grantorsToAsk()) {
+      Actor member = actors.get(grantor);
       boolean reached =
-          !cutLinks.contains(link(asker.id(), lender))
-              && !cutLinks.contains(link(lender, asker.id()));
+          !cutLinks.contains(link(asker.id(), grantor))
+              && !cutLinks.contains(link(grantor, asker.id()));
       if (member != null && reached) {
         member.hear(asker.id());
-        boolean lent = member.replica().lend(asker.id(), epoch);
-        asker.hear(lender);
+        boolean lent = member.replica().grantLease(asker.id(), epoch);
+        asker.hear(grantor);
         if (lent) {
-          asker.replica().lentBy(lender, epoch, nanos + settings.lease().trustedNanos());
+          asker.replica().leaseGrantedBy(grantor, epoch, nanos + settings.lease().trustedNanos());
         }
       }
     }

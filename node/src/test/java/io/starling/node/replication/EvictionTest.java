@@ -60,7 +60,7 @@ class EvictionTest {
     writeManyMoreThanFit();
     group.ticks(5);
     for (TestNode node : group.nodes) {
-      assertTrue(node.room.usedBytes() <= LIMIT * 9 / 8, () -> "used " + node.room.usedBytes());
+      assertTrue(node.quota.usedBytes() <= LIMIT * 9 / 8, () -> "used " + node.quota.usedBytes());
       assertEquals(primary.copy(0).root(), node.copy(0).root());
     }
   }
@@ -114,11 +114,11 @@ class EvictionTest {
   @Test
   void refusesWritesAndGoesOnReadingWhileTheDiskIsShort() {
     assertEquals(Reply.OK, primary.call(0, "SET", "key", "1"));
-    primary.room.diskShort(true);
+    primary.quota.diskShort(true);
     Failure refusal = assertInstanceOf(Failure.class, primary.call(0, "SET", "key", "2"));
     assertEquals(ErrorCode.DISKFULL, refusal.code());
     assertInstanceOf(Reply.Bulk.class, primary.call(0, "GET", "key"));
-    primary.room.diskShort(false);
+    primary.quota.diskShort(false);
     assertEquals(Reply.OK, primary.call(0, "SET", "key", "3"));
   }
 
@@ -155,7 +155,7 @@ class EvictionTest {
   @Test
   void evictsForBackupsThatHaveLessRoomThanThePrimary() {
     limitTo(EvictionPolicy.ALLKEYS_LRU);
-    primary.room.changeLimit(was -> was.withBytes(100 * LIMIT));
+    primary.quota.changeLimit(was -> was.withBytes(100 * LIMIT));
     for (int i = 0; i < 5_000; i++) {
       set(primary, i % SEGMENTS, "key-" + i, i == 2_000 ? "v".repeat(100_000) : VALUE);
       group.ticks(i % 20 == 0 ? 1 : 0);
@@ -177,9 +177,9 @@ class EvictionTest {
 
   @Test
   void aWriteWaitsForAnotherLoopAndIsRefusedOnlyIfThatStalls() {
-    NodeQuota room = new NodeQuota(2, new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
-    LoopQuota otherLoop = room.ofLoop(1);
-    Eviction eviction = new Eviction(primary.id, room.ofLoop(0), primary, new SplittableRandom(1));
+    NodeQuota quota = new NodeQuota(2, new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
+    LoopQuota otherLoop = quota.ofLoop(1);
+    Eviction eviction = new Eviction(primary.id, quota.ofLoop(0), primary, new SplittableRandom(1));
     long second = 1_000_000_000;
     for (int i = 0; i < 5; i++) {
       otherLoop.measured(2 * LIMIT - i, 0);
@@ -197,7 +197,7 @@ class EvictionTest {
   @Test
   void aPrimaryThatRemovesTheWholeExcessByItselfKeepsItsShareOfTheKeys() {
     TestNode other = leadSegmentOneElsewhere();
-    primary.room.changeLimit(was -> new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
+    primary.quota.changeLimit(was -> new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
     int oldest = 0;
     for (int i = 0; i < 4_000; i++) {
       set(primary, 0, "own-" + i, VALUE);
@@ -223,7 +223,7 @@ class EvictionTest {
   }
 
   private static void assertNearlyFull(TestNode node) {
-    long used = node.room.usedBytes();
+    long used = node.quota.usedBytes();
     assertTrue(used <= LIMIT && used > LIMIT * 8 / 10, () -> "used " + used);
   }
 
@@ -242,7 +242,7 @@ class EvictionTest {
   }
 
   private void limitTo(EvictionPolicy policy) {
-    group.nodes.forEach(node -> node.room.changeLimit(was -> new MemoryLimit(LIMIT, policy)));
+    group.nodes.forEach(node -> node.quota.changeLimit(was -> new MemoryLimit(LIMIT, policy)));
     group.tick();
   }
 

@@ -7,25 +7,25 @@ import io.starling.storage.id.NodeId;
 import org.junit.jupiter.api.Test;
 
 class FollowerProgressTest {
-  private final FollowerProgress recipient =
+  private final FollowerProgress follower =
       new FollowerProgress(new NodeId(0, 1), 1, /* learner= */ true);
 
   @Test
   void whoAnswersInOrderIsStillTakingWhatCameLater() {
-    recipient.acknowledged(7, 1_000);
-    assertTrue(recipient.isStillTaking(8, 999));
+    follower.acknowledged(7, 1_000);
+    assertTrue(follower.isStillTaking(8, 999));
   }
 
   @Test
   void whatWasPassedOverIsLost() {
-    recipient.acknowledged(7, 1_000);
-    assertFalse(recipient.isStillTaking(6, 999));
+    follower.acknowledged(7, 1_000);
+    assertFalse(follower.isStillTaking(6, 999));
   }
 
   @Test
   void whoHasStoppedAnsweringMayHaveLostEverything() {
-    assertFalse(recipient.isStillTaking(8, 0));
-    recipient.acknowledged(7, 1_000);
-    assertFalse(recipient.isStillTaking(8, 1_000));
+    assertFalse(follower.isStillTaking(8, 0));
+    follower.acknowledged(7, 1_000);
+    assertFalse(follower.isStillTaking(8, 1_000));
   }
 }

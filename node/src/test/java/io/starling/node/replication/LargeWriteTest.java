@@ -87,8 +87,8 @@ class LargeWriteTest {
     ensemble.hold("a>c");
     RecordedReplies unused = ensemble.submit('a', LARGE);
     ensemble.pass(1_300);
-    assertFalse(ensemble.replica('a').lendersToAsk().isEmpty());
+    assertFalse(ensemble.replica('a').grantorsToAsk().isEmpty());
     ensemble.pass(200);
-    assertTrue(ensemble.replica('a').lendersToAsk().isEmpty());
+    assertTrue(ensemble.replica('a').grantorsToAsk().isEmpty());
   }
 }

@@ -338,9 +338,9 @@ class LeaderTest {
     ensemble.hold("a>c");
     ensemble.submit('a', "SET k v");
     ensemble.pass(2 * LEASE_MILLIS - 100);
-    assertFalse(ensemble.replica('a').lendersToAsk().isEmpty());
+    assertFalse(ensemble.replica('a').grantorsToAsk().isEmpty());
     ensemble.pass(200);
-    assertTrue(ensemble.replica('a').lendersToAsk().isEmpty());
+    assertTrue(ensemble.replica('a').grantorsToAsk().isEmpty());
   }
 
   @Test

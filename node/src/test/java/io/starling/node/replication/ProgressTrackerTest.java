@@ -15,11 +15,11 @@ class ProgressTrackerTest {
   private static final NodeId C = Ensemble.id('c');
   private static final NodeId D = Ensemble.id('d');
 
-  private final ProgressTracker recipients =
+  private final ProgressTracker followers =
       new ProgressTracker(Ensemble.configuration(1, "a/abc"), Ensemble.id('a'));
 
-  private FollowerProgress recipient(NodeId node) {
-    FollowerProgress found = recipients.find(node);
+  private FollowerProgress follower(NodeId node) {
+    FollowerProgress found = followers.find(node);
     if (found == null) {
       throw new AssertionError(node + " is no recipient");
     }
@@ -28,79 +28,79 @@ class ProgressTrackerTest {
 
   @Test
   void membersHaveTheFirstSlotsAfterThePrimary() {
-    assertEquals(0b111, recipients.memberSlots());
-    assertEquals(0b001, recipients.trackedSlots());
-    recipient(C).become(State.SYNCING);
-    assertEquals(0b101, recipients.trackedSlots());
-    assertFalse(recipients.allMembersInSync());
+    assertEquals(0b111, followers.memberSlots());
+    assertEquals(0b001, followers.trackedSlots());
+    follower(C).become(State.SYNCING);
+    assertEquals(0b101, followers.trackedSlots());
+    assertFalse(followers.allMembersInSync());
   }
 
   @Test
   void countsItselfAmongTheMembersInSync() {
-    assertEquals(1, recipients.membersInSync());
-    recipient(B).become(State.IN_SYNC);
-    recipient(C).become(State.IN_SYNC);
-    assertEquals(3, recipients.membersInSync());
-    assertTrue(recipients.allMembersInSync());
+    assertEquals(1, followers.membersInSync());
+    follower(B).become(State.IN_SYNC);
+    follower(C).become(State.IN_SYNC);
+    assertEquals(3, followers.membersInSync());
+    assertTrue(followers.allMembersInSync());
   }
 
   @Test
   void aLearnerIsKeptInSyncButIsNoMember() {
-    assertTrue(recipients.addLearner(D));
-    assertTrue(recipients.addLearner(D));
-    assertEquals(3, recipients.all().size());
-    recipient(D).become(State.IN_SYNC);
-    assertEquals(0b111, recipients.memberSlots());
-    assertEquals(0b1001, recipients.trackedSlots());
-    assertEquals(1, recipients.membersInSync());
+    assertTrue(followers.addLearner(D));
+    assertTrue(followers.addLearner(D));
+    assertEquals(3, followers.all().size());
+    follower(D).become(State.IN_SYNC);
+    assertEquals(0b111, followers.memberSlots());
+    assertEquals(0b1001, followers.trackedSlots());
+    assertEquals(1, followers.membersInSync());
   }
 
   @Test
   void letsGoOfLearnersAndNeverOfMembers() {
-    recipients.addLearner(D);
-    recipients.retainLearners(Ensemble.members("a"));
-    assertNull(recipients.find(D));
-    assertEquals(2, recipients.all().size());
+    followers.addLearner(D);
+    followers.retainLearners(Ensemble.members("a"));
+    assertNull(followers.find(D));
+    assertEquals(2, followers.all().size());
   }
 
   @Test
   void aSlotIsNeverGivenTwice() {
     for (int i = 0; i < 100; i++) {
-      recipients.addLearner(D);
-      recipients.retainLearners(Ensemble.members("abc"));
+      followers.addLearner(D);
+      followers.retainLearners(Ensemble.members("abc"));
     }
-    assertFalse(recipients.addLearner(D));
-    assertNull(recipients.find(D), "all slots of this epoch are used up");
+    assertFalse(followers.addLearner(D));
+    assertNull(followers.find(D), "all slots of this epoch are used up");
   }
 
   @Test
   void tooManyAreFullWhenNoMajorityIsLeft() {
-    recipient(B).refused(Shortage.DISK);
-    assertFalse(recipients.tooManyFull());
-    recipient(C).refused(Shortage.MEMORY);
-    assertTrue(recipients.tooManyFull());
-    assertFalse(recipients.tooManyDisksFull());
-    recipient(C).refused(Shortage.DISK);
-    assertTrue(recipients.tooManyDisksFull());
-    recipient(C).become(State.IN_SYNC);
-    assertFalse(recipients.tooManyFull(), "who was made equal has room again");
+    follower(B).refused(Shortage.DISK);
+    assertFalse(followers.tooManyFull());
+    follower(C).refused(Shortage.MEMORY);
+    assertTrue(followers.tooManyFull());
+    assertFalse(followers.tooManyDisksFull());
+    follower(C).refused(Shortage.DISK);
+    assertTrue(followers.tooManyDisksFull());
+    follower(C).become(State.IN_SYNC);
+    assertFalse(followers.tooManyFull(), "who was made equal has room again");
   }
 
   @Test
   void whoTakesARemovalMayStillLackMemory() {
-    recipient(B).refused(Shortage.MEMORY);
-    recipient(B).took(false);
-    assertEquals(1, recipients.membersShortOf(Shortage.MEMORY));
-    recipient(B).took(true);
-    assertEquals(0, recipients.membersShortOf(Shortage.MEMORY));
-    recipient(B).refused(Shortage.DISK);
-    recipient(B).took(false);
-    assertEquals(0, recipients.membersShortOf(Shortage.DISK));
+    follower(B).refused(Shortage.MEMORY);
+    follower(B).took(false);
+    assertEquals(1, followers.membersShortOf(Shortage.MEMORY));
+    follower(B).took(true);
+    assertEquals(0, followers.membersShortOf(Shortage.MEMORY));
+    follower(B).refused(Shortage.DISK);
+    follower(B).took(false);
+    assertEquals(0, followers.membersShortOf(Shortage.DISK));
   }
 
   @Test
   void whoFellBehindHasReachedNoBarrier() {
-    FollowerProgress b = recipient(B);
+    FollowerProgress b = follower(B);
     b.become(State.IN_SYNC);
     b.barrierReached(7);
     b.barrierReached(5);

@@ -73,11 +73,11 @@ class SuccessorLeasesTest {
 
   @Test
   void whoHasVotedLendsToTheHeirAndToNobodyElse() {
-    assertFalse(ensemble.replica('b').lend(Ensemble.id('d'), epoch));
+    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch));
     putToTheVote('d', "bcd");
-    assertTrue(ensemble.replica('b').lend(Ensemble.id('d'), epoch));
+    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch));
     for (char other : "ace".toCharArray()) {
-      assertFalse(ensemble.replica('b').lend(Ensemble.id(other), epoch), "to " + other);
+      assertFalse(ensemble.replica('b').grantLease(Ensemble.id(other), epoch), "to " + other);
     }
   }
 
@@ -86,7 +86,7 @@ class SuccessorLeasesTest {
     putToTheVote('d', "bcd");
     ensemble.stall(2 * ensemble.settings().lease().length().toMillis());
     ensemble.actor('b').step();
-    assertTrue(ensemble.replica('b').lend(Ensemble.id('d'), epoch));
+    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch));
     Configuration decided = Ensemble.configuration(epoch + 1, "d/bcd");
     ensemble.replica('b').chain().learn(decided);
     Prepare rival = new Prepare(decided, new Ballot(1, Ensemble.id('c')));
@@ -100,9 +100,9 @@ class SuccessorLeasesTest {
     putToTheVote('d', "bcd");
     decide();
     long until = ensemble.now().monotonicNanos() + ensemble.settings().lease().trustedNanos();
-    ensemble.replica('d').lentBy(Ensemble.id('b'), epoch - 1, until);
+    ensemble.replica('d').leaseGrantedBy(Ensemble.id('b'), epoch - 1, until);
     assertFalse(ensemble.replica('d').isServing(), "of an epoch before that");
-    ensemble.replica('d').lentBy(Ensemble.id('b'), epoch, until);
+    ensemble.replica('d').leaseGrantedBy(Ensemble.id('b'), epoch, until);
     assertTrue(ensemble.replica('d').isServing());
   }
 

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
 /** One node of a {@link TestGroup}: a disk that never waits, and messages that wait to be taken. */
 final class TestNode implements ShardOutput {
   final NodeId id;
-  final NodeQuota room = NodeQuota.unlimited(1);
+  final NodeQuota quota = NodeQuota.unlimited(1);
   final Deque<Consumer<TestGroup>> sent = new ArrayDeque<>();
   final List<ReplicaEvent> events = new ArrayList<>();
   final TreeMap<Integer, SegmentRecord> records = new TreeMap<>();
@@ -61,7 +61,7 @@ final class TestNode implements ShardOutput {
             group.settings,
             this,
             new SplittableRandom(id.low()),
-            room.ofLoop(0),
+            quota.ofLoop(0),
             group.now());
     for (int segment = 0; segment < segments; segment++) {
       Configuration founded = new Configuration(segment, 1, members.get(0), members);
@@ -173,8 +173,8 @@ final class TestNode implements ShardOutput {
     stores.remove(segment);
   }
 
-  private static void refuseUnless(boolean room) {
-    if (!room) {
+  private static void refuseUnless(boolean quota) {
+    if (!quota) {
       throw new StoreFullException("no room, as the test wants it");
     }
   }

@@ -78,7 +78,7 @@ final class BootstrapTest {
       StartRefusedException refused =
           assertThrows(StartRefusedException.class, () -> real.join(stray, Map.of()));
       String text = String.valueOf(refused.getMessage());
-      assertTrue(text.contains("To join that one, remove " + stray), text);
+      assertTrue(text.contains("To join the seed's cluster, remove " + stray), text);
     }
   }
 

@@ -45,7 +45,7 @@ final class RestrictedPlatformTest {
   @Test
   void servesRejectsExcessClientsAndShrinksItsFiles() throws Exception {
     start();
-    await(() -> log().contains("serves port"));
+    await(() -> log().contains("is listening on port"));
     List<Socket> clients = new ArrayList<>();
     try {
       while (clients.size() < FILE_LIMIT + 50) {

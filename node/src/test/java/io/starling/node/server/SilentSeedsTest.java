@@ -32,7 +32,7 @@ final class SilentSeedsTest {
     silent.failed(SEED, new IOException("no such host: x"));
     assertEquals(Optional.empty(), silent.dueWarning(seconds(3)));
     assertEquals(
-        "no seed has let this node in for 4 s, it goes on asking: 127.0.0.1:7946: no such host: x",
+        "Could not join through any seed for 4 s, still retrying: 127.0.0.1:7946: no such host: x",
         silent.dueWarning(seconds(4)).orElseThrow());
     assertEquals(Optional.empty(), silent.dueWarning(seconds(11)));
     assertTrue(silent.dueWarning(seconds(12)).isPresent());
@@ -50,7 +50,7 @@ final class SilentSeedsTest {
       closing.join();
     }
     String nobody = reasonAt(port);
-    assertTrue(nobody.startsWith("nothing listens there"), nobody);
+    assertTrue(nobody.startsWith("connection refused"), nobody);
   }
 
   private static void closeTheFirst(ServerSocket server) {

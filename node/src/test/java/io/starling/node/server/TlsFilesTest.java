@@ -71,7 +71,7 @@ final class TlsFilesTest {
 
   @Test
   void namesTheKeyOfAnotherCertificate() {
-    assertRefused(clients(certificate, foreignKey), soon, foreignKey + " is not that of");
+    assertRefused(clients(certificate, foreignKey), soon, foreignKey + " does not match");
   }
 
   @Test

@@ -351,6 +351,7 @@ public final class ChronicleSegmentStore implements SegmentStore {
 
   private StoreFailedException failed(InternalError error) {
     failure = error;
-    return new StoreFailedException("the mapped files of segment " + segment + " failed", error);
+    return new StoreFailedException(
+        "could not access the mapped files of segment " + segment, error);
   }
 }

@@ -188,7 +188,7 @@ final class ChronicleTable {
       }
     }
     throw new StoreUnavailableException(
-        "an entry of " + value.size() + " bytes fits nowhere in " + file);
+        "could not allocate an entry of " + value.size() + " bytes in " + file);
   }
 
   private void growAtOnce(int wantedChunks, int firstAttempt) {
@@ -202,7 +202,7 @@ final class ChronicleTable {
         return;
       }
     }
-    throw new StoreUnavailableException("no larger shape was found for " + file);
+    throw new StoreUnavailableException("could not grow " + file);
   }
 
   private double growAt() {

@@ -5,13 +5,13 @@ import net.openhft.chronicle.hash.Data;
 import net.openhft.chronicle.map.MapEntry;
 
 /**
- * The chunks of an entry that is about to go. They may be written to until its map is used for
- * something else.
+ * The chunks allocated to an entry that is being removed. They may be written until the next
+ * operation on the map.
  *
- * @param memory of the slice
- * @param start of the first chunk
- * @param length of all of them
- * @param chunkSize of one
+ * @param memory the mapped slice
+ * @param start offset of the first chunk
+ * @param length total length of the chunks
+ * @param chunkSize length of one chunk
  */
 record EntryCapacity(BytesStore<?, ?> memory, long start, long length, int chunkSize) {
   static EntryCapacity of(MapEntry<byte[], byte[]> entry, TableShape shape) {

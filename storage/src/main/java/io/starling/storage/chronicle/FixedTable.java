@@ -154,7 +154,7 @@ final class FixedTable {
       return true;
     }
     if (!inserted(key, restored.set(old))) {
-      throw new IllegalStateException("what was just removed does not fit any more in " + path);
+      throw new IllegalStateException("could not restore the previous value in " + path);
     }
     return false;
   }

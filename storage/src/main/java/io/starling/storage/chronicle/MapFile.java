@@ -38,7 +38,7 @@ final class MapFile {
     Path unfinished = TableFiles.unfinished(path);
     if (!space.hasRoomFor(shape.fileBytes())) {
       throw new StoreFullException(
-          "no room on the disk for " + shape.fileBytes() + " bytes in " + path);
+          "not enough disk space for " + shape.fileBytes() + " bytes in " + path);
     }
     try {
       FileHead.lay(unfinished, head(shape, files.heads()));
@@ -70,7 +70,7 @@ final class MapFile {
       Files.move(TableFiles.unfinished(path), path, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       map.close();
-      throw new UncheckedIOException("could not name " + path, e);
+      throw new UncheckedIOException("could not rename the new map file to " + path, e);
     }
   }
 
@@ -105,7 +105,7 @@ final class MapFile {
   static boolean inserted(ExternalMapQueryContext<byte[], byte[], ?> query, Data<byte[]> value) {
     @Nullable MapAbsentEntry<byte[], byte[]> absent = query.absentEntry();
     if (absent == null) {
-      throw new IllegalStateException("the key to insert is there already");
+      throw new IllegalStateException("the key to insert already exists");
     }
     try {
       absent.doInsert(value);

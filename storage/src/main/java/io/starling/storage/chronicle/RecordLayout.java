@@ -49,10 +49,10 @@ final class RecordLayout {
 
   static void checkRepresentable(EntryHeader header) {
     if ((header.flags() & ~ENTRY_FLAGS) != 0) {
-      throw new IllegalArgumentException("no room for the flags " + header.flags());
+      throw new IllegalArgumentException("unsupported entry flags " + header.flags());
     }
     if (header.version().epoch() < 0 || header.version().epoch() > EPOCH_MAX) {
-      throw new IllegalArgumentException("no room for the epoch of " + header.version());
+      throw new IllegalArgumentException("epoch out of range in version " + header.version());
     }
   }
 

@@ -160,7 +160,7 @@ public final class StoreCatalogue implements AutoCloseable {
     public SegmentStore add() {
       if (stores.containsKey(segment)) {
         discard();
-        throw new IllegalStateException("segment " + segment + " has a store already");
+        throw new IllegalStateException("segment " + segment + " already has a store");
       }
       ChronicleSegmentStore store = opener.storeIn(table.named());
       stores.put(segment, store);

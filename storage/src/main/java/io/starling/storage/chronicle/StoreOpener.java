@@ -77,7 +77,7 @@ final class StoreOpener {
       if (written.entries().isEmpty()) {
         return powerLost && !found.entries().isEmpty()
             ? neverSynced(found)
-            : quarantined(written, "the file of the entries is missing");
+            : quarantined(written, "the entry file is missing");
       }
       boolean blankParts = written.parts().isEmpty() && anyHasRoomForHead(found.parts());
       deleteAllBut(written.entries(), found.entries());
@@ -86,7 +86,7 @@ final class StoreOpener {
       try {
         return opened(chosen, stop, blankParts);
       } catch (DamagedFileException e) {
-        return quarantined(chosen, "they could not be read: " + e.getMessage());
+        return quarantined(chosen, "unreadable files: " + e.getMessage());
       }
     } catch (IOException e) {
       throw new UncheckedIOException("could not open segment " + entryFiles.segment(), e);

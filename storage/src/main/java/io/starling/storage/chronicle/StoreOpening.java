@@ -21,11 +21,11 @@ public sealed interface StoreOpening {
     /** For people. */
     @Override
     public String toString() {
-      return "entries missing: "
+      return "missing entries: "
           + missing
-          + ", entries not in the index: "
+          + ", unindexed entries: "
           + unindexed
-          + ", stretches that are no entry: "
+          + ", corrupt regions: "
           + torn;
     }
   }

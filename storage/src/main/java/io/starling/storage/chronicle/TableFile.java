@@ -92,7 +92,7 @@ final class TableFile {
     }
     synchronized (lock) {
       if (!syncedOnce()) {
-        throw new IllegalStateException("the table moved although it was held: " + current);
+        throw new IllegalStateException("table file was replaced while locked: " + current);
       }
     }
   }
@@ -163,7 +163,7 @@ final class TableFile {
   private boolean checkMoved(Path path, NoSuchFileException missing) {
     synchronized (lock) {
       if (!closed && current.equals(path)) {
-        throw new UncheckedIOException("the file is gone: " + path, missing);
+        throw new UncheckedIOException("file is missing: " + path, missing);
       }
       return closed;
     }

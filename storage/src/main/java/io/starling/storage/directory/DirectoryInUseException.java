@@ -12,6 +12,6 @@ public final class DirectoryInUseException extends RuntimeException {
             + directory
             + " is in use by process "
             + (pid.isEmpty() ? "(unknown)" : pid)
-            + "; every node needs one of its own");
+            + "; each node needs its own directory");
   }
 }

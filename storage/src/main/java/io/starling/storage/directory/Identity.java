@@ -23,7 +23,7 @@ final class Identity {
     }
     List<String> lines = Files.readAllLines(file);
     if (lines.size() != 2 || !lines.get(0).startsWith(FORMAT) || !lines.get(1).startsWith(NODE)) {
-      throw new UnknownFormatException(file + " is not that of a Starling data directory");
+      throw new UnknownFormatException(file + " is not a valid Starling identity file");
     }
     String format = lines.get(0).substring(FORMAT.length());
     if (!format.equals(String.valueOf(FORMAT_VERSION))) {

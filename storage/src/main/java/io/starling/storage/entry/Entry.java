@@ -19,7 +19,10 @@ public record Entry(EntryHeader header, byte[] value) {
   public Entry {
     if (header.valueLength() != value.length) {
       throw new IllegalArgumentException(
-          "the header says " + header.valueLength() + " bytes, the value has " + value.length);
+          "value length mismatch: header "
+              + header.valueLength()
+              + " bytes, actual "
+              + value.length);
     }
   }
 

@@ -17,7 +17,7 @@ public sealed interface Write {
   record Put(Version version, List<KeyedEntry> entries) implements Write {
     public Put {
       if (entries.isEmpty()) {
-        throw new IllegalArgumentException("a write without entries at " + version);
+        throw new IllegalArgumentException("write has no entries at version " + version);
       }
     }
 

@@ -32,7 +32,7 @@ public final class AccessSketch {
    */
   public AccessSketch(int cells, long nowMillis) {
     if (Integer.bitCount(cells) != 1) {
-      throw new IllegalArgumentException("the number of cells is a power of two, not " + cells);
+      throw new IllegalArgumentException("the cell count must be a power of two, not " + cells);
     }
     this.rowBits = Integer.numberOfTrailingZeros(cells);
     this.startMillis = nowMillis;

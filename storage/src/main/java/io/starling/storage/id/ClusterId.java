@@ -17,7 +17,7 @@ public record ClusterId(long high, long low) {
    */
   public static ClusterId parse(String hex) {
     if (hex.length() != NodeId.HEX_LENGTH) {
-      throw new IllegalArgumentException("a cluster id has 32 hexadecimal digits, not: " + hex);
+      throw new IllegalArgumentException("a cluster id must have 32 hexadecimal digits: " + hex);
     }
     return new ClusterId(
         HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));

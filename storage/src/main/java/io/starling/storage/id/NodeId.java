@@ -21,7 +21,7 @@ public record NodeId(long high, long low) implements Comparable<NodeId> {
    */
   public static NodeId parse(String hex) {
     if (hex.length() != HEX_LENGTH) {
-      throw new IllegalArgumentException("a node id has 32 hexadecimal digits, not: " + hex);
+      throw new IllegalArgumentException("a node id must have 32 hexadecimal digits: " + hex);
     }
     return new NodeId(
         HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));

@@ -10,7 +10,7 @@ public record SegmentLayout(int segmentCount) {
   public SegmentLayout {
     if (Integer.bitCount(segmentCount) != 1 || segmentCount < 1 || segmentCount > HashSlot.COUNT) {
       throw new IllegalArgumentException(
-          "the number of segments is a power of two from 1 to 16384, not " + segmentCount);
+          "the number of segments must be a power of two from 1 to 16384, not " + segmentCount);
     }
   }
 

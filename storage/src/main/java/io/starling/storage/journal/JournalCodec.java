@@ -112,7 +112,7 @@ final class JournalCodec {
       case PURGE -> new Written(segment, new Write.Purge(decodeVersion(in), decodeVersion(in)));
       case REMOVED -> new Removed(segment, Key.of(bytes(in, in.remaining())));
       case RESET -> new Reset(segment);
-      default -> throw new IllegalArgumentException("no kind of record: " + kind);
+      default -> throw new IllegalArgumentException("unknown journal record kind: " + kind);
     };
   }
 

@@ -17,7 +17,7 @@ public record JournalSettings(int fileLength) {
   public JournalSettings {
     if (fileLength < LENGTH_MIN || fileLength > LENGTH_MAX || fileLength % 4096 != 0) {
       throw new IllegalArgumentException(
-          "a file of the journal has 64 KiB to 1 GiB in pages of 4 KiB, not " + fileLength);
+          "journal file size must be a multiple of 4 KiB from 64 KiB to 1 GiB, not " + fileLength);
     }
   }
 }

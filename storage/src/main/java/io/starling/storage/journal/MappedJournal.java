@@ -144,7 +144,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     long payloadLength = JournalCodec.length(record);
     if (payloadLength > RECORD_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a write has at most " + RECORD_LENGTH_MAX + " bytes, not " + payloadLength);
+          "a write must be at most " + RECORD_LENGTH_MAX + " bytes, not " + payloadLength);
     }
     int frameLength = Math.toIntExact(Frame.length(payloadLength));
     lock.lock();
@@ -182,7 +182,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
 
   private JournalFile begunFile(int frameLength) {
     if (lastEnd == UNREAD) {
-      throw new IllegalStateException("a journal is replayed before it is appended to");
+      throw new IllegalStateException("the journal must be replayed before appending");
     }
     boolean standard = JournalFile.HEAD_LENGTH + frameLength <= settings.fileLength();
     JournalFile taken = standard ? spare : null;
@@ -209,7 +209,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
   private JournalFile made(int length) throws IOException {
     if (active != null && !space.hasRoomFor(length)) {
       throw new StoreFullException(
-          "the journal got no file: no room on the disk for " + length + " bytes");
+          "not enough disk space for a journal file of " + length + " bytes");
     }
     JournalFile kept = spare;
     if (kept != null) {

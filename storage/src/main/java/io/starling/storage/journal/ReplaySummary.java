@@ -37,9 +37,9 @@ public record ReplaySummary(long records, boolean torn, List<Damage> holes, List
     StringBuilder told = new StringBuilder("records read: ").append(records);
     List<Damage> lost = Stream.concat(damages.stream(), holes.stream()).toList();
     if (!lost.isEmpty()) {
-      told.append(", stretches lost: ").append(lost.size()).append(", first ").append(lost.get(0));
+      told.append(", lost regions: ").append(lost.size()).append(", first ").append(lost.get(0));
     }
-    return told.append(torn ? ", the last record was not finished" : "").toString();
+    return told.append(torn ? ", the last record is incomplete" : "").toString();
   }
 
   /**

@@ -37,7 +37,7 @@ public final class FileHead {
   /** Adds the file length and the checksum to the first page of a map. */
   static void seal(ByteBuffer page, long length) {
     if ((page.getLong(FILE_LENGTH) | page.getLong(MAGIC)) != 0) {
-      throw new IllegalStateException("the first page of a map has no room for its checksum");
+      throw new IllegalStateException("the map's first page has no space for a checksum");
     }
     page.putLong(FILE_LENGTH, length).putInt(MAGIC, MAGIC_VALUE);
     page.putInt(CHECKSUM, checksum(page));
@@ -77,7 +77,7 @@ public final class FileHead {
       if (!sound) {
         head = page(channel, Math.max(0, found - LENGTH));
         if (!isSound(head)) {
-          throw new DamagedFileException("the head of " + path + " is damaged", null);
+          throw new DamagedFileException("the header of " + path + " is damaged", null);
         }
         write(head, channel, 0);
       }

@@ -15,7 +15,7 @@ public final class DamagedMetadataException extends RuntimeException {
         path
             + " is damaged at byte "
             + offset
-            + ". A node cannot go on without the promises it made; start it with an empty data"
-            + " directory, so that it joins as a new node and fetches its copies from the others");
+            + ". The node cannot run safely without its consensus state; start it with an"
+            + " empty data directory to join as a new node and copy its data from other replicas");
   }
 }

@@ -147,7 +147,7 @@ public final class FileMetadataStore implements MetadataStore {
   @Override
   public long put(String name, byte[] value) {
     if (name.isEmpty()) {
-      throw new IllegalArgumentException("a record has a name");
+      throw new IllegalArgumentException("the record name must not be empty");
     }
     synchronized (lock) {
       records.put(name, value);
@@ -207,7 +207,7 @@ public final class FileMetadataStore implements MetadataStore {
       synchronized (lock) {
         changed.forEach(unwritten::putIfAbsent);
       }
-      throw new StoreFullException("no room for metadata: " + e.getMessage());
+      throw new StoreFullException("not enough disk space for metadata: " + e.getMessage());
     }
   }
 

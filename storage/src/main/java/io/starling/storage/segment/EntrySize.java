@@ -31,11 +31,14 @@ public final class EntrySize {
   public static void check(Key key, Entry entry) {
     if (key.length() > Key.LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a key has at most " + Key.LENGTH_MAX + " bytes, not " + key.length());
+          "a key must be at most " + Key.LENGTH_MAX + " bytes, not " + key.length());
     }
     if (entry.value().length > Entry.VALUE_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a value has at most " + Entry.VALUE_LENGTH_MAX + " bytes, not " + entry.value().length);
+          "a value must be at most "
+              + Entry.VALUE_LENGTH_MAX
+              + " bytes, not "
+              + entry.value().length);
     }
   }
 }

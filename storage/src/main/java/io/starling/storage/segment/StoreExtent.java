@@ -13,7 +13,8 @@ public record StoreExtent(long entries, long bytes) {
 
   public StoreExtent {
     if (entries < 0 || bytes < 0) {
-      throw new IllegalArgumentException(entries + " entries in " + bytes + " bytes");
+      throw new IllegalArgumentException(
+          "negative store size: " + entries + " entries, " + bytes + " bytes");
     }
   }
 }

@@ -165,7 +165,7 @@ final class ChronicleSegmentStoreTest {
     open(PreviousStop.CLEAN);
     assertEquals(new Recovered(1, 0, 1), catalogue.openings().get(3));
     assertEquals(
-        "entries missing: 1, entries not in the index: 0, stretches that are no entry: 1",
+        "missing entries: 1, unindexed entries: 0, corrupt regions: 1",
         catalogue.openings().get(3).toString());
     assertEquals(value(1, 10), store.get(Key.of("good")));
     assertNull(store.get(Key.of("victim")));

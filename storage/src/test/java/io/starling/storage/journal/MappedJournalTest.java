@@ -193,7 +193,7 @@ final class MappedJournalTest {
     assertEquals(
         List.of(new Written(1, put(1, 30)), new Written(1, put(3, 30))), replayed(expected));
     assertEquals(
-        "records read: 2, stretches lost: 1, first from %d to %d in %s"
+        "records read: 2, lost regions: 1, first from %d to %d in %s"
             .formatted(from, to, files().getFirst()),
         expected.toString());
     assertTrue(expected.isDamaged(PreviousStop.PROCESS_DIED));

@@ -1,8 +1,8 @@
 package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.Evaluation.BySegment;
-import io.starling.node.command.Evaluation.Split;
+import io.starling.node.command.ExecutionScope.BySegment;
+import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
@@ -44,7 +44,7 @@ public final class AnyKeyRouting implements KeyRouting {
   }
 
   private void split(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    if (!(command.evaluation() instanceof BySegment(var evaluator, Split split))
+    if (!(command.scope() instanceof BySegment(var evaluator, Split split))
         || split == Split.REFUSED) {
       reply.receive(KeySlots.CROSS_SLOT);
       return;

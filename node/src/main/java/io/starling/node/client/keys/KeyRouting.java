@@ -1,7 +1,7 @@
 package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.Evaluation.BySegment;
+import io.starling.node.command.ExecutionScope.BySegment;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
 import java.util.function.IntPredicate;

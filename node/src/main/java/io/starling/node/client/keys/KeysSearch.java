@@ -65,7 +65,8 @@ final class KeysSearch {
     if (foundBytes > REPLY_BYTES_MAX) {
       reply.receive(
           Reply.failure(
-              ErrorCode.ERR, "more than " + REPLY_BYTES_MAX + " bytes of keys; use SCAN instead"));
+              ErrorCode.ERR,
+              "matching keys exceed " + REPLY_BYTES_MAX + " bytes; use SCAN instead"));
       return null;
     }
     if (page.isLast() && ++at == segments.length) {

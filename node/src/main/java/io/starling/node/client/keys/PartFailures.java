@@ -36,7 +36,10 @@ final class PartFailures {
     return partial
         ? Reply.failure(
             ErrorCode.UNKNOWN,
-            "applied in some segments, not in others: " + failure.code() + ' ' + failure.text())
+            "command may be partially applied across segments: "
+                + failure.code()
+                + ' '
+                + failure.text())
         : failure;
   }
 }

@@ -87,6 +87,6 @@ final class SegmentSweep implements ReplyReceiver {
   }
 
   private IllegalStateException unexpected(Reply reply) {
-    return new IllegalStateException("a segment answered a sweep with " + reply);
+    return new IllegalStateException("unexpected reply to a segment scan: " + reply);
   }
 }

@@ -2,7 +2,7 @@ package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.Evaluation.Split;
+import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.KeyRange;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
@@ -30,7 +30,7 @@ final class SplitReply {
   private static final Reply TOO_LARGE =
       Reply.failure(
           ErrorCode.ERR,
-          "the values have more than " + KeysSearch.REPLY_BYTES_MAX + " bytes: ask for fewer keys");
+          "the values exceed " + KeysSearch.REPLY_BYTES_MAX + " bytes; ask for fewer keys");
 
   private final Command command;
   private final Split split;

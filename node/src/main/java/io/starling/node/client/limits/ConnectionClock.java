@@ -78,13 +78,13 @@ public final class ConnectionClock {
    */
   public Optional<String> overdue(long nowNanos, Duration idleTimeout) {
     if (inRequest && exceeds(nowNanos - requestSinceNanos, REQUEST_TIMEOUT)) {
-      return Optional.of("a request was begun and not completed in " + REQUEST_TIMEOUT);
+      return Optional.of("request still incomplete after " + REQUEST_TIMEOUT);
     }
     if (stalled && exceeds(nowNanos - stalledSinceNanos, STALL_TIMEOUT)) {
       return Optional.of("replies were not read for " + STALL_TIMEOUT);
     }
     if (!idleTimeout.isZero() && exceeds(nowNanos - heardNanos, idleTimeout)) {
-      return Optional.of("nothing was heard for " + idleTimeout);
+      return Optional.of("idle for " + idleTimeout);
     }
     return Optional.empty();
   }

@@ -25,7 +25,7 @@ public final class Credentials {
   /** Everybody must show this password, which is not empty. */
   public static Credentials ofPassword(byte[] password) {
     if (password.length == 0) {
-      throw new IllegalArgumentException("an empty password keeps nobody out");
+      throw new IllegalArgumentException("the password must not be empty");
     }
     return new Credentials(List.of(sha256(password)));
   }
@@ -59,7 +59,7 @@ public final class Credentials {
     try {
       return MessageDigest.getInstance("SHA-256").digest(bytes);
     } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java platform has SHA-256", impossible);
+      throw new IllegalStateException("SHA-256 is not available", impossible);
     }
   }
 }

@@ -37,7 +37,7 @@ public final class PendingReply implements ReplyReceiver {
   @Override
   public void receive(Reply answer) {
     if (reply != null) {
-      throw new IllegalStateException("answered with " + reply + " and again with " + answer);
+      throw new IllegalStateException("request answered twice: " + reply + " and " + answer);
     }
     reply = answer;
     if (permit != null) {

@@ -159,7 +159,7 @@ public final class ReplyStream {
   private static Reply answerOf(PendingReply pending) {
     Reply reply = pending.reply();
     if (reply == null) {
-      throw new IllegalStateException("not answered yet");
+      throw new IllegalStateException("reply is not available yet");
     }
     return reply;
   }

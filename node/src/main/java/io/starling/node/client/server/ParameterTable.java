@@ -19,7 +19,7 @@ public final class ParameterTable implements ConfigurationParameters {
   public ParameterTable(List<Parameter> rows) {
     for (Parameter row : rows) {
       if (parameters.put(row.name(), row) != null) {
-        throw new IllegalArgumentException("two parameters are named " + row.name());
+        throw new IllegalArgumentException("duplicate parameter " + row.name());
       }
     }
   }

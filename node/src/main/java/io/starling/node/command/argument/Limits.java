@@ -40,8 +40,7 @@ public final class Limits {
         ? null
         : Reply.failure(
             ErrorCode.ERR,
-            "the command brings %d bytes for keys that lie together; the limit is %d: use several"
-                .formatted(bytes, REQUEST_BYTES_MAX));
+            "the command has %d bytes for one segment; the limit is %d: use several commands".formatted(bytes, REQUEST_BYTES_MAX));
   }
 
   /** Refuses to read more values for one reply. */

@@ -16,7 +16,10 @@ public record AuditSettings(Duration compareInterval, Duration scrubInterval) {
   public AuditSettings {
     if (!compareInterval.isPositive() || !scrubInterval.isPositive()) {
       throw new IllegalArgumentException(
-          "compared each " + compareInterval + ", scrubbed each " + scrubInterval);
+          "audit intervals must be positive: compare "
+              + compareInterval
+              + ", scrub "
+              + scrubInterval);
     }
   }
 }

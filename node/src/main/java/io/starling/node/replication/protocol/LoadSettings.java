@@ -12,7 +12,11 @@ public record LoadSettings(int atATime, long smallBytes) {
 
   public LoadSettings {
     if (atATime < 1 || smallBytes < 0) {
-      throw new IllegalArgumentException(atATime + " copies, small below " + smallBytes);
+      throw new IllegalArgumentException(
+          "invalid bulk load settings: concurrency "
+              + atATime
+              + ", small-segment threshold "
+              + smallBytes);
     }
   }
 }

@@ -16,7 +16,8 @@ public record RampSettings(Duration length, Duration answerMax) {
 
   public RampSettings {
     if (length.isNegative() || answerMax.isNegative() || answerMax.isZero()) {
-      throw new IllegalArgumentException("a ramp of " + length + ", a wait of " + answerMax);
+      throw new IllegalArgumentException(
+          "invalid read ramp settings: duration " + length + ", reply timeout " + answerMax);
     }
   }
 }

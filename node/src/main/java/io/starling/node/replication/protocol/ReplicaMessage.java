@@ -149,7 +149,7 @@ public sealed interface ReplicaMessage {
     public VersionsWanted {
       questions = List.copyOf(questions);
       if (questions.isEmpty() || questions.size() > READS_MAX) {
-        throw new IllegalArgumentException(questions.size() + " questions");
+        throw new IllegalArgumentException("read count out of range: " + questions.size());
       }
     }
 
@@ -165,7 +165,7 @@ public sealed interface ReplicaMessage {
       public Question {
         keys = List.copyOf(keys);
         if (keys.isEmpty() || keys.size() > KEYS_MAX) {
-          throw new IllegalArgumentException(keys.size() + " keys");
+          throw new IllegalArgumentException("key count out of range: " + keys.size());
         }
       }
     }
@@ -181,7 +181,7 @@ public sealed interface ReplicaMessage {
     public VersionsTold {
       words = List.copyOf(words);
       if (words.isEmpty() || words.size() > VersionsWanted.READS_MAX) {
-        throw new IllegalArgumentException(words.size() + " words");
+        throw new IllegalArgumentException("confirmation count out of range: " + words.size());
       }
     }
 
@@ -195,7 +195,7 @@ public sealed interface ReplicaMessage {
       public Word {
         versions = List.copyOf(versions);
         if (versions.size() > Question.KEYS_MAX) {
-          throw new IllegalArgumentException(versions.size() + " versions");
+          throw new IllegalArgumentException("too many versions: " + versions.size());
         }
       }
 

@@ -59,7 +59,7 @@ public record ReplicaSettings(
 
   public ReplicaSettings {
     if (handovers < 1 || pendingWritesMax < 1 || pendingBytesMax < 1 || syncsMax < 1) {
-      throw new IllegalArgumentException("bounds must be at least 1");
+      throw new IllegalArgumentException("replica limits must be at least 1");
     }
   }
 

@@ -5,13 +5,11 @@ import io.starling.storage.id.NodeId;
 import java.util.List;
 
 /**
- * What the primary of a segment is to bring about.
+ * The configuration that a segment's primary should move to.
  *
- * @param epoch in which it should: what was meant for an earlier one knows nothing of the members
- *     there are now
- * @param placement who leads and who holds a copy
- * @param learners who else is to be kept equal, without a vote: whoever has just left and may be
- *     wanted back
+ * @param epoch the only epoch in which this target applies, since members differ between epochs
+ * @param placement the desired primary and members
+ * @param learners non-voting replicas to keep in sync: former members needed for a rollback
  */
 public record TargetConfiguration(long epoch, Placement<NodeId> placement, List<NodeId> learners) {
   public TargetConfiguration {

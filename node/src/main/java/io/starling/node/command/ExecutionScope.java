@@ -1,18 +1,18 @@
 package io.starling.node.command;
 
-/** Who evaluates a command. */
-public sealed interface Evaluation {
+/** Where a command is executed. */
+public sealed interface ExecutionScope {
   /** The primary of the segment that holds the keys. */
-  record BySegment(SegmentCommand command, Split split) implements Evaluation {}
+  record BySegment(SegmentCommand command, Split split) implements ExecutionScope {}
 
   /**
    * Whoever took the command, by asking every segment (or the next one, as SCAN does) with the
    * table's internal commands, whose names start with {@code segment.}.
    */
-  record ByEverySegment() implements Evaluation {}
+  record ByEverySegment() implements ExecutionScope {}
 
   /** The connection itself: no entry is touched. */
-  record ByConnection() implements Evaluation {}
+  record ByConnection() implements ExecutionScope {}
 
   /**
    * How a command whose keys lie in several segments is cut into one for each, and the replies

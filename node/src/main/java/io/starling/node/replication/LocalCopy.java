@@ -1,0 +1,124 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.replication.protocol.PreparedLoad;
+import org.jspecify.annotations.Nullable;
+
+/** Opens, loads and drops the data of a {@link Replica}, and tracks whether it is in sync. */
+final class LocalCopy {
+  private final Replica replica;
+  private final ReplicaContext context;
+  private @Nullable SegmentCopy copy;
+
+  /** The epoch in which this process synchronised the copy with the primary; 0 if none. */
+  private long equalEpoch;
+
+  private boolean equalLearner;
+  private int repairs;
+
+  LocalCopy(Replica replica, ReplicaContext context) {
+    this.replica = replica;
+    this.context = context;
+  }
+
+  @Nullable SegmentCopy get() {
+    return copy;
+  }
+
+  /** Returns the copy, creating it if there is none. */
+  SegmentCopy open() {
+    if (copy == null) {
+      copy = context.output().openCopy(replica.segment(), replica.marks().floor());
+    }
+    return copy;
+  }
+
+  void openIfMember() {
+    if (copy == null && replica.isMember()) {
+      open();
+    }
+  }
+
+  /** Creates a learner's copy for a bulk load from the primary. */
+  SegmentCopy beginLoad(PreparedLoad prepared) {
+    copy = prepared.begin();
+    return copy;
+  }
+
+  /** Resumes journalling: in a new epoch, writes to this copy may count towards a quorum. */
+  void endLoad() {
+    if (copy != null) {
+      copy.endLoad();
+    }
+  }
+
+  /**
+   * Durably records that the copy matches the primary of the epoch. Bulk-loaded data is synced
+   * first; if the copy or the epoch changes meanwhile, nothing is recorded and {@code then} does
+   * not run.
+   */
+  void markEqual(long epoch, Runnable then) {
+    equalEpoch = epoch;
+    SegmentCopy own = replica.ownCopy();
+    if (!own.needsStoring()) {
+      replica.record().markEqual(epoch, own.floor(), then);
+      return;
+    }
+    own.endLoad();
+    int repairsBefore = repairs;
+    context
+        .output()
+        .whenStored(
+            replica.segment(),
+            () -> {
+              boolean current = copy == own && replica.configuration().epoch() == epoch;
+              if (current && repairs == repairsBefore && !replica.repair().isNeeded()) {
+                own.stored();
+                replica.record().markEqual(epoch, own.floor(), then);
+              }
+            });
+  }
+
+  boolean wasMadeEqualIn(long epoch) {
+    return equalEpoch == epoch;
+  }
+
+  /** Sets whether this is a learner's copy that is in sync with the current primary. */
+  void setEqualLearner(boolean equal) {
+    equalLearner = equal;
+  }
+
+  boolean isEqualLearner() {
+    return equalLearner && copy != null;
+  }
+
+  /** Replaces the copy with an empty one, as soon as there is disk space for it. */
+  void replace() {
+    drop();
+    replica.repair().watch(this::open);
+  }
+
+  /** Restarts synchronisation after damaged entries were removed. */
+  void repaired() {
+    repairs++;
+    equalEpoch = 0;
+    replica.role().copyChanged();
+  }
+
+  /** Drops a non-member's copy. If the disk is too full to record that, the copy stays for now. */
+  void dropLearnerCopy() {
+    if (copy != null) {
+      drop();
+      replica.role().copyChanged();
+      replica.record().markDropped();
+    }
+  }
+
+  private void drop() {
+    context.output().dropCopy(replica.segment());
+    copy = null;
+    equalLearner = false;
+    equalEpoch = 0;
+    replica.repair().copyDropped();
+  }
+}
