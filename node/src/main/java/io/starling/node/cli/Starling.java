@@ -75,6 +75,7 @@ public final class Starling implements Runnable {
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, groups));
     PlainFailures failures = new PlainFailures();
     return commandLine
+        .setHelpFactory(AliasHelp::new)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler(failures)
         .setExecutionExceptionHandler(failures);

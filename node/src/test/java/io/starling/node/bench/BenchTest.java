@@ -29,7 +29,7 @@ class BenchTest {
       assertEquals(500, result.totals().all().getTotalCount());
       assertEquals(0, result.totals().failureCount());
       assertEquals(List.of(1L), seconds);
-      assertTrue(BenchText.table(result).contains("open loop, 500/s wanted"));
+      assertTrue(BenchText.table(result).contains("open loop, target 500/s"));
       assertTrue(BenchText.json(result).contains("\"count\" : 500"), BenchText.json(result));
     }
   }

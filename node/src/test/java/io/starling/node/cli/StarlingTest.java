@@ -64,4 +64,10 @@ class StarlingTest {
     assertEquals(1, commandLine.execute("plan", "--validate"));
     assertTrue(err.toString().contains("chaos/target/starling.jar"), err.toString());
   }
+
+  @Test
+  void helpShowsThePreferredNameOfAnOptionBeforeItsAlias() {
+    commandLine.execute("node", "--help");
+    assertTrue(out.toString().contains("--forecast-horizon, --foresee=TIME"), out.toString());
+  }
 }

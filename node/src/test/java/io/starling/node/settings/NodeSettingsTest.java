@@ -272,7 +272,7 @@ class NodeSettingsTest {
     assertEquals(
         new AdvertisedPorts(7000, 7379, 30946, 9379), settings().network().advertisedPorts());
     flags.put(Setting.ADVERTISE_ADMIN_PORT, "30946");
-    assertTrue(refusal().contains("taken by advertise-peer-port"), refusal());
+    assertTrue(refusal().contains("already used by advertise-peer-port"), refusal());
   }
 
   @Test

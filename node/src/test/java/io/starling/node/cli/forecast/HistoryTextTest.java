@@ -28,8 +28,8 @@ class HistoryTextTest {
     assertEquals(
         """
         Segment 17 of node 01234567, 4 steps of 60 s from 2023-11-14T22:13:20Z
-        QUANTITY  COURSE  MEAN  MOST  LAST
-        reads/s   ▁▅ █    7.00  14.0  14.0
+        METRIC   TREND  MEAN   MAX  LAST
+        reads/s  ▁▅ █   7.00  14.0  14.0
         """,
         HistoryText.of(REPORT, 60));
   }

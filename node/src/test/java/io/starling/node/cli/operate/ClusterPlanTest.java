@@ -39,12 +39,12 @@ class ClusterPlanTest {
             List.of("cccccccc at 10.0.0.3:9379 has no plan: Connection refused"));
     assertEquals(
         """
-        NODE      BUSIEST WITH      BEFORE%  AFTER%  GIVES  TAKES
-        aaaaaaaa  cpu                  75.0    50.0      1      0
-        bbbbbbbb  copies and roles     20.0    25.0      0      1
-                  sheds nothing: it is as busy as the others
+        NODE      BUSIEST RESOURCE  BEFORE%  AFTER%  MOVES OUT  MOVES IN
+        aaaaaaaa  cpu                  75.0    50.0          1         0
+        bbbbbbbb  copies and roles     20.0    25.0          0         1
+                  no moves: it is as busy as the others
 
-        SEGMENT  WHAT  FROM      TO          SHIPS    GAIN    COST  START  DONE    DUE
+        SEGMENT  MOVE  FROM      TO           SIZE    GAIN    COST  START  DONE    DUE
               7  copy  aaaaaaaa  bbbbbbbb  2.0 KiB  0.2500  0.0625  now    in 45s  in 25m
         cccccccc at 10.0.0.3:9379 has no plan: Connection refused
         """,
@@ -57,9 +57,9 @@ class ClusterPlanTest {
         new PlanReport(A, false, "it is as busy as the others", burdens(1, 20), List.of());
     assertEquals(
         """
-        NODE      BUSIEST WITH  BEFORE%  AFTER%  GIVES  TAKES
-        aaaaaaaa  cpu              25.0    25.0      0      0
-                  sheds nothing: it is as busy as the others
+        NODE      BUSIEST RESOURCE  BEFORE%  AFTER%  MOVES OUT  MOVES IN
+        aaaaaaaa  cpu                  25.0    25.0          0         0
+                  no moves: it is as busy as the others
 
         Nothing would be moved now.
         """,

@@ -20,8 +20,8 @@ class VerifyResultTest {
         """
         3 of 4 segments verified, 9 copies, 1 different
 
-        SEGMENT  COPY OF   LEAVES THAT DIFFERED
-              2  01234567                     5
+        SEGMENT  NODE      DIFFERING LEAVES
+              2  01234567                 5
 
         Not verified: segments [3]
         segment 3: the copy of 89abcdef: it is not in sync;

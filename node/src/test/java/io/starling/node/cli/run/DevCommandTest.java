@@ -44,11 +44,11 @@ class DevCommandTest {
         node 1  101  6379          7379        9379  /tmp/dev/node-1.log
         node 2  102  6380          7380        9380  /tmp/dev/node-2.log
 
-        Any node answers for any key:  redis-cli -p 6379
-        With a cluster client:         redis-cli -c -p 7379
-        The cluster at a glance:       starling status --admin 127.0.0.1:9379
-        Lose a node and see:           kill -9 102
-        The same command again goes on with the same data. Ctrl-C stops all nodes.
+        Connect to any node:    redis-cli -p 6379
+        Use a cluster client:   redis-cli -c -p 7379
+        Show cluster status:    starling status --admin 127.0.0.1:9379
+        Test a node failure:    kill -9 102
+        Ctrl-C stops all nodes. Run the same command to restart with the same data.
         """,
         text);
   }
