@@ -1,7 +1,7 @@
 package io.starling.chaos.cli;
 
 import io.starling.chaos.benchmark.comparison.CompareCommand;
-import io.starling.chaos.benchmark.resizing.GrowCommand;
+import io.starling.chaos.benchmark.growth.GrowCommand;
 import io.starling.chaos.evaluation.anomalies.BacktestAnomaliesCommand;
 import io.starling.chaos.evaluation.balance.SimulateBalanceCommand;
 import io.starling.chaos.evaluation.forecasts.BenchForesightCommand;

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Where figures come from, without which they say little. */
+/** Describes the software versions and the machine of a benchmark run. */
 final class BenchmarkEnvironment {
   private BenchmarkEnvironment() {}
 
   /**
-   * Says it in Markdown.
+   * Returns one line of Markdown.
    *
    * @param redis its version
    * @param hazelcast its jar, whose name has its version; null if it does not take part
@@ -25,7 +25,7 @@ final class BenchmarkEnvironment {
         disk.equals(Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir"))));
     return String.format(
         Locale.ROOT,
-        "Redis %s%s, Java %s, %s %s, %d processors, all on one machine, load included.%s%n",
+        "Redis %s%s, Java %s, %s %s, %d processors. Servers and clients share one machine.%s%n",
         redis,
         hazelcast == null ? "" : ", " + name(hazelcast),
         Runtime.version().feature(),

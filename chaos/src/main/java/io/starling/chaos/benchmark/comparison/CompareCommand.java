@@ -1,7 +1,5 @@
 package io.starling.chaos.benchmark.comparison;
 
-import io.starling.chaos.benchmark.growth.Entries;
-import io.starling.chaos.benchmark.growth.GrowthSpeed;
 import io.starling.chaos.benchmark.growth.LoadedGrowth;
 import io.starling.chaos.benchmark.growth.WrittenMoves;
 import io.starling.chaos.harness.process.Hazelcast;
@@ -27,23 +25,24 @@ import picocli.CommandLine.Spec;
 /** {@code starling compare}. */
 @Command(
     name = "compare",
-    header = "Measure Starling beside redis-server and others, on this machine.",
+    header = "Benchmark Starling against Redis and Hazelcast on this machine.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     showDefaultValues = true,
     usageHelpWidth = 100,
     description = {
-      "%nStarts them all, has them do the same in turn, and prints tables in Markdown: throughput,"
-          + " latency, and the processor time of the servers for each operation, which is the"
-          + " steadiest of them. Each figure is the median of all rounds. Nodes get the JVM options"
-          + " that this command runs with. Needs redis-server 7, redis-benchmark and redis-cli."
+      "%nStarts the servers, runs the same load on each in turn, and prints Markdown"
+          + " tables of throughput, latency and server CPU time per operation (the most stable"
+          + " figure). Each figure is the median of all rounds. Nodes inherit this command's"
+          + " JVM options. Requires redis-server 7, redis-benchmark and redis-cli."
     },
     footer = {
       "%nExamples:",
       "    starling compare --part one-node --rounds 3",
-      "    chaos/bench/compare                      everything, with Hazelcast, into README.md",
+      "    chaos/bench/compare                      includes Hazelcast; updates"
+          + " docs/benchmarks.md",
       "%nProgress goes to standard error, the tables to standard output.",
-      "Exit codes: 0 measured, 1 failed, 2 wrong command line."
+      "Exit codes: 0 measured, 1 failed, 2 invalid command line."
     })
 public final class CompareCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -54,48 +53,51 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "one-node,three-nodes,footprint",
       description =
-          "What to measure. Also: moves (a fourth node joins three with a million entries),"
-              + " moves-of-many (with five times as many),"
-              + " moves-under-load (what clients notice), moves-of-written (of the segments that"
-              + " all writes go to).")
+          "Benchmarks to run. Also available: moves (a fourth node joins three),"
+              + " moves-of-many (with five times the entries), moves-under-load (client latency"
+              + " during moves), moves-of-written (moving the segments that receive all writes).")
   private List<String> parts = List.of();
 
-  @Option(names = "--rounds", paramLabel = "N", defaultValue = "5", description = "Rounds.")
+  @Option(
+      names = "--rounds",
+      paramLabel = "N",
+      defaultValue = "5",
+      description = "Number of rounds.")
   private int rounds;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
       defaultValue = "2",
-      description = "Of each contestant in a round.")
+      description = "Duration of a round, per server.")
   private int seconds;
 
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
       defaultValue = "20",
-      description = "Of each contestant before the rounds of a task.")
+      description = "Warm-up per server and task.")
   private int warmUpSeconds;
 
   @Option(
       names = "--entries",
       paramLabel = "N",
       defaultValue = "1000000",
-      description = "That servers hold when a node joins.")
+      description = "Entries stored before a node joins.")
   private int entries;
 
   @Option(
       names = "--load",
       paramLabel = "PART",
       defaultValue = "0.5",
-      description = "Of the highest load, for moves-under-load.")
+      description = "Share of peak throughput, for moves-under-load.")
   private double load;
 
   @Option(
       names = "--one-session",
       description =
-          "For moves-under-load: nodes and load are one group for the scheduler of Linux, so that"
-              + " the compiler of a node gives way to the other nodes too.")
+          "For moves-under-load: run nodes and clients in one Linux scheduling group, so that"
+              + " a node's JIT compiler also yields to the other nodes.")
   private boolean oneSession;
 
   @Option(
@@ -103,36 +105,36 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "${sys:java.io.tmpdir}",
       description =
-          "In which data and logs lie while they are needed. For latencies take a file system that"
-              + " nobody else uses: whoever syncs all of it holds up every node at once.")
+          "Directory for temporary data and logs. Use a dedicated file system to measure"
+              + " latency: a sync by another program stalls all nodes.")
   private Path directory = Path.of("");
 
   @Option(
       names = "--hazelcast",
       paramLabel = "JAR",
-      description = "Hazelcast 5, to be measured as well; it is no part of this program.")
+      description = "Also measure this Hazelcast 5 jar (not bundled).")
   private @Nullable Path hazelcast;
 
   @Option(
       names = "--hazelcast-sources",
       paramLabel = "DIR",
       defaultValue = "chaos/bench",
-      description = "The sources of what works with it.")
+      description = "Directory with the sources of the Hazelcast drivers.")
   private Path hazelcastSources = Path.of("chaos/bench");
 
   @Option(
       names = "--readme",
       paramLabel = "FILE",
-      description =
-          "Where the table of each part replaces what stands between the marks of its name.")
+      description = "Markdown file in which to replace each part's table between its markers.")
   private @Nullable Path readme;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     if (!Files.isDirectory(directory)) {
-      throw new ParameterException(spec.commandLine(), "--directory: there is no " + directory);
+      throw new ParameterException(
+          spec.commandLine(), "--directory: no such directory: " + directory);
     }
-    PrintWriter progress = spec.commandLine().getErr();
+    PrintWriter progress = new PrintWriter(spec.commandLine().getErr(), /* autoFlush= */ true);
     Pace pace = new Pace(rounds, Duration.ofSeconds(seconds), Duration.ofSeconds(warmUpSeconds));
     StarlingNode.Program program =
         new StarlingNode.Program(
@@ -140,7 +142,7 @@ public final class CompareCommand implements Callable<Integer> {
     String environment = BenchmarkEnvironment.describe(RedisNode.version(), hazelcast, directory);
     Map<String, Part> wanted = new LinkedHashMap<>();
     for (String name : parts) {
-      wanted.put(name, part(name, new Contest(pace, progress), program, progress));
+      wanted.put(name, part(name, new Contest(pace, progress), progress));
     }
     for (Map.Entry<String, Part> each : wanted.entrySet()) {
       Path own = Files.createTempDirectory(directory, "starling-compare");
@@ -151,36 +153,32 @@ public final class CompareCommand implements Callable<Integer> {
     return 0;
   }
 
-  private Part part(
-      String name, Contest contest, StarlingNode.Program program, PrintWriter progress)
-      throws IOException {
-    Entries held = new Entries(entries);
+  private Part part(String name, Contest contest, PrintWriter progress) throws IOException {
+    if (entries < JoinSpeed.ENTRIES_MIN) {
+      throw new IllegalArgumentException("--entries must be at least " + JoinSpeed.ENTRIES_MIN);
+    }
     return switch (name) {
       case "one-node" -> new OneNode(contest);
       case "three-nodes" -> new ThreeNodes(contest, hazelcast());
       case "footprint" -> new Footprint();
-      case "moves" -> {
-        GrowthSpeed speed = new GrowthSpeed(rounds, held, program, hazelcast(), progress);
-        yield stage -> speed.run(stage.room());
-      }
-      case "moves-of-many" -> {
-        GrowthSpeed speed = new GrowthSpeed(rounds, held, program, hazelcast(), progress);
-        yield stage -> speed.runWithMany(stage.room());
-      }
+      case "moves" -> new JoinSpeed(rounds, entries, hazelcast(), progress)::run;
+      case "moves-of-many" -> new JoinSpeed(rounds, entries, hazelcast(), progress)::runWithMany;
       case "moves-under-load" -> {
-        LoadedGrowth growth =
-            new LoadedGrowth(oneSession ? program.inOneSession() : program, held, load, progress);
-        yield stage -> growth.run(stage.room());
+        if (!(load > 0 && load < 1)) {
+          throw new IllegalArgumentException("--load must be above 0 and below 1, not " + load);
+        }
+        yield stage ->
+            new LoadedGrowth(stage.starlingWithSpare(oneSession), entries, load, progress)
+                .run(stage.newDirectory(), oneSession);
       }
-      case "moves-of-written" -> {
-        WrittenMoves moves = new WrittenMoves(program, held, progress);
-        yield stage -> moves.run(stage.room());
-      }
+      case "moves-of-written" ->
+          stage ->
+              WrittenMoves.run(stage.starlingWithSpare(/* oneSession= */ false), entries, progress);
       default ->
           throw new IllegalArgumentException(
-              "--part: there is no "
+              "--part: unknown part "
                   + name
-                  + ": one-node, three-nodes, footprint, moves, moves-of-many,"
+                  + "; expected one-node, three-nodes, footprint, moves, moves-of-many,"
                   + " moves-under-load or moves-of-written");
     };
   }

@@ -31,49 +31,44 @@ final class Contest {
   String terms() {
     return String.format(
         Locale.ROOT,
-        "Medians of %d rounds of %d s, taken in turn, after %d s of the same load. CPU is that of the"
-            + " server processes. Ratios are taken within each round, with the middle half of them in"
-            + " brackets; above 1 Starling is ahead.",
+        "Medians of %d interleaved rounds of %d s, after a warm-up of %d s. CPU time covers"
+            + " the server processes. Ratios are computed per round, with the interquartile range"
+            + " in parentheses; above 1, Starling is ahead.",
         pace.rounds(),
         pace.round().toSeconds(),
         pace.warmUp().toSeconds());
   }
 
-  /** The standings, in the order of the contestants. */
-  List<Standing> run(Task task, List<Contestant> contestants)
+  /** Measures every operation and adds the results to the table. */
+  void compare(List<Contestant> contestants, int clients, int pipeline, StandingsTable table)
       throws IOException, InterruptedException {
-    for (Contestant contestant : contestants) {
-      contestant.measure(task, pace.warmUp());
+    for (Operation operation : Operation.values()) {
+      Task task = new Task(operation, clients, pipeline);
+      table.add(task, run(task, contestants));
     }
-    List<List<Measurement>> rounds = new ArrayList<>();
-    for (int round = 1; round <= pace.rounds(); round++) {
-      rounds.add(round(round, task, contestants));
-    }
-    List<Standing> standings = new ArrayList<>();
-    for (int i = 0; i < contestants.size(); i++) {
-      int index = i;
-      List<Measurement> own = rounds.stream().map(round -> round.get(index)).toList();
-      Contestant contestant = contestants.get(i);
-      standings.add(new Standing(contestant.name(), contestant.tool().name(), own));
-    }
-    return standings;
   }
 
-  private List<Measurement> round(int number, Task task, List<Contestant> contestants)
+  private List<Standing> run(Task task, List<Contestant> contestants)
       throws IOException, InterruptedException {
-    List<Measurement> measurements = new ArrayList<>();
+    List<Standing> standings = new ArrayList<>();
     for (Contestant contestant : contestants) {
-      Measurement measured = contestant.measure(task, pace.round());
-      report(number, task, contestant, measured);
-      measurements.add(measured);
+      contestant.measure(task, pace.warmUp());
+      standings.add(new Standing(contestant.name(), contestant.tool().name(), new ArrayList<>()));
     }
-    return measurements;
+    for (int round = 1; round <= pace.rounds(); round++) {
+      for (int i = 0; i < contestants.size(); i++) {
+        Measurement measured = contestants.get(i).measure(task, pace.round());
+        report(round, task, contestants.get(i), measured);
+        standings.get(i).rounds().add(measured);
+      }
+    }
+    return standings;
   }
 
   private void report(int round, Task task, Contestant contestant, Measurement measured) {
     progress.printf(
         Locale.ROOT,
-        "%s x %d, round %d, %s, %s: %,.0f/s, p50 %.2f ms, p99 %.2f ms, %.2f us of CPU%n",
+        "%s x %d, round %d, %s, %s: %,.0f/s, p50 %.2f ms, p99 %.2f ms, %.2f us CPU/op%n",
         task.operation(),
         task.pipeline(),
         round,
@@ -83,6 +78,5 @@ final class Contest {
         measured.p50Millis(),
         measured.p99Millis(),
         measured.cpuMicros());
-    progress.flush();
   }
 }

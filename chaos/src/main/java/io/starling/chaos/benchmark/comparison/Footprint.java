@@ -1,11 +1,15 @@
 package io.starling.chaos.benchmark.comparison;
 
+import static io.starling.chaos.report.Decimals.fixed;
+
+import io.starling.chaos.harness.load.BenchLoad;
+import io.starling.chaos.harness.load.Endpoints;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.HostCommand;
 import io.starling.chaos.harness.process.ServerProcess;
+import io.starling.chaos.report.Table;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Locale;
 
 /** What a million entries take on one node, and how soon it serves them again. */
 final class Footprint implements Part {
@@ -18,41 +22,44 @@ final class Footprint implements Part {
 
   @Override
   public String run(Stage stage) throws IOException, InterruptedException {
-    String starling = row("Starling", stage.starling(1));
-    String redis = row("Redis, AOF", stage.redis(0, true));
+    Table table =
+        new Table(
+            "<server",
+            ">resident (VmRSS)",
+            ">memory overhead per entry",
+            ">disk overhead per entry",
+            ">restart after a stop",
+            ">restart after kill -9");
+    measure(table, "Starling", stage.starling(1));
+    measure(table, "Redis, AOF", stage.redis(0, true));
     return """
-        **%,d entries** with keys of %d B and values of %d B, on one node. Overhead is what the process grew \
-        by while it was filled, or the directory until the process was stopped, less %d B of payload \
-        for each entry; journal and room for growth are in it. A process serves again when it is \
-        ready, its start included.
+    **%,d entries** with %d B keys and %d B values, on one node. Overhead is the growth in resident \
+    memory after filling, or in directory size after a clean stop, minus %d B of payload per entry. \
+    It includes the journal and preallocated space. Restart time runs from process start to readiness.
 
-        | server | resident (VmRSS) | overhead an entry, resident | overhead an entry, on disk | again after a stop | again after kill -9 |
-        | --- | ---: | ---: | ---: | ---: | ---: |
-        %s%s"""
-        .formatted(ENTRIES, KEY_BYTES, Task.VALUE_BYTES, PAYLOAD_BYTES, starling, redis);
+    %s"""
+        .formatted(ENTRIES, KEY_BYTES, Task.VALUE_BYTES, PAYLOAD_BYTES, table.markdown());
   }
 
-  private static String row(String name, ClusterUnderTest servers)
+  private static void measure(Table table, String name, ClusterUnderTest servers)
       throws IOException, InterruptedException {
     ServerProcess process = servers.processes().getFirst();
     long emptyResidentBytes = process.usage().residentBytes();
     long emptyDiskBytes = diskBytes(process);
-    new StarlingBench(Endpoints.first(servers), ENTRIES).fill();
+    BenchLoad.of(Endpoints.first(servers, 0), ENTRIES, Task.VALUE_BYTES).fill(0);
     long residentBytes = process.usage().residentBytes();
     process.terminate(STOP_TIMEOUT);
     long diskBytes = diskBytes(process);
     double afterStop = secondsToServe(servers);
     process.kill();
     double afterKill = secondsToServe(servers);
-    return String.format(
-        Locale.ROOT,
-        "| %s | %.0f MiB | %.0f B | %.0f B | %.1f s | %.1f s |%n",
+    table.row(
         name,
-        residentBytes / MEBI,
-        overhead(residentBytes - emptyResidentBytes),
-        overhead(diskBytes - emptyDiskBytes),
-        afterStop,
-        afterKill);
+        fixed(residentBytes / MEBI, 0) + " MiB",
+        fixed(overhead(residentBytes - emptyResidentBytes), 0) + " B",
+        fixed(overhead(diskBytes - emptyDiskBytes), 0) + " B",
+        fixed(afterStop, 1) + " s",
+        fixed(afterKill, 1) + " s");
   }
 
   private static long diskBytes(ServerProcess process) throws IOException {

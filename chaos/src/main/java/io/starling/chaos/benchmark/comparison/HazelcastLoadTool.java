@@ -1,6 +1,7 @@
 package io.starling.chaos.benchmark.comparison;
 
 import io.starling.chaos.harness.process.Address;
+import io.starling.chaos.harness.process.Hazelcast;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,15 +28,17 @@ final class HazelcastLoadTool implements LoadTool, AutoCloseable {
     this.answers = process.inputReader(StandardCharsets.US_ASCII);
   }
 
-  /**
-   * Starts it, and writes every key once.
-   *
-   * @param program runs {@code HazelcastLoad}
-   */
-  static HazelcastLoadTool start(List<String> program, List<Address> members) throws IOException {
-    List<String> command = new ArrayList<>(program);
+  static List<String> command(
+      Hazelcast hazelcast, List<Address> members, int keys, int valueBytes) {
+    List<String> command = new ArrayList<>(hazelcast.source("HazelcastLoad.java"));
     command.add(members.stream().map(Address::toString).collect(Collectors.joining(",")));
-    command.addAll(List.of(Integer.toString(Task.KEYS), Integer.toString(Task.VALUE_BYTES)));
+    command.addAll(List.of(Integer.toString(keys), Integer.toString(valueBytes)));
+    return command;
+  }
+
+  /** Starts the process and writes every key once. */
+  static HazelcastLoadTool start(Hazelcast hazelcast, List<Address> members) throws IOException {
+    List<String> command = command(hazelcast, members, Task.KEYS, Task.VALUE_BYTES);
     HazelcastLoadTool tool =
         new HazelcastLoadTool(new ProcessBuilder(command).redirectError(Redirect.DISCARD).start());
     try {
@@ -62,7 +65,7 @@ final class HazelcastLoadTool implements LoadTool, AutoCloseable {
     tasks.println(task);
     String answer = answers.readLine();
     if (answer == null) {
-      throw new IOException("HazelcastLoad ended instead of answering to: " + task);
+      throw new IOException("HazelcastLoad exited without replying to: " + task);
     }
     return parse(answer);
   }
@@ -73,7 +76,7 @@ final class HazelcastLoadTool implements LoadTool, AutoCloseable {
       double operations = figures.get(0);
       return new Outcome(operations, operations / figures.get(1), figures.get(2), figures.get(3));
     } catch (NumberFormatException | IndexOutOfBoundsException e) {
-      throw new IOException("not an answer of HazelcastLoad: " + answer, e);
+      throw new IOException("unexpected reply from HazelcastLoad: " + answer, e);
     }
   }
 

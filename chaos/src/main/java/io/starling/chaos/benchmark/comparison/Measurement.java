@@ -1,7 +1,7 @@
 package io.starling.chaos.benchmark.comparison;
 
+import io.starling.chaos.report.Quantiles;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 
 /**
  * Figures of one contestant at one task.
@@ -23,13 +23,9 @@ record Measurement(double perSecond, double p50Millis, double p99Millis, double 
   /** The median of each figure by itself; of an even number the higher of the middle two. */
   static Measurement median(List<Measurement> rounds) {
     return new Measurement(
-        median(rounds, Measurement::perSecond),
-        median(rounds, Measurement::p50Millis),
-        median(rounds, Measurement::p99Millis),
-        median(rounds, Measurement::cpuMicros));
-  }
-
-  private static double median(List<Measurement> rounds, ToDoubleFunction<Measurement> figure) {
-    return rounds.stream().mapToDouble(figure).sorted().toArray()[rounds.size() / 2];
+        new Quantiles(rounds, Measurement::perSecond).median(),
+        new Quantiles(rounds, Measurement::p50Millis).median(),
+        new Quantiles(rounds, Measurement::p99Millis).median(),
+        new Quantiles(rounds, Measurement::cpuMicros).median());
   }
 }

@@ -1,10 +1,9 @@
 package io.starling.chaos.benchmark.comparison;
 
+import io.starling.chaos.harness.load.Endpoints;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
-import io.starling.node.bench.Target;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** One node beside one {@code redis-server}. */
@@ -30,11 +29,12 @@ final class OneNode implements Part {
               contestant("Starling", starling, own),
               contestant("Redis, AOF", redis, own),
               contestant("Redis, memory only", forgetful, own));
-      compare(contestants, table);
+      contest.compare(contestants, CLIENTS, 1, table);
+      contest.compare(contestants, CLIENTS, DEEP_PIPELINE, table);
     }
     return """
-        **One node**, %d clients, %,d keys, values of %d B. Starling with its default durability: each \
-        write in a journal that is synced each second, as Redis does with an append-only file and \
+        **One node**, %d clients, %,d keys, values of %d B. Starling uses its default durability: every \
+        write goes to a journal that is synced every second, like Redis with an append-only file and \
         `appendfsync everysec`. %s
 
         %s"""
@@ -43,27 +43,8 @@ final class OneNode implements Part {
 
   private static Contestant contestant(String name, ClusterUnderTest servers, boolean own)
       throws IOException, InterruptedException {
-    Target target = Endpoints.first(servers);
-    StarlingBench bench = new StarlingBench(target);
-    bench.fill();
+    StarlingBench bench = StarlingBench.filled(Endpoints.first(servers, 0));
     LoadTool other = new RedisBenchmark(servers.addresses(ClientPort.ANY_KEY).getFirst());
     return new Contestant(name, servers, own ? bench : other);
-  }
-
-  private void compare(List<Contestant> contestants, StandingsTable table)
-      throws IOException, InterruptedException {
-    for (Task task : tasks()) {
-      table.add(task, contest.run(task, contestants));
-    }
-  }
-
-  private static List<Task> tasks() {
-    List<Task> tasks = new ArrayList<>();
-    for (int pipeline : List.of(1, DEEP_PIPELINE)) {
-      for (Operation operation : Operation.values()) {
-        tasks.add(new Task(operation, CLIENTS, pipeline));
-      }
-    }
-    return tasks;
   }
 }

@@ -14,10 +14,11 @@ record Pace(int rounds, Duration round, Duration warmUp) {
 
   Pace {
     if (rounds < 1 || rounds > ROUNDS_MAX) {
-      throw new IllegalArgumentException("--rounds: give 1 to " + ROUNDS_MAX + ", not " + rounds);
+      throw new IllegalArgumentException(
+          "--rounds must be from 1 to " + ROUNDS_MAX + ", not " + rounds);
     }
     if (round.toSeconds() < 1 || warmUp.toSeconds() < 1) {
-      throw new IllegalArgumentException("--seconds, --warm-up: give 1 or more");
+      throw new IllegalArgumentException("--seconds and --warm-up must be at least 1");
     }
   }
 }

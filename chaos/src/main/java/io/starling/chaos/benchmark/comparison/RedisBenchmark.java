@@ -86,7 +86,7 @@ final class RedisBenchmark implements LoadTool {
           Double.parseDouble(columns.getOrDefault("p99_latency_ms", "")));
     } catch (NumberFormatException e) {
       throw new IOException(
-          "redis-benchmark of Redis 7 is needed; this one printed: " + printed, e);
+          "redis-benchmark 7 or later is required; unexpected output: " + printed, e);
     }
   }
 

@@ -54,11 +54,11 @@ final class RedisNode extends RedisServer {
       if (Integer.parseInt(version.split("\\.", 2)[0]) >= VERSION_MIN) {
         return version;
       }
-      throw new IOException("redis-server is " + version);
+      throw new IOException("found redis-server " + version);
     } catch (IOException | NumberFormatException e) {
       throw new IOException(
           e.getMessage()
-              + "; needed are redis-server "
+              + "; this command requires redis-server "
               + VERSION_MIN
               + " or later, redis-benchmark and redis-cli on the PATH (Debian, Ubuntu: apt-get"
               + " install redis-server redis-tools)",

@@ -22,12 +22,12 @@ import java.util.List;
  * and logs.
  */
 final class Stage implements AutoCloseable {
-  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final Path directory;
   private final StarlingNode.Program program;
   private final List<ClusterUnderTest> started = new ArrayList<>();
-  private int rooms;
+  private int directories;
 
   /**
    * @param directory for data and logs, of its own
@@ -40,44 +40,57 @@ final class Stage implements AutoCloseable {
 
   /** Nodes of Starling with default settings. */
   ClusterUnderTest starling(int nodes) throws IOException, InterruptedException {
-    Path own = room();
+    Path own = newDirectory();
     return start(StarlingNode.servers(program, onLoopback(nodes), own));
+  }
+
+  /** Three running Starling nodes and a fourth that is not started yet. */
+  ClusterUnderTest starlingWithSpare(boolean oneSession) throws IOException, InterruptedException {
+    StarlingNode.Program used = oneSession ? program.inOneSession() : program;
+    List<ServerUnderTest> nodes = StarlingNode.servers(used, onLoopback(4), newDirectory());
+    started.add(ClusterUnderTest.start(nodes, 3, null, START_TIMEOUT));
+    return started.getLast();
+  }
+
+  /** A stage for servers with a shorter life than this one's. The caller closes it. */
+  Stage nested() throws IOException {
+    return new Stage(newDirectory(), program);
   }
 
   /** A Redis with so many replicas. */
   ClusterUnderTest redis(int replicas, boolean appendOnly)
       throws IOException, InterruptedException {
-    return start(RedisNode.group(replicas, appendOnly, room()));
+    return start(RedisNode.group(replicas, appendOnly, newDirectory()));
   }
 
   /** A Redis Cluster of three masters with two replicas each, which takes nine processes. */
   ClusterUnderTest redisCluster(boolean withFiles) throws IOException, InterruptedException {
     Keeping keeping = withFiles ? Keeping.THREE_FILES : Keeping.THREE_MEMORIES;
     return start(
-        RedisClusterMember.servers(keeping, onLoopback(9), room()),
+        RedisClusterMember.servers(keeping, onLoopback(9), newDirectory()),
         servers -> RedisClusterMember.form(keeping, servers));
   }
 
-  private static List<String> onLoopback(int servers) {
+  static List<String> onLoopback(int servers) {
     return Collections.nCopies(servers, "127.0.0.1");
   }
 
   /** Three members of Hazelcast that hold three copies. */
   ClusterUnderTest hazelcast(Hazelcast hazelcast) throws IOException, InterruptedException {
-    return start(HazelcastMember.cluster(hazelcast.member(Hazelcast.SMALL_HEAP), 2, room()));
+    return start(
+        HazelcastMember.cluster(hazelcast.member(Hazelcast.SMALL_HEAP), 2, newDirectory()));
   }
 
   /** An empty directory, for servers or whatever else a part starts. */
-  Path room() throws IOException {
-    return Files.createDirectories(directory.resolve("cluster" + ++rooms));
+  Path newDirectory() throws IOException {
+    return Files.createDirectories(directory.resolve("cluster" + ++directories));
   }
 
-  private ClusterUnderTest start(List<ServerUnderTest> servers)
-      throws IOException, InterruptedException {
+  ClusterUnderTest start(List<ServerUnderTest> servers) throws IOException, InterruptedException {
     return start(servers, Formation.BY_ITSELF);
   }
 
-  private ClusterUnderTest start(List<ServerUnderTest> servers, Formation formation)
+  ClusterUnderTest start(List<ServerUnderTest> servers, Formation formation)
       throws IOException, InterruptedException {
     ClusterUnderTest cluster = ClusterUnderTest.start(servers, formation, null, START_TIMEOUT);
     started.add(cluster);

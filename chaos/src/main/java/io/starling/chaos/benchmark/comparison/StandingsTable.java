@@ -1,6 +1,9 @@
 package io.starling.chaos.benchmark.comparison;
 
+import static io.starling.chaos.report.Decimals.fixed;
+
 import io.starling.chaos.benchmark.comparison.Contest.Standing;
+import io.starling.chaos.report.Table;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -8,13 +11,17 @@ import java.util.stream.IntStream;
 
 /** Standings as a table in Markdown. Both ratios are above 1 where Starling is ahead. */
 final class StandingsTable {
-  private static final String HEAD =
-      """
-      | task | load by | server | operations/s | p50 ms | p99 ms | CPU us/op | Starling's op/s ÷ its | its CPU ÷ Starling's |
-      | --- | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |
-      """;
-
-  private final StringBuilder text = new StringBuilder(HEAD);
+  private final Table table =
+      new Table(
+          "<task",
+          "<load tool",
+          "<server",
+          ">operations/s",
+          ">p50 ms",
+          ">p99 ms",
+          ">CPU us/op",
+          ">op/s, Starling ÷ other",
+          ">CPU, other ÷ Starling");
 
   /**
    * Adds a row for each contestant at a task.
@@ -23,33 +30,20 @@ final class StandingsTable {
    */
   void add(Task task, List<Standing> standings) {
     List<Measurement> starling = standings.getFirst().rounds();
-    row(task, standings.getFirst(), " | ");
-    standings.stream()
-        .skip(1)
-        .forEach(standing -> row(task, standing, ratios(starling, standing.rounds())));
-  }
-
-  private void row(Task task, Standing standing, String ratios) {
-    Measurement figures = Measurement.median(standing.rounds());
-    text.append(
-        String.format(
-            Locale.ROOT,
-            "| %s%s | %s | %s | %,.0f | %.2f | %.2f | %.2f | %s |%n",
-            task.operation(),
-            task.pipeline() == 1 ? "" : ", pipeline " + task.pipeline(),
-            standing.tool(),
-            standing.contestant(),
-            figures.perSecond(),
-            figures.p50Millis(),
-            figures.p99Millis(),
-            figures.cpuMicros(),
-            ratios));
-  }
-
-  private static String ratios(List<Measurement> starling, List<Measurement> other) {
-    return ratio(starling, other, Measurement::perSecond)
-        + " | "
-        + ratio(other, starling, Measurement::cpuMicros);
+    for (int i = 0; i < standings.size(); i++) {
+      Standing standing = standings.get(i);
+      Measurement median = Measurement.median(standing.rounds());
+      table.row(
+          task.operation() + (task.pipeline() == 1 ? "" : ", pipeline " + task.pipeline()),
+          standing.tool(),
+          standing.contestant(),
+          fixed(median.perSecond(), 0),
+          fixed(median.p50Millis(), 2),
+          fixed(median.p99Millis(), 2),
+          fixed(median.cpuMicros(), 2),
+          i == 0 ? "" : ratio(starling, standing.rounds(), Measurement::perSecond),
+          i == 0 ? "" : ratio(standing.rounds(), starling, Measurement::cpuMicros));
+    }
   }
 
   /**
@@ -75,6 +69,6 @@ final class StandingsTable {
 
   @Override
   public String toString() {
-    return text.toString();
+    return table.markdown();
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.chaos.benchmark.comparison;
 
+import io.starling.chaos.harness.load.Endpoints;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.Hazelcast;
@@ -29,30 +30,25 @@ final class ThreeNodes implements Part {
     List<Contestant> contestants = new ArrayList<>(ofRedisClients(stage));
     StandingsTable table = new StandingsTable();
     if (hazelcast == null) {
-      compare(contestants, table);
+      contest.compare(contestants, CLIENTS, 1, table);
     } else {
       ClusterUnderTest members = stage.hazelcast(hazelcast);
-      try (HazelcastLoadTool tool = load(hazelcast, members)) {
+      try (HazelcastLoadTool tool =
+          HazelcastLoadTool.start(hazelcast, members.addresses(ClientPort.ANY_KEY))) {
         contestants.add(new Contestant("Hazelcast, 2 synchronous backups", members, tool));
-        compare(contestants, table);
+        contest.compare(contestants, CLIENTS, 1, table);
       }
     }
     return """
     **Three nodes, three copies**, %d clients. Starling acknowledges a write when a majority has it \
     (`quorum`); `WAIT 2` after each write waits for both replicas of Redis, and is sent together \
-    with it. Processor time is that of all servers. With one Redis and two replicas one process \
-    answers everybody, and can do no more than one processor; a Redis Cluster of three masters spreads \
-    keys over all nodes, as Starling does, and takes two replicas for each master: nine processes. %s
+    with it. CPU time covers all servers. In Redis with two replicas, one process \
+    serves all clients and is limited to one core; a Redis Cluster of three masters spreads \
+    keys over all nodes, as Starling does, with two replicas per master: nine processes. %s
 
     %s\
     """
         .formatted(CLIENTS, contest.terms(), table);
-  }
-
-  private static HazelcastLoadTool load(Hazelcast hazelcast, ClusterUnderTest members)
-      throws IOException {
-    return HazelcastLoadTool.start(
-        hazelcast.source("HazelcastLoad.java"), members.addresses(ClientPort.ANY_KEY));
   }
 
   private static List<Contestant> ofRedisClients(Stage stage)
@@ -63,8 +59,8 @@ final class ThreeNodes implements Part {
     ClusterUnderTest spread = stage.redisCluster(true);
     ClusterUnderTest spreadForgetful = stage.redisCluster(false);
     return List.of(
-        contestant("Starling", starling, Endpoints.primaries(starling)),
-        contestant("Starling, any node asked", starling, Endpoints.any(starling)),
+        contestant("Starling", starling, Endpoints.primaries(starling, 0)),
+        contestant("Starling, requests to any node", starling, Endpoints.any(starling)),
         contestant("Redis, AOF, `WAIT 2`", redis, Endpoints.first(redis, 2)),
         contestant("Redis, memory only, `WAIT 2`", forgetful, Endpoints.first(forgetful, 2)),
         contestant("Redis Cluster, AOF, `WAIT 2`", spread, Endpoints.primaries(spread, 2)),
@@ -76,16 +72,6 @@ final class ThreeNodes implements Part {
 
   private static Contestant contestant(String name, ClusterUnderTest servers, Target target)
       throws IOException, InterruptedException {
-    StarlingBench tool = new StarlingBench(target);
-    tool.fill();
-    return new Contestant(name, servers, tool);
-  }
-
-  private void compare(List<Contestant> contestants, StandingsTable table)
-      throws IOException, InterruptedException {
-    for (Operation operation : List.of(Operation.GET, Operation.SET)) {
-      Task task = new Task(operation, CLIENTS, 1);
-      table.add(task, contest.run(task, contestants));
-    }
+    return new Contestant(name, servers, StarlingBench.filled(target));
   }
 }

@@ -1,42 +1,50 @@
 package io.starling.chaos.benchmark.growth;
 
+import io.starling.chaos.harness.load.BenchLoad;
+import io.starling.chaos.harness.load.Endpoints;
+import io.starling.chaos.harness.process.ClusterUnderTest;
+import io.starling.chaos.report.Quantiles;
+import java.io.IOException;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
 
 /**
- * What came of a join.
+ * The speed of a transfer to a new server.
  *
- * @param copies of entries that landed on the newcomer
- * @param secondsFromJoin from when the newcomer was one of the cluster until the last of them
- * @param secondsFromFirst from when the first of them landed, likewise
- * @param cpuMicros processor time of all servers for each of them, from the join
+ * @param copies entries that the server received
+ * @param secondsFromJoin from its join until the last entry arrived
+ * @param secondsFromFirst from the first entry until the last
+ * @param cpuMicros CPU time of all servers per entry, counted from the join
  */
-record Growth(double copies, double secondsFromJoin, double secondsFromFirst, double cpuMicros) {
-  private static final double MEGA = 1e6;
+public record Growth(
+    double copies, double secondsFromJoin, double secondsFromFirst, double cpuMicros) {
+  /** The value size in all timed joins. */
+  public static final int VALUE_BYTES = 200;
 
-  double perSecondFromJoin() {
+  /** So few missing entries do not change any result. */
+  private static final double FAILED_SHARE_MAX = 0.005;
+
+  /** Writes the entries for a timed join, and returns a load on them. */
+  public static BenchLoad fill(ClusterUnderTest servers, int entries)
+      throws IOException, InterruptedException {
+    BenchLoad load = BenchLoad.of(Endpoints.primaries(servers, 0), entries, VALUE_BYTES);
+    load.fill(FAILED_SHARE_MAX);
+    return load;
+  }
+
+  public double perSecondFromJoin() {
     return copies / secondsFromJoin;
   }
 
-  double perSecondFromFirst() {
+  public double perSecondFromFirst() {
     return copies / secondsFromFirst;
   }
 
-  /** Megabytes of values for so many copies. */
-  static double megabytes(double copies) {
-    return copies * Entries.VALUE_BYTES / MEGA;
-  }
-
-  /** The median of each figure by itself; of an even number the higher of the middle two. */
-  static Growth median(List<Growth> rounds) {
+  /** The median of each component, taken separately. */
+  public static Growth median(List<Growth> rounds) {
     return new Growth(
-        median(rounds, Growth::copies),
-        median(rounds, Growth::secondsFromJoin),
-        median(rounds, Growth::secondsFromFirst),
-        median(rounds, Growth::cpuMicros));
-  }
-
-  private static double median(List<Growth> rounds, ToDoubleFunction<Growth> figure) {
-    return rounds.stream().mapToDouble(figure).sorted().toArray()[rounds.size() / 2];
+        new Quantiles(rounds, Growth::copies).median(),
+        new Quantiles(rounds, Growth::secondsFromJoin).median(),
+        new Quantiles(rounds, Growth::secondsFromFirst).median(),
+        new Quantiles(rounds, Growth::cpuMicros).median());
   }
 }

@@ -1,43 +1,26 @@
 package io.starling.chaos.benchmark.growth;
 
+import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.HttpProbe;
-import io.starling.chaos.harness.process.ServerUnderTest;
-import io.starling.chaos.harness.process.StarlingNode;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a node of Starling tells of itself at {@code /metrics}. */
+/** Reads the progress of a join from a node's {@code /metrics}. */
 final class NodeMetrics {
-  private static final int NODES = 4;
-
-  /** To tell all metrics twenty times a second would take much of what a new process can do. */
+  /** Scraping all metrics twenty times a second would slow down a new process. */
   private static final String FILLING =
-      "/metrics?name%5B%5D=starling_nodes_present"
-          + "&name%5B%5D=starling_copies_keys"
-          + "&name%5B%5D=starling_copies";
+      ""
+          + "/metrics?name%5B%5D=starling_nodes_present&name%5B%5D=starling_copies_keys&name%5B%5D=starling_copies";
 
-  private final ServerUnderTest node;
+  private NodeMetrics() {}
 
-  NodeMetrics(ServerUnderTest node) {
-    this.node = node;
-  }
-
-  /** What it holds; nothing as long as it does not answer. */
-  Look look() {
-    Map<String, Double> all =
-        HttpProbe.get(StarlingNode.admin(node), FILLING).map(NodeMetrics::parse).orElse(Map.of());
-    if (all.isEmpty()) {
-      return Look.NOTHING;
-    }
-    return new Look(
-        value(all, "starling_nodes_present") >= NODES,
-        (long) value(all, "starling_copies_keys"),
-        (long) value(all, "starling_copies"),
-        /* calm= */ true);
-  }
-
-  private static double value(Map<String, Double> all, String name) {
-    return all.getOrDefault(name, 0.0);
+  static JoinTimer.State joinState(Address admin, int clusterSize) {
+    Map<String, Double> all = parse(HttpProbe.get(admin, FILLING).orElse(""));
+    return new JoinTimer.State(
+        all.getOrDefault("starling_nodes_present", 0.0) >= clusterSize,
+        all.getOrDefault("starling_copies_keys", 0.0).longValue(),
+        all.getOrDefault("starling_copies", 0.0).longValue(),
+        /* idle= */ !all.isEmpty());
   }
 
   /** Reads the text format of Prometheus; lines with labels or comments are left out. */

@@ -1,9 +1,5 @@
 package io.starling.chaos.benchmark.growth;
 
-import io.starling.chaos.harness.process.HttpProbe;
-import io.starling.chaos.harness.process.ServerUnderTest;
-import io.starling.chaos.harness.process.StarlingNode;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,15 +17,6 @@ record Seals(long count, SortedMap<Double, Long> atMostSeconds) {
   private static final String BOUND = "le=\"";
   private static final String ALL = "+Inf";
   private static final double AIM_MILLIS = 20;
-
-  /** Asks nodes; one that does not answer has none. */
-  static Seals of(List<ServerUnderTest> nodes) {
-    StringBuilder text = new StringBuilder();
-    for (ServerUnderTest node : nodes) {
-      text.append(HttpProbe.get(StarlingNode.admin(node), "/metrics").orElse("")).append('\n');
-    }
-    return parse(text.toString());
-  }
 
   /** Adds up what several nodes say. */
   static Seals parse(String text) {
@@ -59,8 +46,8 @@ record Seals(long count, SortedMap<Double, Long> atMostSeconds) {
   String text() {
     return String.format(
         Locale.ROOT,
-        "The nodes count %,d seals, of which half lasted at most %.0f ms, 90 %% at most %.0f ms and"
-            + " 99 %% at most %.0f ms (`starling_seal_seconds`, whose bounds double); %,d are known to have kept %.0f ms.",
+        "Seals: %,d, with p50 ≤ %.0f ms, p90 ≤ %.0f ms and p99 ≤ %.0f ms (bucket bounds of"
+            + " `starling_seal_seconds`); at least %,d took no more than %.0f ms.",
         count,
         millis(0.5),
         millis(0.9),

@@ -1,214 +1,116 @@
 package io.starling.chaos.benchmark.growth;
 
-import io.starling.chaos.benchmark.growth.LoadSeries.Span;
-import io.starling.chaos.harness.process.Address;
-import io.starling.chaos.harness.process.RedisProbe;
-import io.starling.chaos.harness.process.StarlingNode;
+import io.starling.chaos.harness.entries.SegmentKeys;
+import io.starling.chaos.harness.load.BenchLoad;
+import io.starling.chaos.harness.load.RunningLoad;
+import io.starling.chaos.harness.process.ClusterUnderTest;
+import io.starling.chaos.report.Quantiles;
 import io.starling.node.admin.NodeReport;
-import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
-import io.starling.node.bench.Bench;
 import io.starling.node.bench.BenchResult;
-import io.starling.node.bench.Load;
-import io.starling.node.bench.Target;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
-/** Moves the very segments that all writes go to, at 70 % of what can be written to them. */
+/** Moves the segments that receive all the writes, at 70 % of their peak write throughput. */
 public final class WrittenMoves {
   private static final int SEGMENTS = 8;
   private static final int CLIENTS = 8;
   private static final int PIPELINE = 64;
-  private static final int PENDING_MAX = 1000;
-  private static final double PART = 0.7;
-  private static final Duration CEILING = Duration.ofSeconds(10);
+  private static final double LOAD_SHARE = 0.7;
   private static final Duration BEFORE = Duration.ofSeconds(10);
   private static final Duration LOAD = Duration.ofMinutes(1);
   private static final Duration AFTER = Duration.ofSeconds(10);
-  private static final Duration STEP = Duration.ofMillis(20);
 
-  private final StarlingNode.Program program;
-  private final Entries entries;
-  private final PrintWriter progress;
+  private WrittenMoves() {}
 
-  /** When a segment was seen at the newcomer; 0: not yet. */
-  private static final class Moving {
-    private final byte[] key;
-    private long movedNanos;
+  /** Fills the cluster, runs the benchmark and returns the results in Markdown. */
+  public static String run(ClusterUnderTest nodes, int entries, PrintWriter progress)
+      throws IOException, InterruptedException {
+    GrowingCluster cluster = GrowingCluster.settled(nodes);
+    BenchLoad filled = Growth.fill(nodes, entries);
+    cluster.pauseMoves();
+    ManualMoves initial = cluster.manualMoves();
+    List<Integer> segments = choose(initial.status());
+    SegmentKeys keys = initial.keys();
+    int[] numbers =
+        IntStream.range(0, entries).filter(n -> segments.contains(keys.segmentOf(n))).toArray();
+    cluster.join();
+    String target = cluster.awaitMembership();
+    cluster.pauseMoves();
 
-    Moving(SegmentReport segment) {
-      this.key = SegmentKeys.first(segment);
+    BenchLoad writers = filled.withKeys(numbers).withClients(CLIENTS, 0);
+    double peak = writers.peakRate(PIPELINE);
+    int rate = (int) (peak * LOAD_SHARE);
+    progress.printf(Locale.ROOT, "peak throughput is %,.0f writes/s; sending %,d/s%n", peak, rate);
+    try (RunningLoad load = writers.start(rate, LOAD)) {
+      return String.format(
+          Locale.ROOT,
+          """
+    **Moving the segments that receive all writes.** %d pipelining clients write to %,d keys in \
+    %d segments at %,d/s, 70 %% of their closed-loop peak of %,.0f/s (pipeline %d). All these \
+    segments are then moved at once to a new, empty node: %s""",
+          CLIENTS,
+          numbers.length,
+          segments.size(),
+          rate,
+          peak,
+          PIPELINE,
+          move(cluster, segments, target, load));
     }
   }
 
-  /**
-   * @param entries that all hold
-   * @param progress told how it goes
-   */
-  public WrittenMoves(StarlingNode.Program program, Entries entries, PrintWriter progress) {
-    this.program = program;
-    this.entries = entries;
-    this.progress = progress;
-  }
-
-  /**
-   * Measures.
-   *
-   * @param room for data and logs
-   * @return what came of it, in Markdown
-   * @throws IOException if a node did not start, or did not answer as it should
-   */
-  public String run(Path room) throws IOException, InterruptedException {
-    try (StarlingCluster cluster = StarlingCluster.start(program, entries, room)) {
-      cluster.pauseMoves();
-      List<SegmentReport> chosen = chosen(cluster.status());
-      int[] keys = SegmentKeys.in(chosen, entries);
-      cluster.startNewcomer();
-      String newcomer = cluster.awaitNewcomer();
-      cluster.pauseMoves();
-      Target target = Entries.target(cluster.seeds());
-      double ceiling = Ceiling.find(load(0, CEILING, keys), target, index -> keys[index]);
-      int rate = (int) (ceiling * PART);
-      tell("the highest rate of writes is %,.0f/s; %,d/s follow".formatted(ceiling, rate));
-      try (Bench bench = Bench.of(load(rate, LOAD, keys), target, index -> keys[index])) {
-        bench.warmUp(Duration.ofSeconds(3));
-        RunningLoad load = RunningLoad.begin(bench);
-        long begin = System.nanoTime();
-        Thread.sleep(BEFORE);
-        long ordered = System.nanoTime();
-        List<Moving> moves = move(cluster, chosen, newcomer);
-        await(moves, StarlingCluster.node(cluster.status(), newcomer), begin);
-        return text(ceiling, keys.length, load, new Times(begin, ordered), moves);
-      }
-    }
-  }
-
-  private record Times(long begin, long ordered) {}
-
-  /** Some of each primary. */
-  private static List<SegmentReport> chosen(StatusReport status) {
-    List<SegmentReport> chosen = new ArrayList<>();
-    List<NodeReport> nodes = status.nodes();
+  /** Takes segments from each primary in turn. */
+  private static List<Integer> choose(StatusReport status) {
+    List<Integer> chosen = new ArrayList<>();
     for (int i = 0; i < SEGMENTS; i++) {
-      String primary = nodes.get(i % nodes.size()).id();
+      String primary = status.nodes().get(i % status.nodes().size()).id();
       status.segments().stream()
-          .filter(segment -> segment.primary().equals(primary) && !chosen.contains(segment))
+          .filter(each -> each.primary().equals(primary) && !chosen.contains(each.segment()))
           .findFirst()
-          .ifPresent(chosen::add);
+          .ifPresent(each -> chosen.add(each.segment()));
     }
     return chosen;
   }
 
-  private static Load load(int rate, Duration duration, int[] keys) {
-    return new Load(
-        rate,
-        duration,
-        CLIENTS,
-        rate == 0 ? PIPELINE : PENDING_MAX,
-        0,
-        keys.length,
-        Entries.VALUE_BYTES,
-        false,
-        System.nanoTime());
-  }
-
-  private static List<Moving> move(
-      StarlingCluster cluster, List<SegmentReport> chosen, String newcomer) throws IOException {
-    StatusReport status = cluster.status();
-    List<Moving> moves = new ArrayList<>();
-    for (SegmentReport segment : chosen) {
-      SegmentReport now = status.segments().get(segment.segment());
-      cluster.move(status, now, newcomer);
-      moves.add(new Moving(now));
-    }
-    return moves;
-  }
-
-  /** The load ends; a move that is not over a while before has not finished. */
-  private static void await(List<Moving> moves, NodeReport newcomer, long begin)
-      throws InterruptedException {
-    Address port = new Address(newcomer.host(), newcomer.clusterPort());
-    long deadline = begin + LOAD.minus(AFTER).toNanos();
-    boolean over = false;
-    while (!over && System.nanoTime() - deadline < 0) {
-      Thread.sleep(STEP);
-      over = true;
-      for (Moving move : moves) {
-        String question = "PERSIST " + new String(move.key, StandardCharsets.US_ASCII);
-        if (move.movedNanos == 0 && RedisProbe.ask(port, question).startsWith(":")) {
-          move.movedNanos = System.nanoTime();
-        }
-        over &= move.movedNanos != 0;
-      }
-    }
-  }
-
-  private String text(double ceiling, int keys, RunningLoad load, Times times, List<Moving> moves)
+  private static String move(
+      GrowingCluster cluster, List<Integer> segments, String targetId, RunningLoad load)
       throws IOException, InterruptedException {
-    long end = moves.stream().mapToLong(move -> move.movedNanos).max().orElse(0);
-    boolean finished = moves.stream().allMatch(move -> move.movedNanos != 0);
-    long until = finished ? end : System.nanoTime();
+    long begin = System.nanoTime();
+    Thread.sleep(BEFORE);
+    long requested = System.nanoTime();
+    ManualMoves moves = cluster.manualMoves();
+    NodeReport target = moves.node(targetId);
+    for (int segment : segments) {
+      moves.request(moves.status().segments().get(segment), target);
+    }
+    List<String> keys =
+        segments.stream().map(moves.keys().firstOfEach(1)::get).map(List::getFirst).toList();
+    List<Long> arrivals =
+        ManualMoves.awaitPrimary(target, keys, begin + LOAD.minus(AFTER).toNanos());
+    long end = System.nanoTime();
     BenchResult result = load.await();
-    double[] seconds =
-        moves.stream()
-            .filter(move -> move.movedNanos != 0)
-            .mapToDouble(move -> (move.movedNanos - times.ordered()) / 1e9)
-            .sorted()
-            .toArray();
-    LoadSeries series = load.series();
-    Span before = series.within(times.begin(), times.ordered());
+
+    Quantiles seconds = new Quantiles(arrivals, nanos -> (nanos - requested) / 1e9);
+    PhaseTable table = new PhaseTable(load.within(begin, requested));
+    table.add("during moves", load.overlapping(requested, end));
+    table.add("after", load.within(end, System.nanoTime()));
     return String.format(
         Locale.ROOT,
-        """
-        **Writes into the very segments that move**: %d clients write pipelined to %,d keys in %d segments, at \
-        %,d/s, 70 %% of the %,.0f/s that they get acknowledged in a closed loop with %d pending each. All these \
-        segments are then moved by hand to a node that joined empty, at once: **%d of %d moves finished**, the first \
-        after %.1f s, half after %.1f s, the last after %.1f s. Errors: %d; redirected: %,d; without an answer, or never sent: %,d.
-
-        | phase | s | writes/s | p50 ms | p99 ms | p99.9 ms | errors |
-        | --- | ---: | ---: | ---: | ---: | ---: | ---: |
-        %s%s%s\
-        """,
-        CLIENTS,
-        keys,
-        moves.size(),
-        result.load().ratePerSecond(),
-        ceiling,
-        PIPELINE,
-        seconds.length,
-        moves.size(),
-        seconds.length == 0 ? Double.NaN : seconds[0],
-        seconds.length == 0 ? Double.NaN : seconds[seconds.length / 2],
-        seconds.length == 0 ? Double.NaN : seconds[seconds.length - 1],
+        "**%d of %d moves finished** (first %.1f s, median %.1f s, last %.1f s). Errors:"
+            + " %d. Redirects: %,d. Unanswered or unsent requests: %,d.%n%n%s",
+        arrivals.size(),
+        segments.size(),
+        seconds.at(0),
+        seconds.median(),
+        seconds.at(1),
         result.totals().failureCount(),
         result.totals().redirects(),
         result.unanswered() + result.unsent(),
-        phase("before", before),
-        phase("while they move", series.touching(times.ordered(), until)),
-        phase("after", series.within(until, Long.MAX_VALUE / 2)));
-  }
-
-  private static String phase(String name, Span span) {
-    return String.format(
-        Locale.ROOT,
-        "| %s | %d | %,.0f | %.2f | %.2f | %.2f | %s |%n",
-        name,
-        span.seconds(),
-        span.perSecond(),
-        span.millis(50),
-        span.millis(99),
-        span.millis(99.9),
-        span.failureText());
-  }
-
-  private void tell(String what) {
-    progress.println(what);
-    progress.flush();
+        table);
   }
 }

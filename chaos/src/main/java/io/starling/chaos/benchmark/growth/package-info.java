@@ -1,13 +1,11 @@
 /**
- * A cluster of three that grows by one: how fast copies come to the newcomer, beside other servers,
- * and what clients notice of it.
+ * Benchmarks in which a node joins, or segments move, under load.
  *
- * <p>Words: a <em>grower</em> starts three servers of one kind, fills them and has a fourth join; a
- * <em>look</em> is what the newcomer holds at a moment; a <em>growth</em> is what came of it, from
- * the join until nothing changed any more. A <em>hold</em> is the time in which no write of a
- * segment was acknowledged because the segment was changing hands.
+ * <p>{@code GrowingCluster} drives the nodes. {@code GrowRun} is {@code starling grow}, which
+ * checks every reply at a moderate rate. {@code LoadedGrowth} and {@code WrittenMoves} are parts of
+ * {@code starling compare} and run at a share of peak throughput.
  *
- * <p>One thread runs it all; only loads have others.
+ * <p>One thread runs a benchmark; loads and probes have their own threads.
  */
 @NullMarked
 package io.starling.chaos.benchmark.growth;

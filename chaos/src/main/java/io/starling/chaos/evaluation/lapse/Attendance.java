@@ -1,21 +1,20 @@
 package io.starling.chaos.evaluation.lapse;
 
 import io.starling.chaos.evaluation.lapse.DayReport.Moment;
+import io.starling.chaos.harness.load.Latencies;
+import io.starling.chaos.harness.load.LatencyRecorder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.Recorder;
 
 /** Looks once a second at how busy the nodes are, and how long calls take. For one thread. */
 final class Attendance {
   private static final double VIOLATION = 0.8;
-  private static final int DIGITS = 2;
 
   private final Lines lines;
   private final double bytesPerSecond;
-  private final Recorder latency;
-  private final Histogram all = new Histogram(DIGITS);
+  private final LatencyRecorder latency;
+  private Latencies all = Latencies.empty();
   private final List<Moment> moments = new ArrayList<>();
   private final long[] sentBytes;
   private long lastNanos;
@@ -30,7 +29,7 @@ final class Attendance {
   /**
    * @param bytesPerSecond that each line carries
    */
-  Attendance(Lines lines, int nodes, long bytesPerSecond, Recorder latency) {
+  Attendance(Lines lines, int nodes, long bytesPerSecond, LatencyRecorder latency) {
     this.lines = lines;
     this.bytesPerSecond = (double) bytesPerSecond;
     this.latency = latency;
@@ -43,7 +42,7 @@ final class Attendance {
       sentBytes[node] = lines.sentBytes(node);
     }
     lastNanos = nowNanos;
-    latency.reset();
+    Latencies unused = latency.endInterval();
   }
 
   /**
@@ -61,9 +60,9 @@ final class Attendance {
       violations += share > VIOLATION ? 1 : 0;
     }
     lastNanos = nowNanos;
-    Histogram second = latency.getIntervalHistogram();
-    all.add(second);
-    Moment moment = new Moment(hour, busiest, second.getValueAtPercentile(99) / 1e6);
+    Latencies second = latency.endInterval();
+    all = all.plus(second);
+    Moment moment = new Moment(hour, busiest, second.millis(99));
     moments.add(moment);
     return moment;
   }
@@ -76,7 +75,7 @@ final class Attendance {
     return violations;
   }
 
-  Histogram latency() {
+  Latencies latency() {
     return all;
   }
 }

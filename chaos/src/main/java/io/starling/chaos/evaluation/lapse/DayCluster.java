@@ -8,10 +8,12 @@ import io.starling.chaos.harness.arena.ClusterOptions;
 import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.arena.Staging;
 import io.starling.chaos.harness.arena.Staging.Flags;
+import io.starling.chaos.harness.load.Latencies;
+import io.starling.chaos.harness.load.LatencyRecorder;
+import io.starling.chaos.harness.load.PacedLoad;
 import io.starling.chaos.harness.process.IsolatedNetwork;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
-import io.starling.chaos.harness.workload.StoreClient;
 import io.starling.node.admin.SegmentReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,9 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicLong;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.Recorder;
 
 /**
  * The nodes that follow one policy, and their clients. What a node is short of is its line to the
@@ -36,7 +35,7 @@ final class DayCluster implements AutoCloseable {
   private final DayPolicy policy;
   private final PlayedLoad load;
   private final Pace pace;
-  private final SegmentKeys keys;
+  private final DayLoad requests;
   private final Arena arena;
   private final Operator operator;
   private final List<ServerProcess> nodes;
@@ -44,9 +43,6 @@ final class DayCluster implements AutoCloseable {
   private final Attendance attendance;
   private final ReportedDecisions decisions;
   private final Placements placements;
-  private final Recorder latency = new Recorder(2);
-  private final AtomicLong failures = new AtomicLong();
-  private final List<DayCaller> callers = new ArrayList<>();
 
   /** Starts the nodes. */
   DayCluster(ClusterOptions options, DayPolicy policy, PlayedLoad load, Pace pace)
@@ -54,21 +50,22 @@ final class DayCluster implements AutoCloseable {
     this.policy = policy;
     this.load = load;
     this.pace = pace;
-    this.keys = new SegmentKeys(load.segments());
     this.arena = Arena.open(options, staging(policy, load, pace));
     this.operator = arena.operator();
     this.nodes = arena.cluster().members();
     this.network = arena.cluster().network().orElseThrow();
+    LatencyRecorder latency = new LatencyRecorder();
+    this.requests = new DayLoad(load.segments(), arena.clients().clients(), latency);
     this.attendance =
         new Attendance(network::bytesToClients, nodes.size(), pace.lineBytesPerSecond(), latency);
     this.decisions = decisions(operator, nodes);
     this.placements =
         new Placements(
-            load, (double) pace.rate() * DayCaller.BYTES_OF_A_CALL / pace.lineBytesPerSecond());
+            load, (double) pace.rate() * DayLoad.BYTES_PER_REQUEST / pace.lineBytesPerSecond());
   }
 
   private static Staging staging(DayPolicy policy, PlayedLoad load, Pace pace) {
-    long capacity = Math.round(pace.lineBytesPerSecond() * DayCaller.TRAFFIC_OF_A_BYTE_READ);
+    long capacity = Math.round(pace.lineBytesPerSecond() * DayLoad.TRAFFIC_PER_BYTE_READ);
     List<String> flags = new ArrayList<>(policy.flags(pace.hourSeconds()));
     flags.addAll(List.of("--segments", Integer.toString(load.segments())));
     flags.addAll(List.of("--capacity", "network=" + capacity, "--balance-on", "network"));
@@ -97,10 +94,9 @@ final class DayCluster implements AutoCloseable {
           Map.of("segment", Integer.toString(segment.segment()), "to", leader(segment, ids)),
           PLACING_TIMEOUT);
     }
-    operator.await("each node leads a range", PLACING_TIMEOUT, () -> misplaced(ids).isEmpty());
-    for (int segment = 0; segment < load.segments(); segment++) {
-      DayCaller.write(arena.clients().clients().getFirst(), keys.of(segment));
-    }
+    operator.await(
+        "each node is primary for one range", PLACING_TIMEOUT, () -> misplaced(ids).isEmpty());
+    requests.fill();
   }
 
   private List<SegmentReport> misplaced(List<String> ids) {
@@ -113,14 +109,9 @@ final class DayCluster implements AutoCloseable {
     return ids.get(segment.segment() * ids.size() / load.segments());
   }
 
-  /** Clients call from now on, until it is closed. */
-  void call(Schedule schedule) {
-    List<StoreClient> clients = arena.clients().clients();
-    for (StoreClient client : clients) {
-      callers.add(
-          new DayCaller(schedule, keys, client, latency, failures, clients.size(), callers.size()));
-      Thread.ofPlatform().daemon().start(callers.getLast());
-    }
+  /** Adds this cluster's clients to the load. */
+  void call(PacedLoad clients, Schedule schedule) {
+    requests.start(clients, schedule);
   }
 
   /** Imports the history of the days before one that begins then. */
@@ -136,7 +127,6 @@ final class DayCluster implements AutoCloseable {
     if (policy != DayPolicy.STATIC) {
       tellAll("resume-moves");
     }
-    failures.set(0);
     attendance.begin(System.nanoTime());
   }
 
@@ -168,14 +158,14 @@ final class DayCluster implements AutoCloseable {
   PolicyDay day(long beganMillis) throws IOException {
     DayMoves moves = DayMoves.of(decisions.all(), beganMillis, load, pace.speed());
     arena.forgetData();
-    Histogram all = attendance.latency();
+    Latencies all = attendance.latency();
     return new PolicyDay(
         policy.toString(),
-        all.getValueAtPercentile(50) / 1e6,
-        all.getValueAtPercentile(99) / 1e6,
-        all.getValueAtPercentile(99.9) / 1e6,
-        all.getTotalCount(),
-        failures.get(),
+        all.millis(50),
+        all.millis(99),
+        all.millis(99.9),
+        all.count(),
+        all.errorCount(),
         attendance.violations(),
         moves,
         DayReport.preparation(placements),
@@ -190,7 +180,6 @@ final class DayCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    callers.forEach(DayCaller::stop);
     arena.close();
   }
 }

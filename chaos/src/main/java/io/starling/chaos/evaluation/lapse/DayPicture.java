@@ -9,6 +9,7 @@ import io.starling.node.chart.Picture.Point;
 import io.starling.node.chart.Picture.Scale;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** The busiest node, the latency and the moves over the day, a line for each policy. */
@@ -22,38 +23,31 @@ final class DayPicture {
 
   static Picture of(DayReport report) {
     return new Picture(
-        "A day on real nodes: " + report.load(),
+        "Replay on real nodes: " + report.load(),
         "hour of the day",
         List.of(
             new Panel(
-                "busiest node, % of its line",
-                Scale.LINEAR, lines(report, moment -> 100 * moment.busiest())),
-            new Panel("p99, ms", Scale.LOGARITHMIC, lines(report, Moment::p99Millis)),
-            new Panel("moves so far", Scale.LINEAR, moves(report))),
+                "busiest node, % of bandwidth",
+                Scale.LINEAR, lines(report, day -> points(day, moment -> 100 * moment.busiest()))),
+            new Panel(
+                "p99, ms", Scale.LOGARITHMIC, lines(report, day -> points(day, Moment::p99Millis))),
+            new Panel("cumulative moves", Scale.LINEAR, lines(report, DayPicture::moves))),
         List.of());
   }
 
-  private static List<Line> lines(DayReport report, ToDoubleFunction<Moment> value) {
+  private static List<Line> lines(DayReport report, Function<PolicyDay, List<Point>> points) {
     List<Line> lines = new ArrayList<>();
     for (PolicyDay day : report.days()) {
       lines.add(
-          new Line(day.policy(), COLOURS.get(lines.size() % COLOURS.size()), points(day, value)));
+          new Line(day.policy(), COLOURS.get(lines.size() % COLOURS.size()), points.apply(day)));
     }
     return lines;
   }
 
-  private static List<Line> moves(DayReport report) {
-    List<Line> lines = new ArrayList<>();
-    for (PolicyDay day : report.days()) {
-      lines.add(
-          new Line(
-              day.policy(),
-              COLOURS.get(lines.size() % COLOURS.size()),
-              day.moments().stream()
-                  .map(moment -> new Point(moment.hour(), day.moves().until(moment.hour())))
-                  .toList()));
-    }
-    return lines;
+  private static List<Point> moves(PolicyDay day) {
+    return day.moments().stream()
+        .map(moment -> new Point(moment.hour(), day.moves().until(moment.hour())))
+        .toList();
   }
 
   private static List<Point> points(PolicyDay day, ToDoubleFunction<Moment> value) {

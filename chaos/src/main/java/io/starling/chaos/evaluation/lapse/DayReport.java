@@ -1,10 +1,12 @@
 package io.starling.chaos.evaluation.lapse;
 
+import static io.starling.chaos.report.Decimals.fixed;
+
 import io.starling.chaos.harness.arena.Verdict;
+import io.starling.chaos.report.Table;
 import io.starling.node.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * What a day was like with each policy.
@@ -89,31 +91,37 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
   public String text() {
     StringBuilder out = new StringBuilder();
     out.append(
-        "%s, %d times faster, lines of %.2f MB/s%n%n"
+        "%s, replayed at %dx, bandwidth %.2f MB/s per node%n%n"
             .formatted(load, speed, lineBytesPerSecond / 1e6));
-    out.append(
-        "policy      violation-s   p50 ms   p99 ms  p99.9 ms    calls  failed  roles  copies  early%n"
-            .formatted());
+    Table table =
+        new Table(
+            "<policy",
+            ">violation-s",
+            ">p50 ms",
+            ">p99 ms",
+            ">p99.9 ms",
+            ">requests",
+            ">failed",
+            ">roles",
+            ">copies",
+            ">early");
     for (PolicyDay day : days) {
-      out.append(
-          String.format(
-              Locale.ROOT,
-              "%-10s  %11d  %7.1f  %7.1f  %8.1f  %7d  %6d  %5d  %6d  %5d%n",
-              day.policy(),
-              day.violationSeconds(),
-              day.p50Millis(),
-              day.p99Millis(),
-              day.p999Millis(),
-              day.calls(),
-              day.failures(),
-              day.moves().roles(),
-              day.moves().copies(),
-              day.moves().early()));
+      table.row(
+          day.policy(),
+          day.violationSeconds(),
+          fixed(day.p50Millis(), 1),
+          fixed(day.p99Millis(), 1),
+          fixed(day.p999Millis(), 1),
+          day.calls(),
+          day.failures(),
+          day.moves().roles(),
+          day.moves().copies(),
+          day.moves().early());
     }
-    out.append(preparationText());
+    out.append(table.text()).append(preparationText());
     if (days.stream().anyMatch(day -> day.policy().equals("predictive"))) {
       out.append(
-          "%npredictive foresees its load every %d s instead of every %s"
+          "%nthe predictive policy forecasts every %d s instead of every %s"
               .formatted(
                   DayPolicy.forecastSeconds(HOUR_SECONDS / speed),
                   Setting.FORECAST_INTERVAL.defaultText()));
@@ -134,7 +142,8 @@ record DayReport(String load, int speed, long lineBytesPerSecond, List<PolicyDay
     }
     return out.isEmpty()
         ? ""
-        : "%nthe busiest node at the peak of the day, had nothing moved from so long before it on:%n%s"
+        : ("%nutilisation of the busiest node at the daily peak, given the placement N minutes"
+                + " earlier:%n%s")
             .formatted(out);
   }
 }

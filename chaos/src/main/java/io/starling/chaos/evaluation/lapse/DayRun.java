@@ -2,6 +2,7 @@ package io.starling.chaos.evaluation.lapse;
 
 import io.starling.chaos.evaluation.lapse.DayReport.PolicyDay;
 import io.starling.chaos.harness.arena.ClusterOptions;
+import io.starling.chaos.harness.load.PacedLoad;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -51,28 +52,28 @@ final class DayRun {
   /** What the day was like with each of them, in their order. */
   List<PolicyDay> play(List<DayPolicy> policies) throws IOException, InterruptedException {
     List<DayCluster> clusters = new ArrayList<>();
-    try {
+    try (PacedLoad clients = new PacedLoad()) {
       for (DayPolicy policy : policies) {
-        say("starting the cluster that is " + policy);
+        progress.println("starting the cluster for policy " + policy);
         clusters.add(new DayCluster(options, policy, load, pace));
       }
       for (DayCluster cluster : clusters) {
         cluster.prepare();
       }
-      return playTo(clusters);
+      return playTo(clusters, clients);
     } finally {
       clusters.forEach(DayCluster::close);
     }
   }
 
-  private List<PolicyDay> playTo(List<DayCluster> clusters)
+  private List<PolicyDay> playTo(List<DayCluster> clusters, PacedLoad clients)
       throws IOException, InterruptedException {
-    say("the day begins in " + pace.warmUpSeconds() + " s");
+    progress.println("replay starts in " + pace.warmUpSeconds() + " s");
     long beginsAt = System.nanoTime() + TimeUnit.SECONDS.toNanos(pace.warmUpSeconds());
     long beginsAtMillis =
         System.currentTimeMillis() + TimeUnit.SECONDS.toMillis(pace.warmUpSeconds());
     Schedule schedule = new Schedule(load, pace.speed(), pace.rate(), beginsAt);
-    clusters.forEach(cluster -> cluster.call(schedule));
+    clusters.forEach(cluster -> cluster.call(clients, schedule));
     sleepUntil(beginsAt - LEARNING_NANOS);
     for (DayCluster cluster : clusters) {
       cluster.tellThePast(beginsAtMillis);
@@ -86,6 +87,7 @@ final class DayRun {
     for (DayCluster cluster : clusters) {
       days.add(cluster.day(beginsAtMillis));
     }
+    clients.finish();
     return days;
   }
 
@@ -104,7 +106,7 @@ final class DayRun {
       }
       if (second % SECONDS_TO_A_LINE == 0) {
         clusters.forEach(DayCluster::askForDecisions);
-        say(
+        progress.println(
             "%05.2f h, busiest node (violation-seconds): %s"
                 .formatted(hour, String.join(", ", seen)));
       }
@@ -113,10 +115,5 @@ final class DayRun {
 
   private static void sleepUntil(long nanos) throws InterruptedException {
     TimeUnit.NANOSECONDS.sleep(nanos - System.nanoTime());
-  }
-
-  private void say(String line) {
-    progress.println(line);
-    progress.flush();
   }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Tells the nodes what there was before the played day, as if they had lived it at its speed. */
 final class PastDays {
@@ -33,26 +34,17 @@ final class PastDays {
     StatusReport status =
         operator
             .seenBy(nodes.getFirst(), /* withSegments= */ true)
-            .orElseThrow(() -> new IOException("the first node does not answer"));
+            .orElseThrow(() -> new IOException("the first node does not respond"));
+    Map<String, ServerProcess> byId = operator.byId();
     LoggedLoad log = log(beginsAtMillis);
     for (SegmentReport segment : status.segments()) {
       String history = Base64.getEncoder().encodeToString(log.history(segment.segment()));
       String unused =
           operator.tell(
-              primary(operator, nodes, segment.primary()),
+              Objects.requireNonNull(byId.get(segment.primary())),
               "history-import",
               Map.of("segment", Integer.toString(segment.segment()), "history", history));
     }
-  }
-
-  private static ServerProcess primary(Operator operator, List<ServerProcess> nodes, String id)
-      throws IOException {
-    for (ServerProcess node : nodes) {
-      if (operator.self(node).filter(report -> report.id().equals(id)).isPresent()) {
-        return node;
-      }
-    }
-    throw new IOException("no node is called " + id);
   }
 
   private LoggedLoad log(long beginsAtMillis) {

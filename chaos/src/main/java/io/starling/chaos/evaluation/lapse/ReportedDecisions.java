@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
- * What the nodes have told of their decisions. Each remembers only the last few hundred, so they
- * are asked now and then. Safe for use by many threads.
+ * Collects the nodes' decision logs. A node keeps only its last few hundred decisions, so the logs
+ * are polled during the run. Thread-safe.
  */
 final class ReportedDecisions {
   private final List<Log> logs;
   private final ConcurrentSkipListSet<String> lines = new ConcurrentSkipListSet<>();
 
-  /** That of one node. */
+  /** The decision log of one node. */
   @FunctionalInterface
   interface Log {
     String read() throws IOException;

@@ -24,7 +24,7 @@ public record Entries(int count, int valueSize, int large, int largeSize) {
   public Entries {
     if (count < 1 || large < 0 || valueSize < SIZE_MIN || largeSize < SIZE_MIN) {
       throw new IllegalArgumentException(
-          "at least one entry, and values of at least " + SIZE_MIN + " B");
+          "a run needs at least one entry and values of at least " + SIZE_MIN + " B");
     }
   }
 

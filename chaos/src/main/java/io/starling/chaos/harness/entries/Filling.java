@@ -2,16 +2,12 @@ package io.starling.chaos.harness.entries;
 
 import io.starling.chaos.checker.Call;
 import io.starling.chaos.checker.Outcome;
+import io.starling.chaos.harness.load.ParallelTasks;
 import io.starling.chaos.harness.workload.Answer;
 import io.starling.chaos.harness.workload.StoreClient;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes every entry once at the beginning, and reads every one at the end. */
@@ -41,9 +37,11 @@ public final class Filling {
   public void write() throws IOException, InterruptedException {
     Entries entries = registers.entries();
     int batches = (entries.count() + BATCH - 1) / BATCH;
-    inParallel(
+    ParallelTasks.run(
+        clients.size(),
         batches + entries.large(),
-        (client, part) -> {
+        (thread, part) -> {
+          StoreClient client = clients.get(thread);
           if (part >= batches) {
             write(client, entries.count() + part - batches, entries.count() + part - batches + 1);
           } else {
@@ -67,7 +65,7 @@ public final class Filling {
       answer = client.call(call);
     }
     if (!isApplied(answer)) {
-      throw new IOException("the entries could not be written: " + answer);
+      throw new IOException("cannot write the initial entries: " + answer);
     }
     for (int entry = first; entry < end; entry++) {
       registers.acknowledged(entry, 1);
@@ -87,9 +85,11 @@ public final class Filling {
     AtomicLong silent = new AtomicLong();
     int total = registers.entries().total();
     int parts = (total + BATCH - 1) / BATCH;
-    inParallel(
+    ParallelTasks.run(
+        clients.size(),
         parts,
-        (client, part) -> {
+        (thread, part) -> {
+          StoreClient client = clients.get(thread);
           for (int entry = part * BATCH; entry < Math.min(total, (part + 1) * BATCH); entry++) {
             if (!read(client, entry)) {
               silent.incrementAndGet();
@@ -101,42 +101,11 @@ public final class Filling {
 
   private boolean read(StoreClient client, int entry) throws InterruptedException {
     for (int tried = 0; tried < TRIES_MAX; tried++) {
-      int oldest = registers.oldest(entry);
-      Answer answer = client.call(new Call.Read(registers.entries().key(entry)));
-      if (answer.outcome() instanceof Outcome.Returned(String value)) {
-        boolean unused = registers.judge(entry, oldest, value);
+      if (registers.read(client, entry).outcome() instanceof Outcome.Returned) {
         return true;
       }
       Thread.sleep(RETRY_PAUSE_MILLIS);
     }
     return false;
-  }
-
-  /** Something to do for one part of the entries. */
-  @FunctionalInterface
-  private interface Task {
-    void run(StoreClient client, int part) throws IOException, InterruptedException;
-  }
-
-  private void inParallel(int parts, Task task) throws IOException, InterruptedException {
-    try (ExecutorService threads = Executors.newFixedThreadPool(clients.size())) {
-      List<Future<?>> running = new ArrayList<>();
-      for (int i = 0; i < clients.size(); i++) {
-        int first = i;
-        running.add(
-            threads.submit(
-                () -> {
-                  for (int part = first; part < parts; part += clients.size()) {
-                    task.run(clients.get(first), part);
-                  }
-                  return null;
-                }));
-      }
-      for (Future<?> each : running) {
-        each.get();
-      }
-    } catch (ExecutionException failed) {
-      throw new IOException(failed.getCause());
-    }
   }
 }

@@ -1,5 +1,9 @@
 package io.starling.chaos.harness.entries;
 
+import io.starling.chaos.checker.Call;
+import io.starling.chaos.checker.Outcome;
+import io.starling.chaos.harness.workload.Answer;
+import io.starling.chaos.harness.workload.StoreClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -29,6 +33,26 @@ public final class Registers {
 
   public Entries entries() {
     return entries;
+  }
+
+  /** Reads an entry and checks the reply. */
+  public Answer read(StoreClient client, int entry) {
+    int oldest = oldest(entry);
+    Answer answer = client.call(new Call.Read(entries.key(entry)));
+    if (answer.outcome() instanceof Outcome.Returned(String value)) {
+      boolean unused = judge(entry, oldest, value);
+    }
+    return answer;
+  }
+
+  /** Writes the next version of an entry. Only the entry's writer may call this. */
+  public Answer write(StoreClient client, int entry) {
+    int write = begin(entry);
+    Answer answer = client.call(new Call.Write(entries.key(entry), entries.value(entry, write)));
+    if (answer.outcome() instanceof Outcome.Applied) {
+      acknowledged(entry, write);
+    }
+    return answer;
   }
 
   /** Its only writer begins to write an entry once more. Returns the number of the write. */
@@ -80,7 +104,7 @@ public final class Registers {
     synchronized (examples) {
       if (examples.size() < EXAMPLES_MAX) {
         examples.add(
-            "%s holds %s, and may hold its writes %,d to %,d"
+            "%s returned %s; expected a version from %,d to %,d"
                 .formatted(entries.key(entry), begins, oldest, newest));
       }
     }

@@ -2,8 +2,8 @@ package io.starling.chaos.evaluation.lapse;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.starling.chaos.harness.load.LatencyRecorder;
 import java.io.IOException;
-import org.HdrHistogram.Recorder;
 import org.junit.jupiter.api.Test;
 
 class AttendanceTest {
@@ -11,7 +11,7 @@ class AttendanceTest {
 
   private final long[] sent = {5_000, 5_000, 5_000};
   private final Attendance attendance =
-      new Attendance(node -> sent[node], sent.length, 1_000, new Recorder(2));
+      new Attendance(node -> sent[node], sent.length, 1_000, new LatencyRecorder());
 
   @Test
   void countsEachNodeThatFillsMoreThanFourFifthsOfItsLine() throws IOException {

@@ -41,7 +41,7 @@ final class RegistersTest {
     assertFalse(registers.judge(1, registers.oldest(1), null));
     assertEquals(2, registers.wrongAnswers());
     assertEquals(
-        "entry:1 holds nothing, and may hold its writes 2 to 2", registers.examples().get(1));
+        "entry:1 returned nothing; expected a version from 2 to 2", registers.examples().get(1));
   }
 
   @Test
