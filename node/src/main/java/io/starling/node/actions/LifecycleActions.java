@@ -1,5 +1,6 @@
 package io.starling.node.actions;
 
+import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.admin.AdminAction;
@@ -7,11 +8,13 @@ import io.starling.node.admin.AdminAction.Outcome;
 import io.starling.node.admin.AdminAction.Outcome.Done;
 import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.admin.ControlTurn;
+import io.starling.node.control.Controller;
 import io.starling.node.control.placement.PlacementReconciler;
-import io.starling.node.controlloop.MoveControl;
 import io.starling.node.controlloop.OperatorOverrides;
 import io.starling.node.quota.MemoryLimit;
+import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +26,7 @@ import java.util.concurrent.ExecutorService;
 public final class LifecycleActions {
   private final NodeId self;
   private final int replicas;
-  private final MoveControl moves;
+  private final Controller controller;
   private final PlacementReconciler reconciler;
   private final ControlTurn turn;
   private final OperatorOverrides overrides;
@@ -34,14 +37,13 @@ public final class LifecycleActions {
   public LifecycleActions(
       NodeId self,
       int replicas,
-      MoveControl moves,
-      PlacementReconciler reconciler,
+      Controller controller,
       ExecutorService control,
       OperatorOverrides overrides) {
     this.self = self;
     this.replicas = replicas;
-    this.moves = moves;
-    this.reconciler = reconciler;
+    this.controller = controller;
+    this.reconciler = controller.placement();
     this.turn = new ControlTurn(control);
     this.overrides = overrides;
   }
@@ -74,9 +76,9 @@ public final class LifecycleActions {
                   + " another node first, or accept fewer copies with --force")
               .formatted(others, known.exceptions(), replicas));
     }
-    MemoryLimit limit = moves.limit();
+    MemoryLimit limit = controller.input().memoryLimit();
     boolean limited = limit.bytes() > 0 && others >= replicas;
-    int unplaced = limited ? moves.copiesWithoutRoom(known.stayers()) : 0;
+    int unplaced = limited ? copiesThatDoNotFit(known.stayers()) : 0;
     Optional<String> refusal = force ? Optional.empty() : refusal(unplaced, limit);
     if (refusal.isPresent()) {
       return new Refused(refusal.get());
@@ -118,7 +120,10 @@ public final class LifecycleActions {
 
   private OtherNodes others() {
     return OtherNodes.of(
-        moves.members().stream().map(Member::nodeId).filter(node -> !node.equals(self)).toList(),
+        controller.input().members().stream()
+            .map(Member::nodeId)
+            .filter(node -> !node.equals(self))
+            .toList(),
         reconciler.away().keySet(),
         reconciler::leaveOf);
   }
@@ -130,7 +135,7 @@ public final class LifecycleActions {
 
   private Outcome forget(Map<String, String> parameters) {
     String named = parameters.getOrDefault("node", "");
-    List<NodeId> present = moves.members().stream().map(Member::nodeId).toList();
+    List<NodeId> present = controller.input().members().stream().map(Member::nodeId).toList();
     if (!NodeNames.called(named, present).isEmpty()) {
       return new Refused("node " + named + " is still running: drain it, then stop it");
     }
@@ -141,7 +146,7 @@ public final class LifecycleActions {
     if (found.isEmpty()) {
       return new Done("nothing to forget: no segment has a member with this id");
     }
-    List<Integer> only = moves.onlyCopiesOf(found.get(0), present);
+    List<Integer> only = onlyCopiesOf(found.get(0), present);
     if (!only.isEmpty()) {
       return new Refused(
           "the node has the only copies of %d segments (%d, ...): restart it, or that data is lost"
@@ -149,5 +154,18 @@ public final class LifecycleActions {
     }
     reconciler.forget(found.get(0), System.nanoTime());
     return new Done("node %s is replacing the copies where possible".formatted(self));
+  }
+
+  private int copiesThatDoNotFit(List<NodeId> targets) {
+    return new PeerFreeCapacity(targets, controller.input().statuses())
+        .lacksFor(controller.input().segments().stream().filter(SegmentSnapshot::member).toList());
+  }
+
+  /** The segments of a node that have no live member. */
+  private List<Integer> onlyCopiesOf(NodeId node, List<NodeId> live) {
+    return controller.input().configurations().all().stream()
+        .filter(each -> each.hasMember(node) && Collections.disjoint(each.members(), live))
+        .map(Configuration::segment)
+        .toList();
   }
 }

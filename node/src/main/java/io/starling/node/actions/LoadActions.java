@@ -11,8 +11,8 @@ import io.starling.node.admin.ControlTurn;
 import io.starling.node.admin.HistoryReport;
 import io.starling.node.admin.HistoryReport.Event;
 import io.starling.node.admin.HistoryReport.NetworkShare;
+import io.starling.node.control.LoadMonitor;
 import io.starling.node.control.forecast.Announcements;
-import io.starling.node.controlloop.LoadMonitor;
 import io.starling.node.history.HistoryPart;
 import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.loop.NodeLoops;
@@ -124,7 +124,7 @@ public final class LoadActions {
   }
 
   private List<NetworkShare> network(int segment) {
-    return load.networkShares(segment).entrySet().stream()
+    return load.forecaster().networkShares(segment).entrySet().stream()
         .map(each -> new NetworkShare(each.getKey(), each.getValue()))
         .toList();
   }
@@ -136,7 +136,7 @@ public final class LoadActions {
     }
     try {
       byte[] history = Base64.getDecoder().decode(parameters.getOrDefault("history", ""));
-      load.learn(new HistoryPart(segment, history));
+      load.history().merge(new HistoryPart(segment, history), System.currentTimeMillis());
       return new Done("learned");
     } catch (IllegalArgumentException malformed) {
       return new Refused("malformed history: " + malformed.getMessage());

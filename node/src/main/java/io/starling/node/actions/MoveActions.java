@@ -7,9 +7,11 @@ import io.starling.node.admin.AdminAction.Outcome;
 import io.starling.node.admin.AdminAction.Outcome.Done;
 import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.admin.ControlTurn;
+import io.starling.node.control.Controller;
 import io.starling.node.control.balance.Balancer;
 import io.starling.node.control.balance.DecisionLog;
-import io.starling.node.controlloop.MoveControl;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.controlloop.ControlLoop;
 import io.starling.node.controlloop.OperatorOverrides;
 import io.starling.storage.id.NodeId;
 import java.time.Instant;
@@ -27,7 +29,7 @@ public final class MoveActions {
       "waiting for load reports from the other nodes: retry in a few seconds";
 
   private final NodeId self;
-  private final MoveControl moves;
+  private final Controller controller;
   private final OperatorOverrides orders;
   private final ControlTurn turn;
 
@@ -35,9 +37,9 @@ public final class MoveActions {
    * @param orders where is noted what outlasts a restart
    */
   public MoveActions(
-      NodeId self, MoveControl moves, OperatorOverrides orders, ExecutorService control) {
+      NodeId self, Controller controller, OperatorOverrides orders, ExecutorService control) {
     this.self = self;
-    this.moves = moves;
+    this.controller = controller;
     this.orders = orders;
     this.turn = new ControlTurn(control);
   }
@@ -55,7 +57,7 @@ public final class MoveActions {
   }
 
   private Outcome pause(boolean pause) {
-    moves.balancer().pause(pause, System.currentTimeMillis());
+    controller.balancer().pause(pause, System.currentTimeMillis());
     orders.pauseMoves(pause);
     return new Done(
         pause
@@ -73,7 +75,7 @@ public final class MoveActions {
           "the segment's primary is " + known.primary() + ": send the request to that node");
     }
     String named = parameters.getOrDefault("to", "");
-    List<NodeId> found = NodeNames.called(named, moves.otherStayers());
+    List<NodeId> found = NodeNames.called(named, targets());
     if (found.size() != 1) {
       return new Refused(noTarget(named, found.size()));
     }
@@ -87,7 +89,7 @@ public final class MoveActions {
     if (parameters.getOrDefault("dry-run", "false").equals("true")) {
       return new Done("dry run: " + text);
     }
-    moves.order(known, placement(known, to, roleOnly));
+    controller.order(known, placement(known, to, roleOnly), ControlLoop.now());
     return new Done(text);
   }
 
@@ -100,7 +102,7 @@ public final class MoveActions {
     }
     return ("no available node matches \"%s\": give an id from `starling status`, or its first"
             + " %d digits. Available: %s")
-        .formatted(named, NodeNames.LENGTH_MIN, moves.otherStayers());
+        .formatted(named, NodeNames.LENGTH_MIN, targets());
   }
 
   private Placement<NodeId> placement(Configuration known, NodeId to, boolean roleOnly) {
@@ -114,7 +116,14 @@ public final class MoveActions {
 
   private @Nullable Configuration segment(Map<String, String> parameters) {
     String segment = parameters.getOrDefault("segment", "");
-    return segment.matches("\\d{1,5}") ? moves.known(Integer.parseInt(segment)) : null;
+    KnownConfigurations known = controller.input().configurations();
+    boolean exists =
+        segment.matches("\\d{1,5}") && Integer.parseInt(segment) < known.segmentCount();
+    return exists ? known.of(Integer.parseInt(segment)) : null;
+  }
+
+  private List<NodeId> targets() {
+    return controller.stayingNodes().stream().filter(node -> !node.equals(self)).toList();
   }
 
   private Outcome explain(Map<String, String> parameters) {
@@ -122,9 +131,9 @@ public final class MoveActions {
     if (known == null) {
       return new Refused("expected {\"segment\": NUMBER}");
     }
-    Balancer balancer = moves.balancer();
-    return moves
-        .view()
+    Balancer balancer = controller.balancer();
+    return controller
+        .view(ControlLoop.now())
         .<Outcome>map(
             view ->
                 new Done(
@@ -141,23 +150,23 @@ public final class MoveActions {
 
   /** What holds whatever the candidates are worth. */
   private String standstill() {
-    String why = moves.balancer().standstill(System.nanoTime());
+    String why = controller.balancer().standstill(System.nanoTime());
     return why.isEmpty()
         ? ""
         : "No balancing move starts now, regardless of the verdicts below:\n" + why + "\n\n";
   }
 
   private Outcome plan() {
-    return moves
-        .view()
+    return controller
+        .view(ControlLoop.now())
         .<Outcome>map(
-            view -> new Done(PlanText.of(view, moves.balancer(), System.nanoTime()).toJson()))
+            view -> new Done(PlanText.of(view, controller.balancer(), System.nanoTime()).toJson()))
         .orElseGet(() -> new Refused(TOO_EARLY));
   }
 
   private Outcome decisions() {
     StringBuilder text = new StringBuilder();
-    for (DecisionLog.Entry entry : moves.balancer().log().entries()) {
+    for (DecisionLog.Entry entry : controller.balancer().log().entries()) {
       text.append(Instant.ofEpochMilli(entry.atMillis()))
           .append(entry.segment() < 0 ? " " : " segment " + entry.segment() + ": ")
           .append(entry.what())

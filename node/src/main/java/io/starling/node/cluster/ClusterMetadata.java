@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
- * What holds for a cluster from its founding on.
+ * The parameters of a cluster that are fixed at bootstrap.
  *
  * @param id of the cluster
  * @param layout how its slots are cut into segments
@@ -25,7 +25,7 @@ public record ClusterMetadata(
 
   public ClusterMetadata {
     if (lease.toMillis() < 1) {
-      throw new IllegalArgumentException("a lease of " + lease);
+      throw new IllegalArgumentException("invalid lease duration: " + lease);
     }
   }
 
@@ -60,7 +60,7 @@ public record ClusterMetadata(
               LevelCodec.fromProto(proto.getWriteLevel()),
               LevelCodec.fromProto(proto.getReadLevel())));
     } catch (InvalidProtocolBufferException malformed) {
-      throw new IllegalArgumentException("no facts of a cluster", malformed);
+      throw new IllegalArgumentException("malformed cluster metadata", malformed);
     }
   }
 }

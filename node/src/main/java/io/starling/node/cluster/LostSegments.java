@@ -1,9 +1,9 @@
 package io.starling.node.cluster;
 
 import io.netty.buffer.Unpooled;
-import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.recovery.SegmentList;
+import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.RecoveryCodec;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -24,7 +24,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LostSegments {
   private static final Logger LOG = LoggerFactory.getLogger(LostSegments.class);
-  private static final int KIND = MessageKind.FIRST_FREE + 13;
   private static final long EXPIRY_NANOS = Duration.ofSeconds(3).toNanos();
 
   private record Report(List<Integer> segments, long atNanos) {}
@@ -38,7 +37,7 @@ public final class LostSegments {
   public LostSegments(PeerTransport transport) {
     this.transport = transport;
     transport.onMessage(
-        KIND,
+        PeerKind.LOST_SEGMENTS,
         (kind, from, payload) ->
             reports.put(
                 from,
@@ -52,7 +51,8 @@ public final class LostSegments {
   public void publish(List<Integer> own, List<NodeId> peers) {
     if (!own.isEmpty() || !published.isEmpty()) {
       byte[] message = RecoveryCodec.encodeSegments(own);
-      peers.forEach(peer -> transport.send(peer, KIND, Unpooled.wrappedBuffer(message)));
+      peers.forEach(
+          peer -> transport.send(peer, PeerKind.LOST_SEGMENTS, Unpooled.wrappedBuffer(message)));
     }
     published = own;
     long now = System.nanoTime();

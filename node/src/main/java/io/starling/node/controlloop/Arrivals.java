@@ -7,12 +7,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Has something done as soon as nodes have joined; once for all that come before it is done. */
-public final class Arrivals implements MembershipListener {
+final class Arrivals implements MembershipListener {
   private final AtomicBoolean due = new AtomicBoolean();
   private final Executor executor;
   private final Runnable greet;
 
-  public Arrivals(Executor executor, Runnable greet) {
+  Arrivals(Executor executor, Runnable greet) {
     this.executor = executor;
     this.greet = greet;
   }

@@ -1,7 +1,5 @@
 package io.starling.node.controlloop;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.assignment.AssignmentCodec;
 import io.starling.gossip.assignment.AssignmentExchange;
@@ -20,8 +18,6 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What this node tells the others without being asked, and hears of them: configurations and
@@ -30,8 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread rule: everything happens in one executor; {@link #adopted} and {@link #statuses} from
  * any thread.
  */
-public final class ClusterGossip {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterGossip.class);
+final class ClusterGossip {
   private static final int MESSAGE_BYTES_MAX = 64 << 10;
 
   private final PeerTransport transport;
@@ -45,7 +40,7 @@ public final class ClusterGossip {
    * @param startMillis wall-clock time of this start: grows from one to the next
    * @param learned told of a configuration that came from another node, in the executor
    */
-  public ClusterGossip(
+  ClusterGossip(
       NodeId self,
       long startMillis,
       KnownConfigurations configurations,
@@ -65,8 +60,8 @@ public final class ClusterGossip {
             new AssignmentOutput() {
               @Override
               public void send(NodeId to, AssignmentMessage message) {
-                ClusterGossip.this.send(
-                    to, MessageKind.ASSIGNMENT, AssignmentCodec.encode(message));
+                PeerMessages.send(
+                    transport, to, MessageKind.ASSIGNMENT, AssignmentCodec.encode(message));
               }
 
               @Override
@@ -80,11 +75,8 @@ public final class ClusterGossip {
             startMillis,
             MESSAGE_BYTES_MAX,
             random,
-            (to, message) -> send(to, MessageKind.STATUS, StatusCodec.encode(message)));
-  }
-
-  private void send(NodeId to, int kind, byte[] bytes) {
-    boolean unused = transport.send(to, kind, (ByteBuf out) -> out.writeBytes(bytes));
+            (to, message) ->
+                PeerMessages.send(transport, to, MessageKind.STATUS, StatusCodec.encode(message)));
   }
 
   /**
@@ -92,23 +84,14 @@ public final class ClusterGossip {
    *
    * @param complete told, in the executor, when the last status that was missing has come
    */
-  public void listen(Runnable complete) {
-    transport.onMessage(
+  void listen(Runnable complete) {
+    PeerMessages.listen(
+        transport,
         MessageKind.ASSIGNMENT,
-        (kind, from, payload) -> {
-          byte[] bytes = ByteBufUtil.getBytes(payload);
-          executor.execute(
-              () ->
-                  guarded(
-                      from,
-                      () -> assignmentExchange.onMessage(from, AssignmentCodec.decode(bytes))));
-        });
-    transport.onMessage(
-        MessageKind.STATUS,
-        (kind, from, payload) -> {
-          byte[] bytes = ByteBufUtil.getBytes(payload);
-          executor.execute(() -> guarded(from, () -> status(from, bytes, complete)));
-        });
+        executor,
+        (from, bytes) -> assignmentExchange.onMessage(from, AssignmentCodec.decode(bytes)));
+    PeerMessages.listen(
+        transport, MessageKind.STATUS, executor, (from, bytes) -> status(from, bytes, complete));
   }
 
   private void status(NodeId from, byte[] bytes, Runnable complete) {
@@ -120,16 +103,8 @@ public final class ClusterGossip {
     }
   }
 
-  private static void guarded(NodeId from, Runnable receive) {
-    try {
-      receive.run();
-    } catch (IllegalArgumentException malformed) {
-      LOG.warn("dropped a message of {}: {}", from, malformed.getMessage());
-    }
-  }
-
   /** A loop of this node has adopted a configuration. */
-  public void adopted(Configuration configuration) {
+  void adopted(Configuration configuration) {
     executor.execute(() -> assignments.adopt(configuration));
   }
 
@@ -137,7 +112,7 @@ public final class ClusterGossip {
    * Compares configurations with one peer, and asks members whose status is missing: nothing is
    * decided without it, and a newcomer waits to be filled. In the executor, some times a second.
    */
-  public void compare(List<NodeId> members) {
+  void compare(List<NodeId> members) {
     assignmentExchange.tick(members);
     if (members.stream().anyMatch(member -> statusExchange.status(member).isEmpty())) {
       statusExchange.members(members);
@@ -147,15 +122,15 @@ public final class ClusterGossip {
   }
 
   /** Publishes the own report and begins a round; in the executor, about once a second. */
-  public void exchangeStatus(List<NodeId> members, NodeReport report) {
+  void exchangeStatus(List<NodeId> members, NodeReport report, long nowNanos) {
     statusExchange.members(members);
-    statusExchange.publish(System.nanoTime(), report);
+    statusExchange.publish(nowNanos, report);
     statusExchange.tick();
     statuses = statusExchange.statuses();
   }
 
   /** The latest that is known of each member, this node included, in the order of their ids. */
-  public List<NodeStatus> statuses() {
+  List<NodeStatus> statuses() {
     return statuses;
   }
 }

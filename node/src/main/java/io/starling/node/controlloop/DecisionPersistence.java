@@ -9,12 +9,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps on disk what this node has decided, so that a restart does not take the reasons along. A
- * failure costs a line in the log, and what was not kept.
- *
- * <p>Thread rule: the control thread; files are written in theirs.
+ * Persists the decision log, writing on the file thread. An I/O error is logged and loses only log
+ * entries.
  */
-public final class DecisionPersistence {
+final class DecisionPersistence {
   private static final Logger LOG = LoggerFactory.getLogger(DecisionPersistence.class);
 
   private final DecisionLog log;
@@ -23,14 +21,14 @@ public final class DecisionPersistence {
   private long kept;
   private long lines = DecisionLog.LENGTH_MAX;
 
-  public DecisionPersistence(DecisionLog log, DataDisk disk) {
+  DecisionPersistence(DecisionLog log, DataDisk disk) {
     this.log = log;
     this.disk = disk;
     this.file = new DecisionFile(disk.decisionsPath());
   }
 
   /** Takes up what an earlier process has decided. */
-  public void begin() {
+  void begin() {
     disk.fileThread()
         .execute(
             () -> {
@@ -38,13 +36,13 @@ public final class DecisionPersistence {
                 log.resume(file.load());
               } catch (IOException unreadable) {
                 disk.errors().note();
-                LOG.warn("earlier decisions are not known: {}", unreadable.toString());
+                LOG.warn("Cannot read the decision log: {}", unreadable.toString());
               }
             });
   }
 
   /** Keeps what is new; the file has at most twice as many lines as are remembered. */
-  public void run() {
+  void run() {
     long added = log.added();
     if (added == kept || disk.freeBytes() == 0) {
       return;
@@ -67,7 +65,7 @@ public final class DecisionPersistence {
                 }
               } catch (IOException failure) {
                 disk.errors().note();
-                LOG.warn("decisions were not kept: {}", failure.toString());
+                LOG.warn("Cannot save the decision log: {}", failure.toString());
               }
             });
   }

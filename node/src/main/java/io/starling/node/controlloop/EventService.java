@@ -1,11 +1,8 @@
 package io.starling.node.controlloop;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
-import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.admin.AdminAction;
 import io.starling.node.admin.AdminAction.Outcome;
@@ -23,6 +20,7 @@ import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
 import io.starling.node.loop.DiskThread;
 import io.starling.node.wire.EventCodec;
+import io.starling.node.wire.PeerKind;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
@@ -35,18 +33,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * The events that operators announce: kept with the metadata, and talked about with the other
- * nodes.
- *
- * <p>Thread rule: the control thread.
- */
+/** Stores announced events in the metadata and gossips them to the other nodes. */
 public final class EventService implements Announcements {
-  private static final Logger LOG = LoggerFactory.getLogger(EventService.class);
-  private static final int KIND = MessageKind.FIRST_FREE + 6;
   private static final String RECORD = "events";
   private static final int RUNS_TO_COMPARE = 5;
   private static final long SYNC_SECONDS_MAX = 3;
@@ -55,7 +44,7 @@ public final class EventService implements Announcements {
   private final SegmentLayout layout;
   private final MetadataStore metadata;
   private final DiskThread diskThread;
-  private final EventRegistry book = new EventRegistry();
+  private final EventRegistry registry = new EventRegistry();
   private final EventExchange exchange;
   private final ExecutorService control;
   private int runs;
@@ -76,53 +65,43 @@ public final class EventService implements Announcements {
     this.control = control;
     this.exchange =
         new EventExchange(
-            book,
-            (to, message) -> {
-              byte[] bytes = EventCodec.encode(message);
-              boolean unused = transport.send(to, KIND, (ByteBuf out) -> out.writeBytes(bytes));
-            });
+            registry,
+            (to, message) ->
+                PeerMessages.send(transport, to, PeerKind.EVENTS, EventCodec.encode(message)));
     byte[] record = metadata.get(RECORD);
     if (record != null && EventCodec.decode(record) instanceof EventsTold kept) {
-      boolean unused = book.merge(kept.events(), System.currentTimeMillis());
+      boolean unused = registry.merge(kept.events(), System.currentTimeMillis());
     }
-    transport.onMessage(
-        KIND,
-        (kind, from, payload) -> {
-          byte[] bytes = ByteBufUtil.getBytes(payload);
-          control.execute(() -> receive(from, bytes));
-        });
+    PeerMessages.listen(transport, PeerKind.EVENTS, control, this::receive);
   }
 
   private void receive(NodeId from, byte[] bytes) {
-    try {
-      if (exchange.receive(from, EventCodec.decode(bytes), System.currentTimeMillis())) {
-        keep();
-      }
-    } catch (IllegalArgumentException malformed) {
-      LOG.warn("dropped a message of {}: {}", from, malformed.getMessage());
+    if (exchange.receive(from, EventCodec.decode(bytes), System.currentTimeMillis())) {
+      keep();
     }
   }
 
   @Override
   public List<KnownEvent> of(int segment) {
-    return book.of(layout.firstSlot(segment), layout.lastSlot(segment), System.currentTimeMillis());
+    return registry.of(
+        layout.firstSlot(segment), layout.lastSlot(segment), System.currentTimeMillis());
   }
 
   /** What events did changes nothing that was announced. */
   @Override
   public long edition() {
-    return book.all().stream().mapToLong(PlannedEvent::changedAtMillis).sum();
+    return registry.all().stream().mapToLong(PlannedEvent::changedAtMillis).sum();
   }
 
   @Override
   public void seen(String kind, SeenEffect effect) {
-    if (book.noteSeen(kind, effect)) {
+    if (registry.noteSeen(kind, effect)) {
       keep();
     }
   }
 
   private void keep() {
-    long unused = metadata.put(RECORD, EventCodec.encode(new EventsTold(book.all())));
+    long unused = metadata.put(RECORD, EventCodec.encode(new EventsTold(registry.all())));
     CountDownLatch latch = new CountDownLatch(1);
     synced = latch;
     diskThread.whenMetadataSynced(ImmediateEventExecutor.INSTANCE, () -> {}, latch::countDown);
@@ -162,7 +141,7 @@ public final class EventService implements Announcements {
 
   private EventsReport report() {
     return new EventsReport(
-        book.all().stream().filter(each -> !each.removed()).map(EventService::report).toList());
+        registry.all().stream().filter(each -> !each.removed()).map(EventService::report).toList());
   }
 
   private static EventReport report(PlannedEvent planned) {
@@ -181,8 +160,9 @@ public final class EventService implements Announcements {
 
   private Outcome add(Map<String, String> parameters) {
     long now = System.currentTimeMillis();
-    if (book.isFull(now)) {
-      return new Refused(EventRegistry.EVENTS_MAX + " events are to come: remove one first");
+    if (registry.isFull(now)) {
+      return new Refused(
+          EventRegistry.EVENTS_MAX + " upcoming events is the limit; remove one first");
     }
     PlannedEvent planned;
     try {
@@ -204,22 +184,24 @@ public final class EventService implements Announcements {
               /* seen= */ null);
     } catch (IllegalArgumentException malformed) {
       return new Refused(
-          "that is no event (name, from, to: milliseconds since 1970): " + malformed.getMessage());
+          "invalid event (expected name, and from and to in Unix milliseconds): "
+              + malformed.getMessage());
     }
-    if (!book.merge(List.of(planned), now)) {
-      return new Refused("it ended more than a year ago");
+    if (!registry.merge(List.of(planned), now)) {
+      return new Refused("the event ended more than a year ago");
     }
     keep();
-    return new Done("all nodes will know it in a few seconds, and reckon with it in some minutes");
+    return new Done(
+        "event added; it reaches all nodes within seconds and their forecasts within minutes");
   }
 
   private Outcome remove(Map<String, String> parameters) {
     String name = parameters.getOrDefault("name", "");
-    int removed = book.takeBack(name, System.currentTimeMillis());
+    int removed = registry.takeBack(name, System.currentTimeMillis());
     if (removed == 0) {
-      return new Refused("no event of this name is to come: " + name);
+      return new Refused("no upcoming event has this name: " + name);
     }
     keep();
-    return new Done(removed + " taken back");
+    return new Done("events removed: " + removed);
   }
 }

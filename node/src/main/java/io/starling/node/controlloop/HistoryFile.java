@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
  *
  * <p>Each part has its length, a checksum, the segment and the history.
  */
-public final class HistoryFile {
+final class HistoryFile {
   /** Below that a shorter file would gain nothing. */
   private static final long LENGTH_SMALL = 4 << 20;
 
@@ -30,7 +30,7 @@ public final class HistoryFile {
   private long lengthWhenWhole;
   private volatile boolean wantsAll = true;
 
-  public HistoryFile(Path path) {
+  HistoryFile(Path path) {
     this.path = path;
   }
 
@@ -39,10 +39,10 @@ public final class HistoryFile {
    *
    * @param damaged whether there was more that could not be read
    */
-  public record Loaded(List<HistoryPart> parts, boolean damaged) {}
+  record Loaded(List<HistoryPart> parts, boolean damaged) {}
 
   /** Reads the file; one that is not there holds nothing. */
-  public Loaded load() throws IOException {
+  Loaded load() throws IOException {
     List<HistoryPart> parts = new ArrayList<>();
     if (!Files.exists(path)) {
       return new Loaded(parts, false);
@@ -63,24 +63,24 @@ public final class HistoryFile {
     int checksum = in.readInt();
     int segment = in.readInt();
     if (length < 0 || length > HistoryCodec.BYTES_MAX) {
-      throw new IllegalArgumentException("a history of " + length + " bytes");
+      throw new IllegalArgumentException("invalid history record length: " + length);
     }
     byte[] history = new byte[length];
     in.readFully(history);
     HistoryPart part = new HistoryPart(segment, history);
     if (checksum != checksum(part)) {
-      throw new IllegalArgumentException("the checksum of a history is wrong");
+      throw new IllegalArgumentException("history record checksum mismatch");
     }
     return part;
   }
 
   /** Whether the next that is written should be all there is; any thread. */
-  public boolean wantsAll() {
+  boolean wantsAll() {
     return wantsAll;
   }
 
   /** Writes all that there is, instead of what was there. */
-  public void replace(List<HistoryPart> all) throws IOException {
+  void replace(List<HistoryPart> all) throws IOException {
     Path unfinished = path.resolveSibling(path.getFileName() + ".unfinished");
     write(unfinished, all, StandardOpenOption.TRUNCATE_EXISTING);
     Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
@@ -89,7 +89,7 @@ public final class HistoryFile {
   }
 
   /** Writes what is new, behind what is there. */
-  public void append(List<HistoryPart> news) throws IOException {
+  void append(List<HistoryPart> news) throws IOException {
     wantsAll = true; // If it fails, the end of the file is not to be built upon.
     write(path, news, StandardOpenOption.APPEND);
     wantsAll = Files.size(path) > LENGTH_SMALL + 2 * lengthWhenWhole;

@@ -1,8 +1,5 @@
 package io.starling.node.controlloop;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.controlloop.HistoryFile.Loaded;
@@ -10,9 +7,8 @@ import io.starling.node.disk.DataDisk;
 import io.starling.node.history.HistoryExchange;
 import io.starling.node.history.HistoryPart;
 import io.starling.node.history.LoadHistoryStore;
-import io.starling.node.history.NodeReading;
 import io.starling.node.wire.HistoryMessageCodec;
-import io.starling.storage.id.NodeId;
+import io.starling.node.wire.PeerKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -20,14 +16,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps on disk what this node remembers of load and of itself, and talks about load with the other
- * members of its segments. A failure costs a line in the log, and what was not kept.
- *
- * <p>Thread rule: the control thread.
+ * Persists the load history and exchanges it with the other replicas of each segment. An I/O error
+ * is logged and loses only history.
  */
-public final class HistoryService {
+final class HistoryService {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryService.class);
-  private static final int KIND = MessageKind.FIRST_FREE + 5;
   private static final long SAVED_EVERY_MILLIS = 60_000;
 
   private final PeerTransport transport;
@@ -40,7 +33,7 @@ public final class HistoryService {
   private long savedAtMillis;
   private boolean loaded;
 
-  public HistoryService(
+  HistoryService(
       LoadHistoryStore book,
       DataDisk disk,
       Executor control,
@@ -56,20 +49,19 @@ public final class HistoryService {
         new HistoryExchange(
             disk.nodeId(),
             book,
-            (to, message) -> {
-              byte[] bytes = HistoryMessageCodec.encode(message);
-              boolean unused = transport.send(to, KIND, (ByteBuf out) -> out.writeBytes(bytes));
-            });
+            (to, message) ->
+                PeerMessages.send(
+                    transport, to, PeerKind.HISTORY, HistoryMessageCodec.encode(message)));
   }
 
   /** Takes up what an earlier process has kept, and listens to the others; any thread. */
-  public void begin() {
-    transport.onMessage(
-        KIND,
-        (kind, from, payload) -> {
-          byte[] bytes = ByteBufUtil.getBytes(payload);
-          control.execute(() -> receive(from, bytes));
-        });
+  void begin() {
+    PeerMessages.listen(
+        transport,
+        PeerKind.HISTORY,
+        control,
+        (from, bytes) ->
+            exchange.receive(from, HistoryMessageCodec.decode(bytes), System.currentTimeMillis()));
     disk.fileThread()
         .execute(
             () -> {
@@ -78,7 +70,7 @@ public final class HistoryService {
                 control.execute(() -> resume(found));
               } catch (IOException unreadable) {
                 disk.errors().note();
-                LOG.warn("the history of load begins anew", unreadable);
+                LOG.warn("Cannot read the load history; starting with an empty one", unreadable);
                 control.execute(() -> resume(new Loaded(List.of(), false)));
               }
             });
@@ -91,7 +83,7 @@ public final class HistoryService {
       whole &= isTaken(part, now);
     }
     if (!whole) {
-      LOG.warn("the history of load is damaged: a part of it begins anew");
+      LOG.warn("Discarded a damaged part of the load history");
     }
     savedAtMillis = now;
     loaded = true;
@@ -106,18 +98,8 @@ public final class HistoryService {
     }
   }
 
-  private void receive(NodeId from, byte[] bytes) {
-    try {
-      exchange.receive(from, HistoryMessageCodec.decode(bytes), System.currentTimeMillis());
-    } catch (IllegalArgumentException malformed) {
-      LOG.warn("dropped a message of {}: {}", from, malformed.getMessage());
-    }
-  }
-
-  /** Takes note of how the node is, asks the others, and saves what is new; once a second. */
-  public void run(NodeReading reading) {
-    long now = reading.atMillis();
-    book.observed(reading);
+  /** Requests missing history and saves new samples. Called once a second. */
+  void run(long now) {
     if (loaded) {
       exchange.tick(configurations.all(), now);
       saveIfDue(now);
@@ -143,7 +125,7 @@ public final class HistoryService {
                 }
               } catch (IOException failure) {
                 disk.errors().note();
-                LOG.warn("the history of load was not saved: {}", failure.toString());
+                LOG.warn("Cannot save the load history: {}", failure.toString());
               }
             });
   }

@@ -42,7 +42,7 @@ public final class Leavers implements MembershipListener {
     String process = HexFormat.of().toHexDigits(self.incarnation());
     String news = "leaving %s %s".formatted(self.nodeId().toHex(), process);
     boolean told = membership.spread(news.getBytes(StandardCharsets.US_ASCII));
-    LOG.debug("about to stop, the others are told: {}", told);
+    LOG.debug("Shutdown announced to peers: {}", told);
   }
 
   public boolean isLeaving(NodeId node) {

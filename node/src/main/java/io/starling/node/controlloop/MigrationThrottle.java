@@ -1,5 +1,6 @@
 package io.starling.node.controlloop;
 
+import io.starling.node.control.LoadMonitor;
 import io.starling.node.control.migration.MigrationPriority;
 import io.starling.node.control.migration.MovePace;
 import io.starling.node.control.migration.MovePace.Felt;
@@ -8,10 +9,8 @@ import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.metrics.NodeMetrics;
 
-/**
- * Has the loops ship for moves no more than the clients of this node put up with. For one thread.
- */
-public final class MigrationThrottle {
+/** Limits migration bandwidth to protect client latency. */
+final class MigrationThrottle {
   /** Fewer commands in a window do not tell what the slowest hundredth of them is. */
   private static final long COUNT_MIN = 200;
 
@@ -20,12 +19,12 @@ public final class MigrationThrottle {
   private final LoadMonitor load;
   private final MovePace pace;
   private final LatencyWindow latency = new LatencyWindow();
-  private double told = Double.NaN;
+  private double appliedRate = Double.NaN;
 
   /**
    * @param bytesPerSecondMax of all moves from this node and to it
    */
-  public MigrationThrottle(
+  MigrationThrottle(
       NodeMetrics metrics, NodeLoops loops, LoadMonitor load, double bytesPerSecondMax) {
     this.metrics = metrics;
     this.loops = loops;
@@ -34,7 +33,7 @@ public final class MigrationThrottle {
   }
 
   /**
-   * Feels once more, and tells the loops; some times a second.
+   * Samples client latency and adjusts the rate. Called on every tick.
    *
    * @param priority of the copies that are on their way
    */
@@ -48,8 +47,8 @@ public final class MigrationThrottle {
     double p99 = latency.count() >= COUNT_MIN ? slow : 0;
     Felt felt = new Felt(load.commandsPerSecond(), p99, slow, lag, priority);
     double rate = pace.next(felt, System.nanoTime());
-    if (rate != told) {
-      told = rate;
+    if (rate != appliedRate) {
+      appliedRate = rate;
       double share = rate / loops.all().size();
       loops.all().forEach(loop -> loop.run(() -> loop.limitMoves(share)));
     }

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What an operator has told this node, kept with the metadata: a restart does not change it. */
+/** Persists the drain and pause orders of an operator across restarts. */
 public final class OperatorOverrides {
   private static final Logger LOG = LoggerFactory.getLogger(OperatorOverrides.class);
   private static final String LEAVE = "leave";
@@ -66,6 +66,6 @@ public final class OperatorOverrides {
         () -> {
           long unused = metadata.put(record, text.getBytes(StandardCharsets.US_ASCII));
         },
-        () -> LOG.info("{}: {} from now on, restarts included", record, text));
+        () -> LOG.info("Saved operator override {}={}", record, text));
   }
 }

@@ -42,7 +42,7 @@ final class RememberedFailures {
     try {
       return record == null ? FailureModel.UNTAUGHT : FailureModel.of(record);
     } catch (IllegalArgumentException malformed) {
-      LOG.warn("what was learned of failures is lost: {}", malformed.getMessage());
+      LOG.warn("Discarded an unreadable failure model: {}", malformed.getMessage());
       return FailureModel.UNTAUGHT;
     }
   }

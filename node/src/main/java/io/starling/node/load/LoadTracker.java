@@ -27,6 +27,8 @@ public final class LoadTracker {
   private final ArrayDeque<Long> lagNanos = new ArrayDeque<>();
   private final SegmentObserver observer;
   private final Expectations expectations;
+  private Resources capacity = NodeLoad.UNKNOWN.capacity();
+  private List<LoopMeasure> loops = List.of();
   private volatile NodeLoad load = NodeLoad.UNKNOWN;
   private volatile double commandsPerSecond;
   private volatile double unitSeconds;
@@ -72,10 +74,23 @@ public final class LoadTracker {
    */
   public void take(
       Resources capacity, MachineReading reading, List<LoopMeasure> loops, long[] latencyCounts) {
+    measure(capacity, reading, loops, latencyCounts);
+    project();
+  }
+
+  /** The first half of {@link #take}: updates the rates and notifies the observer. */
+  public void measure(
+      Resources capacity, MachineReading reading, List<LoopMeasure> loops, long[] latencyCounts) {
+    this.capacity = capacity;
+    this.loops = loops;
     machine.take(reading);
     latency.take(latencyCounts);
     takeLoops(loops);
     noteLag(loops);
+  }
+
+  /** The second half of {@link #take}: combines the rates with the forecasts into {@link #load}. */
+  public void project() {
     SortedMap<Integer, SortedSet<Integer>> together = together(loops);
     List<SegmentLoad> segments = new ArrayList<>();
     List<AheadSum> sums = expectations.momentsSeconds().stream().map(at -> new AheadSum()).toList();

@@ -13,6 +13,7 @@ import io.starling.node.client.ClientPorts;
 import io.starling.node.client.ServedNode;
 import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.controlloop.NodeParts;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.disk.DataDisk.DiskContext;
 import io.starling.node.forwarding.DispatcherSettings;
@@ -119,8 +120,8 @@ public final class Node implements RunningNode {
                 transport,
                 configurations,
                 loops,
-                membership,
-                entry.removed()),
+                membership),
+            entry.removed(),
             self,
             random,
             this::giveUp);
@@ -197,7 +198,7 @@ public final class Node implements RunningNode {
   private final class Listener implements LoopContext.TransitionListener {
     @Override
     public void happened(ReplicaEvent event) {
-      plane.happened(event);
+      plane.loop().happened(event);
     }
 
     @Override
@@ -212,10 +213,10 @@ public final class Node implements RunningNode {
 
   private void begin(ClusterEntry entry, ClientSettings clientSettings) throws IOException {
     disk.thread().start();
-    plane.open();
+    plane.loop().open();
     for (SegmentRecord record : disk.segmentRecords().values()) {
       Configuration known = record.chain().known();
-      plane.recovered(known);
+      plane.loop().adopted(known);
       NodeLoop loop = loops.of(known.segment());
       TurningLoops.inTurn(loop, () -> loop.add(record, disk.hasStore(known.segment())));
     }

@@ -3,7 +3,7 @@ package io.starling.node.status;
 import io.starling.gossip.status.LoadAhead;
 import io.starling.gossip.status.Resources;
 import io.starling.gossip.status.Utilisation;
-import io.starling.node.controlloop.LoadMonitor;
+import io.starling.node.control.LoadMonitor;
 import io.starling.node.load.NodeLoad;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.metrics.NodeMetrics;

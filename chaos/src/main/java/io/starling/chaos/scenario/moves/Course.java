@@ -16,7 +16,7 @@ final class Course {
   static final List<String> LOG_OPTIONS =
       List.of(
           "-Dorg.slf4j.simpleLogger.log.io.starling.node.loop.TransitionLog=debug",
-          "-Dorg.slf4j.simpleLogger.log.io.starling.node.control.progress.MoveLog=debug",
+          "-Dorg.slf4j.simpleLogger.log.io.starling.node.controlloop.MoveLog=debug",
           "-Dorg.slf4j.simpleLogger.log.io.starling.node.progress.MoveLog=debug");
 
   private final EnumMap<MovePhase, String> beginnings = new EnumMap<>(MovePhase.class);

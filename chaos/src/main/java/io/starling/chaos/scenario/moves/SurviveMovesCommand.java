@@ -178,7 +178,7 @@ public final class SurviveMovesCommand extends ScenarioCommand {
   private Flags flags(Tripwire tripwire) {
     List<String> jvm = new ArrayList<>();
     jvm.add("-Dorg.slf4j.simpleLogger.log.io.starling.node.loop.TransitionLog=debug");
-    jvm.add("-Dorg.slf4j.simpleLogger.log.io.starling.node.control.progress.MoveLog=debug");
+    jvm.add("-Dorg.slf4j.simpleLogger.log.io.starling.node.controlloop.MoveLog=debug");
     // The jar of another release may not have the wire, and would log nothing then.
     if (cluster.jar().isEmpty()) {
       jvm.addAll(tripwire.jvmOptions());

@@ -70,7 +70,7 @@ public final class Availability {
       throw new InvariantViolatedException(
           Invariant.I12,
           latest.segment(),
-          "%s: not served for %d s, though a majority is well"
+          "%s: not served for %d s, though a majority is healthy"
               .formatted(latest, unserved / 1_000_000_000));
     }
   }

@@ -218,10 +218,10 @@ public final class Cluster implements Post {
   public boolean order(Configuration known, Placement<NodeId> to) {
     Machine machine = find(known.primary());
     NodeProcess process = machine == null ? null : machine.process();
-    if (process == null || !process.control().takesOrders()) {
+    if (machine == null || process == null || !process.control().takesOrders()) {
       return false;
     }
-    process.inLoop(() -> process.control().order(known, to));
+    process.inLoop(() -> process.control().controller().order(known, to, machine.now()));
     return true;
   }
 

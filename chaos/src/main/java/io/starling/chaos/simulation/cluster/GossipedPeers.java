@@ -11,7 +11,6 @@ import io.starling.gossip.transport.PeerConnections;
 import io.starling.gossip.transport.PeerMessageHandler;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -86,16 +85,6 @@ final class GossipedPeers implements PeerView, PeerConnections {
   }
 
   @Override
-  public List<NodeId> live(long nowNanos) {
-    List<NodeId> live = new ArrayList<>(List.of(machine.id()));
-    membership.members().stream()
-        .map(Member::nodeId)
-        .filter(node -> !node.equals(machine.id()))
-        .forEach(live::add);
-    return live;
-  }
-
-  @Override
   public List<Member> members(long nowNanos) {
     return membership.members();
   }
@@ -111,7 +100,7 @@ final class GossipedPeers implements PeerView, PeerConnections {
         .filter(node -> addressOf(post.indexOf(node)).equals(address))
         .findFirst()
         .map(CompletableFuture::completedFuture)
-        .orElseGet(() -> CompletableFuture.failedFuture(new IOException("nobody at " + address)));
+        .orElseGet(() -> CompletableFuture.failedFuture(new IOException("no node at " + address)));
   }
 
   @Override

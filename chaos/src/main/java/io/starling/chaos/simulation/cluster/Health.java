@@ -58,9 +58,9 @@ public final class Health {
   private @Nullable Complaint whyIsRoomGranted() {
     for (Machine machine : cluster.machines()) {
       NodeProcess process = machine.process();
-      if (process != null && process.control().mover().movesIn() > 0) {
+      if (process != null && process.control().controller().mover().movesIn() > 0) {
         return new Complaint(
-            InvariantViolatedException.NO_SEGMENT, () -> "room is granted at " + machine);
+            InvariantViolatedException.NO_SEGMENT, () -> "a reservation remains on " + machine);
       }
     }
     return null;
@@ -77,7 +77,7 @@ public final class Health {
     for (NodeId member : latest.members()) {
       Replica replica = cluster.replica(member, latest.segment());
       if (replica == null) {
-        return new Complaint(latest.segment(), () -> latest + ": " + member + " does not run");
+        return new Complaint(latest.segment(), () -> latest + ": " + member + " is not running");
       }
       if (!replica.configuration().equals(latest)) {
         return new Complaint(
@@ -109,7 +109,8 @@ public final class Health {
         continue;
       }
       if (machine.stay().isLeaving() && latest.hasMember(machine.id())) {
-        return new Complaint(latest.segment(), () -> latest + ": not drained is " + machine);
+        return new Complaint(
+            latest.segment(), () -> latest + ": a copy remains on draining node " + machine);
       }
       Replica replica = cluster.replica(machine.id(), latest.segment());
       if (replica == null || !replica.configuration().equals(latest)) {

@@ -14,9 +14,11 @@ final class HeardPeers implements PeerView {
   private static final PeerAddress ADDRESS = new PeerAddress("simulated", 1);
 
   private final NodeId self;
+  private final Post post;
   private final TreeMap<NodeId, Long> heardNanos = new TreeMap<>();
 
-  HeardPeers(NodeId self) {
+  HeardPeers(NodeId self, Post post) {
+    this.post = post;
     this.self = self;
   }
 
@@ -25,8 +27,7 @@ final class HeardPeers implements PeerView {
     heardNanos.put(peer, nowNanos);
   }
 
-  @Override
-  public List<NodeId> live(long nowNanos) {
+  private List<NodeId> live(long nowNanos) {
     List<NodeId> live = new ArrayList<>();
     live.add(self);
     heardNanos.forEach(
@@ -40,6 +41,8 @@ final class HeardPeers implements PeerView {
 
   @Override
   public List<Member> members(long nowNanos) {
-    return live(nowNanos).stream().map(node -> new Member(node, 0, ADDRESS, 1, 1, 1, "")).toList();
+    return live(nowNanos).stream()
+        .map(node -> new Member(node, 0, ADDRESS, 1, 1, 1, post.zoneOf(node)))
+        .toList();
   }
 }

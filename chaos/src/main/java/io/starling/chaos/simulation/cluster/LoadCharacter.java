@@ -7,6 +7,7 @@ import io.starling.forecast.shed.Strategy;
 import io.starling.gossip.status.Resources;
 import io.starling.node.control.forecast.ForecasterSettings;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
@@ -34,11 +35,11 @@ record LoadCharacter(
    */
   record Campaign(KnownEvent announced, double factor) {}
 
-  private static final ForecasterSettings NO_FORESIGHT =
+  private static final ForecasterSettings NO_FORECASTS =
       new ForecasterSettings(Duration.ZERO, Duration.ofSeconds(1));
 
   /** One of so many runs with a load has nodes that look ahead: learning takes its time. */
-  private static final int FORESEES_ONE_OF = 3;
+  private static final int FORECASTS_ONE_OF = 3;
 
   private static final double FACTOR_MAX = 8;
 
@@ -48,13 +49,23 @@ record LoadCharacter(
   /** Minutes of rest are seen by one of so many runs only: they cost as much as all the others. */
   private static final int PATIENT_ONE_OF = 6;
 
-  /** In which a change of load has become part of what nodes count, see LoadBook. */
+  /** In which a change of load has become part of what nodes count, see LoadTracker. */
   private static final Duration MEASURED = Duration.ofSeconds(60);
+
+  /** Equal machines without background load. */
+  static LoadCharacter idle(int machines, int segments) {
+    return new LoadCharacter(
+        Policy.of(Strategy.BALANCED),
+        Collections.nCopies(machines, 1.0),
+        Collections.nCopies(segments, 0.0),
+        NO_FORECASTS,
+        Collections.nCopies(segments, List.of()));
+  }
 
   static LoadCharacter draw(int machines, int segments, RandomGenerator random) {
     boolean unequal = random.nextBoolean();
     double heaviest = random.nextInt(3) == 0 ? 0 : random.nextDouble(20, 1500);
-    boolean foresees = random.nextInt(FORESEES_ONE_OF) == 0;
+    boolean forecasts = random.nextInt(FORECASTS_ONE_OF) == 0;
     return new LoadCharacter(
         policy(random),
         DoubleStream.generate(() -> unequal ? random.nextInt(1, 4) : 1)
@@ -65,8 +76,8 @@ record LoadCharacter(
             .limit(segments)
             .boxed()
             .toList(),
-        foresees ? forecaster(random) : NO_FORESIGHT,
-        Stream.generate(() -> foresees ? campaigns(random) : List.<Campaign>of())
+        forecasts ? forecaster(random) : NO_FORECASTS,
+        Stream.generate(() -> forecasts ? campaigns(random) : List.<Campaign>of())
             .limit(segments)
             .toList());
   }

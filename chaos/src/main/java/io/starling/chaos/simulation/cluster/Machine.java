@@ -5,7 +5,6 @@ import io.starling.chaos.simulation.world.SimulatedDisk;
 import io.starling.chaos.simulation.world.SkewedClock;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
-import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.Now;
@@ -22,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One machine: what is left when its process dies, and what becomes of it when power fails. */
 public final class Machine implements SimulatedDisk.Observer {
-  /** There is nothing to say of processors, and memory is at its end. */
-  private static final List<Float> SHORT_OF_MEMORY = List.of(0F, 0F, 1F);
-
   private final int index;
   private final SimulationContext context;
   private final RandomGenerator random;
@@ -119,11 +115,6 @@ public final class Machine implements SimulatedDisk.Observer {
   /** Whether it has too little memory now. */
   public boolean isShortOfMemory() {
     return shortOfMemory;
-  }
-
-  /** What speaks against the node on it, in the order of a {@link HealthReport}. */
-  List<Float> signs() {
-    return shortOfMemory ? SHORT_OF_MEMORY : List.of();
   }
 
   /** What an operator has told the node on it of whether it stays. */

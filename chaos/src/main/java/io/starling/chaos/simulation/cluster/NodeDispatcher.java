@@ -19,10 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The desk of a node, as a real one has it, on the shard and the connections of a simulated one. It
- * gets what clients ask who ask any node, and what other nodes forward.
- *
- * <p>Does nothing, not even to the order of events, while nobody asks it.
+ * Runs the real {@link RequestDispatcher} on a simulated node, for plain clients and forwarded
+ * requests. Schedules no events while it is idle.
  */
 final class NodeDispatcher implements RequestDispatcher.Context {
   /** Requests of one process at most: an answer to the one before it must not pass for another. */

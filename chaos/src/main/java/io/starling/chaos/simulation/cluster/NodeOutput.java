@@ -4,6 +4,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.AgreementMessage.Prepare;
 import io.starling.gossip.agreement.AgreementMessage.Promise;
+import io.starling.node.control.Controller;
 import io.starling.node.lease.LeaseMessage;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.PreparedLoad;
@@ -139,6 +140,9 @@ final class NodeOutput implements ShardOutput {
         .note(context.queue().nowNanos(), event.segment(), () -> machine + ": " + event);
     context.witness().coverage().happened(event);
     context.witness().transitions().happened(event);
+    if (Controller.handles(event)) {
+      process.control().controller().happened(event, machine.now());
+    }
     if (event instanceof ReplicaEvent.Opened || event instanceof ReplicaEvent.SuccessorOpened) {
       process.dispatcher().tryAgainSoon();
     }
@@ -150,10 +154,6 @@ final class NodeOutput implements ShardOutput {
         context.witness().leases().leads(event.segment(), event.epoch(), machine.id());
       }
       process.adopted(adopted.configuration());
-    } else if (event instanceof ReplicaEvent.RampFailed failed) {
-      process.control().rampFailed(failed);
-    } else if (event instanceof ReplicaEvent.LearnerLost lost) {
-      process.control().lost(lost.segment(), lost.node());
     } else if (event instanceof ReplicaEvent.HandingOver handingOver) {
       Replica replica = Objects.requireNonNull(process.shard().replica(handingOver.segment()));
       long now = context.queue().nowNanos();

@@ -77,7 +77,7 @@ public final class NodeProcess {
     this.peers =
         context.gossips()
             ? new GossipedPeers(machine, context, incarnation, this::inLoop, random)
-            : new HeardPeers(machine.id());
+            : new HeardPeers(machine.id(), context.post());
     this.leases = new LeaseWatch(machine.id(), context, this::counts);
     this.dispatcher = new NodeDispatcher(machine, context, this, incarnation);
     NodeOutput output = new NodeOutput(machine, context, this);
@@ -114,7 +114,7 @@ public final class NodeProcess {
     every(character.tick(), this::tick);
     every(character.gossip(), () -> exchange.tick(context.post().addresses()));
     every(PROBE, this::probe);
-    every(character.control(), control::run);
+    every(character.control(), control::tick);
     every(JOURNAL_SYNC, () -> machine.disk().syncJournal(() -> {}));
   }
 
@@ -208,7 +208,8 @@ public final class NodeProcess {
         }
         shard.receive(from, lease.message(), now);
       }
-      case PeerMessage.Migration migration -> control.receive(from, migration.message());
+      case PeerMessage.Migration migration ->
+          control.controller().receive(from, migration.message(), now);
       case PeerMessage.Status status -> control.receive(from, status.message());
       case PeerMessage.Membership membership -> peers.receive(from, membership);
       case PeerMessage.Probe probe -> {}
@@ -430,7 +431,7 @@ public final class NodeProcess {
     map.adopt(decided);
     dispatcher.adopted(decided.segment(), decided.primary());
     control.adopted(decided);
-    context.queue().after(0, () -> inLoop(control::goOn));
+    context.queue().after(0, () -> inLoop(() -> control.controller().startQueued(now())));
   }
 
   /** Where clients ask that ask any node. */
@@ -450,7 +451,7 @@ public final class NodeProcess {
 
   /** Whether this node, which is to be emptied, says that it holds nothing. */
   public boolean saysItIsEmpty() {
-    return control.copies() == 0;
+    return shard.replicas().stream().noneMatch(Replica::isNeeded);
   }
 
   /** Adopted configurations go to the shard, whoever told of them. */

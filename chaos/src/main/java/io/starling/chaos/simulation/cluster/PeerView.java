@@ -15,9 +15,6 @@ interface PeerView {
   /** A message about who is there has come. */
   default void receive(NodeId from, PeerMessage.Membership message) {}
 
-  /** Who is there, this node first. */
-  List<NodeId> live(long nowNanos);
-
-  /** The same, in the words of membership. */
+  /** The live nodes, including this one. */
   List<Member> members(long nowNanos);
 }

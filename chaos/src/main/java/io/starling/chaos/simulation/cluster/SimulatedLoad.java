@@ -2,17 +2,12 @@ package io.starling.chaos.simulation.cluster;
 
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.status.Resources;
-import io.starling.node.control.forecast.NodeForecaster;
-import io.starling.node.control.health.SegmentRisks;
-import io.starling.node.history.LoadHistoryStore;
+import io.starling.node.control.LoadSample;
+import io.starling.node.control.forecast.Announcements;
 import io.starling.node.load.DemandCount;
 import io.starling.node.load.KeyShares;
-import io.starling.node.load.LoadTracker;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.MachineReading;
-import io.starling.node.load.NodeLoad;
-import io.starling.node.load.ObservedSegment;
-import io.starling.node.load.SegmentLoad;
 import io.starling.node.load.SegmentMeasure;
 import io.starling.node.metrics.LatencyBuckets;
 import io.starling.node.replication.Replica;
@@ -20,14 +15,10 @@ import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
- * What a node measures of itself and expects: what its replicas counted, and beside it a load of
- * each segment that is the same all the time, but for what was announced.
+ * The load counters of a simulated node: real client requests plus a background load per segment.
  */
 final class SimulatedLoad {
   /** Processor time of a read. */
@@ -35,13 +26,12 @@ final class SimulatedLoad {
 
   private static final int READS_TO_A_WRITE = 4;
   private static final int REQUEST_BYTES = 50;
+  private static final int LATENCY_SAMPLES = 1000;
 
   private final LoadCharacter character;
   private final Resources capacity;
-  private final SegmentRisks risks = new SegmentRisks();
-  private final LoadHistoryStore history = new LoadHistoryStore();
-  private final NodeForecaster forecaster;
-  private final LoadTracker book;
+  private final Machine machine;
+  private final long[] latencyCounts = new long[LatencyBuckets.BOUNDED + 1];
   private final TreeMap<Integer, Constant> constant = new TreeMap<>();
   private long measuredAtNanos;
   private double processorNanos;
@@ -60,35 +50,25 @@ final class SimulatedLoad {
     }
   }
 
-  SimulatedLoad(LoadCharacter character, int machine, Now now) {
+  SimulatedLoad(LoadCharacter character, Machine machine) {
     this.character = character;
-    this.capacity = character.capacityOf(machine);
-    this.measuredAtNanos = now.monotonicNanos();
-    this.forecaster =
-        new NodeForecaster(history, character.forecaster(), risks, character::announced);
-    this.book = new LoadTracker(this::observed, forecaster);
+    this.machine = machine;
+    this.capacity = character.capacityOf(machine.index());
+    this.measuredAtNanos = machine.now().monotonicNanos();
   }
 
-  private void observed(ObservedSegment between) {
-    history.observed(between);
-    risks.observed(between);
+  Announcements announcements() {
+    return character::announced;
   }
 
-  private SortedSet<Integer> led() {
-    return load().segments().stream()
-        .filter(SegmentLoad::primary)
-        .map(SegmentLoad::segment)
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** As it was measured last. */
-  NodeLoad load() {
-    return book.load();
-  }
-
-  /** Measures once more, and looks ahead. */
-  void measure(Shard shard, Now now) {
-    forecaster.run(now.wallMillis(), this::led);
+  /** Client latency follows the disk, so that a move to a slow node is rolled back. */
+  LoadSample sample(Shard shard, Now now) {
+    int bucket = 0;
+    while (bucket < LatencyBuckets.BOUNDED
+        && LatencyBuckets.boundNanos(bucket) < machine.disk().latencyMaxNanos()) {
+      bucket++;
+    }
+    latencyCounts[bucket] += LATENCY_SAMPLES;
     long nowNanos = now.monotonicNanos();
     double seconds = (nowNanos - measuredAtNanos) / 1e9;
     measuredAtNanos = nowNanos;
@@ -107,7 +87,7 @@ final class SimulatedLoad {
         segments.add(measure);
       }
     }
-    book.take(
+    return new LoadSample(
         capacity,
         new MachineReading(nowNanos, (long) processorNanos, bytes, bytes, networkBytes),
         List.of(
@@ -121,7 +101,8 @@ final class SimulatedLoad {
                 List.of(),
                 new TreeMap<>(),
                 shard.roundTripNanos())),
-        new long[LatencyBuckets.BOUNDED + 1]);
+        latencyCounts.clone(),
+        /* commands= */ 0);
   }
 
   private SegmentMeasure measure(Replica replica, long bytes, double more) {

@@ -3,9 +3,9 @@ package io.starling.chaos.simulation.cluster;
 import io.starling.chaos.simulation.world.EventQueue;
 
 /**
- * What all machines of a cluster share.
+ * The state shared by all machines of a simulated cluster.
  *
- * @param wishes what somebody wants moved
+ * @param scriptedMoves moves forced by the scenario
  * @param post takes messages from machine to machine
  * @param sabotage how it is broken on purpose
  * @param gossips whether ScaleCube's own code tells nodes who is there, and not a model of it
@@ -15,6 +15,6 @@ record SimulationContext(
     RunCharacter character,
     Post post,
     Witness witness,
-    ScriptedMoves wishes,
+    ScriptedMoves scriptedMoves,
     Sabotage sabotage,
     boolean gossips) {}

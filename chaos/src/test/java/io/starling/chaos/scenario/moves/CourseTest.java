@@ -10,7 +10,7 @@ import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.migration.MoveView;
-import io.starling.node.control.progress.MigrationTracker;
+import io.starling.node.controlloop.MoveLog;
 import io.starling.node.loop.TransitionLog;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.storage.id.NodeId;
@@ -96,9 +96,8 @@ final class CourseTest {
       MigrationRequest request =
           new MigrationRequest(new Placement<>(target, List.of(target)), MoveKind.BALANCE, 9);
       Configuration before = new Configuration(7, 4, source, List.of(source));
-      new MigrationTracker()
-          .happened(
-              new MoveEvent.Begun(new MoveView(before, request, List.of(target), true, 1, "")));
+      new MoveLog()
+          .note(new MoveEvent.Begun(new MoveView(before, request, List.of(target), true, 1, "")));
       TransitionLog log = new TransitionLog();
       log.note(new ReplicaEvent.CaughtUp(7, 4, target, true, 9));
       log.note(new ReplicaEvent.ReadsShared(7, 4, target, 5));

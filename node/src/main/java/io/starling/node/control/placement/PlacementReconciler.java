@@ -18,7 +18,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -45,7 +44,7 @@ public final class PlacementReconciler {
   private final KnownConfigurations configurations;
   private final Supplier<List<Member>> members;
   private final Function<NodeId, NodeLifecycle> others;
-  private final Consumer<SortedMap<Integer, Placement<NodeId>>> targets;
+
   private final Supplier<SortedMap<NodeId, Site>> sites;
   private final Refusals refusals = new Refusals();
   private final Presence presence;
@@ -83,7 +82,6 @@ public final class PlacementReconciler {
    * @param members who is in the cluster now
    * @param others what the other nodes have said of it
    * @param sites where nodes stand, and how large they are, as far as that is known
-   * @param targets receives the target placements
    */
   public PlacementReconciler(
       NodeId self,
@@ -93,15 +91,14 @@ public final class PlacementReconciler {
       KnownConfigurations configurations,
       Supplier<List<Member>> members,
       Function<NodeId, NodeLifecycle> others,
-      Supplier<SortedMap<NodeId, Site>> sites,
-      Consumer<SortedMap<Integer, Placement<NodeId>>> targets) {
+      Supplier<SortedMap<NodeId, Site>> sites) {
     this.self = self;
     this.rule = new PlacementRule<>(replicas, NodeId::low);
     this.configurations = configurations;
     this.members = members;
     this.others = others;
     this.sites = sites;
-    this.targets = targets;
+
     this.grace = grace;
     this.evacuation = evacuation;
     this.presence = new Presence(SETTLE, grace);
@@ -122,8 +119,8 @@ public final class PlacementReconciler {
     return node.equals(self) ? own : others.apply(node);
   }
 
-  /** Computes once and tells. */
-  public void run(long nowNanos) {
+  /** Returns the desired placement of each segment. */
+  public SortedMap<Integer, Placement<NodeId>> run(long nowNanos) {
     healthyAtNanos = own == NodeLifecycle.AILS ? healthyAtNanos : nowNanos;
     SortedMap<Integer, List<NodeId>> present = configurations.members();
     TreeSet<NodeId> placed = new TreeSet<>();
@@ -138,8 +135,8 @@ public final class PlacementReconciler {
       desired = rule.desired(present, live, now.leavers, now.sites, now.refusals);
       situation = now;
     }
-    targets.accept(keepPrimaries(desired, live, nowNanos));
     noteAway(nowNanos);
+    return keepPrimaries(desired, live, nowNanos);
   }
 
   /** Something has become of a move that this node has begun; in the thread of runs. */

@@ -16,16 +16,12 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Counts and logs this node's migrations and publishes their progress. */
+/** Counts the migrations that this node is the source of, for status and metrics. */
 public final class MigrationTracker {
-  private static final Logger LOG = LoggerFactory.getLogger(MigrationTracker.class);
   private static final Comparator<MoveStatus> BY_INTEREST =
       Comparator.comparingInt(MigrationTracker::rank).thenComparingInt(MoveStatus::segment);
 
-  private final MoveLog log = new MoveLog();
   private final ArrivalRates rates = new ArrivalRates();
   private final LatencyBuckets took = LatencyBuckets.ofSeconds();
   private final AtomicLong shippedBytes = new AtomicLong();
@@ -65,13 +61,11 @@ public final class MigrationTracker {
             done,
             undone,
             paused);
-    log.takeDue(sorted.size() == onProbation, nowNanos).forEach(LOG::info);
   }
 
   /** Takes note of what came of a move. */
   public void happened(MoveEvent event) {
     int copies = event.move().newcomers().size();
-    log.note(event);
     switch (event) {
       case Arrived arrived -> {
         done += copies;

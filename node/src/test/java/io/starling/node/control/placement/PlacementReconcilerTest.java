@@ -42,8 +42,7 @@ class PlacementReconcilerTest {
           configurations,
           () -> members,
           node -> leaves.getOrDefault(node, NodeLifecycle.STAYS),
-          () -> sites,
-          desired -> aim = desired);
+          () -> sites);
 
   private static NodeId id(int number) {
     return new NodeId(number, number * 0x9e3779b97f4a7c15L);
@@ -68,7 +67,7 @@ class PlacementReconcilerTest {
   }
 
   private void run(long seconds) {
-    reconciler.run(seconds * SECOND);
+    aim = reconciler.run(seconds * SECOND);
   }
 
   @Test

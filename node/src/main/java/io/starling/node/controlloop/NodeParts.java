@@ -1,6 +1,7 @@
-package io.starling.node.server;
+package io.starling.node.controlloop;
 
 import io.netty.channel.IoEventLoopGroup;
+import io.starling.gossip.membership.Member;
 import io.starling.gossip.membership.ScaleCubeMembership;
 import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.node.cluster.ClusterMetadata;
@@ -10,17 +11,23 @@ import io.starling.node.loop.NodeLoops;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.settings.NodeSettings;
+import io.starling.storage.id.NodeId;
+import java.util.List;
 
-/** The components that store and serve data, on which the {@link ControlPlane} is built. */
-record NodeParts(
+/** The components that store and serve data, on which the {@link ControlLoop} acts. */
+public record NodeParts(
     NodeSettings settings,
-    ClusterMetadata facts,
+    ClusterMetadata metadata,
     DataDisk disk,
-    NodeQuota room,
+    NodeQuota quota,
     NodeMetrics metrics,
     IoEventLoopGroup eventLoops,
     NettyPeerTransport transport,
     KnownConfigurations configurations,
     NodeLoops loops,
-    ScaleCubeMembership membership,
-    RemovalRegistry removed) {}
+    ScaleCubeMembership membership) {
+  /** The live members of the cluster, including this node. */
+  public List<NodeId> liveNodes() {
+    return membership.members().stream().map(Member::nodeId).toList();
+  }
+}

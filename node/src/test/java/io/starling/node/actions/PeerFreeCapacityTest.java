@@ -1,4 +1,4 @@
-package io.starling.node.controlloop;
+package io.starling.node.actions;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,7 +20,6 @@ import io.starling.gossip.status.Resources;
 import io.starling.gossip.status.Stamp;
 import io.starling.gossip.status.Utilisation;
 import io.starling.gossip.transport.PeerAddress;
-import io.starling.node.actions.LifecycleActions;
 import io.starling.node.control.placement.KnownSites;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.shard.SegmentSnapshot;

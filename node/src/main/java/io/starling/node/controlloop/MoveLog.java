@@ -1,4 +1,4 @@
-package io.starling.node.control.progress;
+package io.starling.node.controlloop;
 
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.MoveEvent.Arrived;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread rule: the control thread.
  */
-final class MoveLog {
+public final class MoveLog {
   private static final Logger LOG = LoggerFactory.getLogger(MoveLog.class);
   private static final Duration PAUSE = Duration.ofSeconds(10);
   private static final Duration PAUSE_WHEN_DONE = Duration.ofSeconds(1);
@@ -52,7 +52,7 @@ final class MoveLog {
     }
   }
 
-  void note(MoveEvent event) {
+  public void note(MoveEvent event) {
     MoveView move = event.move();
     int segment = move.segment();
     String newcomers = names(move.newcomers());

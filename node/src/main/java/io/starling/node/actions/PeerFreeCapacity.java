@@ -1,4 +1,4 @@
-package io.starling.node.controlloop;
+package io.starling.node.actions;
 
 import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.placement.KnownSites;
@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What fits into the memory of the nodes that stay when one is drained. */
+/** Checks whether the copies of a draining node fit into the memory of the remaining nodes. */
 final class PeerFreeCapacity {
   private final TreeMap<NodeId, Double> leftBytes = new TreeMap<>();
 

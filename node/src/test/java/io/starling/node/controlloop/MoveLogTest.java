@@ -1,4 +1,4 @@
-package io.starling.node.control.progress;
+package io.starling.node.controlloop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

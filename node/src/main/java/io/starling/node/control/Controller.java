@@ -1,0 +1,400 @@
+package io.starling.node.control;
+
+import io.starling.forecast.risk.FailureModel;
+import io.starling.forecast.shed.BalanceOn;
+import io.starling.forecast.shed.Placement;
+import io.starling.forecast.shed.View;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.HealthReport;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.gossip.status.Reserve;
+import io.starling.node.control.balance.Balancer;
+import io.starling.node.control.balance.BalancerInput;
+import io.starling.node.control.balance.Peer;
+import io.starling.node.control.migration.AdmissionState;
+import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.ShedWanted;
+import io.starling.node.control.migration.MigrationMessage.TakeBack;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.control.migration.Mover;
+import io.starling.node.control.migration.ReserveSize;
+import io.starling.node.control.placement.KnownSites;
+import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.control.progress.MigrationTracker;
+import io.starling.node.control.progress.MoveSurvey;
+import io.starling.node.load.HotSegments;
+import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides where this node's segments should be and migrates them there. Every node runs one; the
+ * server and the fault simulator differ only in the input and output that they supply.
+ */
+public final class Controller {
+  private static final Duration MEASURE_INTERVAL = Duration.ofSeconds(1);
+
+  private final ControllerSettings settings;
+  private final ControllerInput input;
+  private final ControllerOutput output;
+  private final LoadMonitor load;
+  private final HealthMonitor health;
+  private final StatusReporter reporter;
+  private final PlacementReconciler placement;
+  private final Balancer balancer;
+  private final Mover mover;
+  private final ReserveSize reserveSize;
+  private final MigrationTracker migrations = new MigrationTracker();
+  private final HotSegments hotSegments = new HotSegments();
+
+  /** The time of the current step, for the callbacks of the mover. */
+  private Now now = new Now(0, 0);
+
+  private @Nullable Now measuredAt;
+  private int knownNodes;
+  private SortedMap<Integer, MigrationRequest> decided = Collections.emptySortedMap();
+
+  /**
+   * @param failureModel the model that was last {@linkplain ControllerOutput#save saved}
+   * @param firstMoveNumber higher than any number used by an earlier process of this node
+   */
+  public Controller(
+      ControllerSettings settings,
+      FailureModel failureModel,
+      long firstMoveNumber,
+      ControllerInput input,
+      ControllerOutput output) {
+    this.settings = settings;
+    this.input = input;
+    this.output = output;
+    this.load = new LoadMonitor(settings.forecaster(), input.announcements());
+    this.placement = newPlacement(settings, input);
+    this.health = new HealthMonitor(settings, failureModel, placement, output);
+    this.reporter = new StatusReporter(settings, input, load);
+    this.balancer =
+        new Balancer(
+            settings.self(),
+            settings.spread(),
+            settings.policy(),
+            settings.forecaster().decided(),
+            output::send);
+    this.mover =
+        new Mover(settings.self(), settings.migration(), firstMoveNumber, new MoverOutput());
+    this.reserveSize = new ReserveSize(settings.self(), settings.reserveBytesMin());
+  }
+
+  /**
+   * Runs one round. Call it several times a second: load is measured once a second, while repairs
+   * and migrations advance on every call.
+   *
+   * @return whether this round measured
+   */
+  public boolean tick(Now now) {
+    this.now = now;
+    boolean due =
+        measuredAt == null
+            || now.monotonicNanos() - measuredAt.monotonicNanos() >= MEASURE_INTERVAL.toNanos();
+    if (due) {
+      measure();
+      forecast();
+      publish();
+    }
+    List<SegmentSnapshot> segments = input.segments();
+    SortedMap<Integer, MigrationRequest> required = place(segments);
+    decided = balance(required, due);
+    migrate(decided, segments);
+    return due;
+  }
+
+  private void measure() {
+    measuredAt = now;
+    load.measure(input.sampleLoad(now));
+    health.measure(input.sampleHealth(load, now), input.pastFailures(now));
+  }
+
+  private void forecast() {
+    load.forecast(now);
+    health.forecast(input.statuses(), balancer.isPaused(), now);
+  }
+
+  private void publish() {
+    output.publish(
+        reporter.report(placement.own(), reserve(), migrations.report(), health.report()), now);
+  }
+
+  /** The placements that replica count, zones and departures require, whatever the load. */
+  private SortedMap<Integer, MigrationRequest> place(List<SegmentSnapshot> segments) {
+    SortedMap<Integer, Placement<NodeId>> desired = placement.run(now.monotonicNanos());
+    List<NodeId> leaving =
+        input.members().stream().map(Member::nodeId).filter(node -> !stays(node)).toList();
+    TreeMap<Integer, MigrationRequest> required = new TreeMap<>();
+    for (SegmentSnapshot segment : segments) {
+      Configuration current = segment.configuration();
+      Placement<NodeId> target = desired.get(current.segment());
+      if (target != null) {
+        MoveKind kind =
+            Collections.disjoint(current.members(), leaving) ? MoveKind.FILL : MoveKind.DRAIN;
+        required.put(current.segment(), new MigrationRequest(target, kind, segment.bytes()));
+      }
+    }
+    return required;
+  }
+
+  /** Adds the moves that load calls for. A new node is considered without waiting a second. */
+  private SortedMap<Integer, MigrationRequest> balance(
+      SortedMap<Integer, MigrationRequest> required, boolean measured) {
+    if (!settings.balancing()) {
+      return required;
+    }
+    List<NodeStatus> statuses = input.statuses();
+    if (measured || statuses.size() > knownNodes) {
+      output.spreadReads(hotSegments.observe(statuses));
+      balancer.decide(balancerInput(), required, now.monotonicNanos(), now.wallMillis());
+    }
+    knownNodes = statuses.size();
+    return balancer.wanted(required);
+  }
+
+  private void migrate(
+      SortedMap<Integer, MigrationRequest> requests, List<SegmentSnapshot> segments) {
+    long nanos = now.monotonicNanos();
+    List<NodeId> staying = stayingNodes();
+    TreeMap<Integer, MigrationRequest> wanted = new TreeMap<>(requests);
+    input
+        .scriptedMoves()
+        .forEach(
+            (segment, request) -> {
+              if (staying.containsAll(request.placement().members())) {
+                wanted.replace(segment, request);
+              }
+            });
+    mover.observe(progress(segments), nanos);
+    mover.want(wanted, staying::contains);
+    mover.tick(admission(), nanos);
+    migrations.look(
+        MoveSurvey.of(settings.self(), wanted, segments, mover.views(), mover.probations()),
+        balancer.isPaused(),
+        nanos);
+  }
+
+  /** Handles a migration message from another node. */
+  public void receive(NodeId from, MigrationMessage message, Now now) {
+    this.now = now;
+    mover.receive(from, message, now.monotonicNanos());
+  }
+
+  /** Handles a configuration that a local replica has adopted. Call {@link #startQueued} soon. */
+  public void adopted(Configuration next, Now now) {
+    this.now = now;
+    mover
+        .adopted(next, now.monotonicNanos())
+        .ifPresent(
+            former -> balancer.adopted(former, next, now.monotonicNanos(), now.wallMillis()));
+  }
+
+  /** Starts the migrations that waited for others. One call serves a batch of adoptions. */
+  public void startQueued(Now now) {
+    this.now = now;
+    mover.goOn(now.monotonicNanos());
+  }
+
+  /** Handles any other event of a local replica. */
+  public void happened(ReplicaEvent event, Now now) {
+    this.now = now;
+    if (event instanceof ReplicaEvent.LearnerLost lost) {
+      mover.lost(lost.segment(), lost.node(), now.monotonicNanos());
+    } else if (event instanceof ReplicaEvent.RampFailed failed) {
+      mover.rampFailed(failed, now.monotonicNanos());
+    } else if (event instanceof ReplicaEvent.CaughtUp caughtUp && caughtUp.learner()) {
+      migrations.shipped(caughtUp.bytes());
+    }
+  }
+
+  /** Whether {@link #happened} acts on an event, so that a driver need not queue the others. */
+  public static boolean handles(ReplicaEvent event) {
+    return event instanceof ReplicaEvent.LearnerLost
+        || event instanceof ReplicaEvent.RampFailed
+        || event instanceof ReplicaEvent.CaughtUp;
+  }
+
+  /** Moves a segment of which this node is the primary, on an operator's order. */
+  public void order(Configuration from, Placement<NodeId> to, Now now) {
+    MigrationRequest current = decided.get(from.segment());
+    balancer.order(
+        from, to, current == null ? 0 : current.bytes(), now.monotonicNanos(), now.wallMillis());
+  }
+
+  /** What the balancer would decide from now; empty until every node's status is known. */
+  public Optional<View<NodeId>> view(Now now) {
+    return balancer.view(balancerInput(), now.monotonicNanos(), now.wallMillis());
+  }
+
+  /** The result of the last round's place and balance steps for a segment. */
+  public Optional<MigrationRequest> decided(int segment) {
+    return Optional.ofNullable(decided.get(segment));
+  }
+
+  /** The live nodes that are not leaving. */
+  public List<NodeId> stayingNodes() {
+    return input.members().stream().map(Member::nodeId).filter(this::stays).toList();
+  }
+
+  /** This node's failure risk. Thread-safe. */
+  public HealthReport health() {
+    return health.report();
+  }
+
+  public ControllerInput input() {
+    return input;
+  }
+
+  public LoadMonitor load() {
+    return load;
+  }
+
+  public PlacementReconciler placement() {
+    return placement;
+  }
+
+  public Balancer balancer() {
+    return balancer;
+  }
+
+  public Mover mover() {
+    return mover;
+  }
+
+  public MigrationTracker migrations() {
+    return migrations;
+  }
+
+  private boolean stays(NodeId node) {
+    return !placement.leaveOf(node).isLeaving();
+  }
+
+  private AdmissionState admission() {
+    return new AdmissionState(
+        placement.own().isLeaving(),
+        load.isBusy(settings.policy().nodeThreshold()),
+        reserve().bytes(),
+        input.freeDiskBytes());
+  }
+
+  private Reserve reserve() {
+    long taken = Math.max(mover.grantedBytes(), input.reservedBytes());
+    return new Reserve(reserveSize.bytes(input.statuses(), taken, input.freeDiskBytes()), taken);
+  }
+
+  private BalancerInput balancerInput() {
+    TreeMap<Integer, Configuration> known = new TreeMap<>();
+    input.configurations().all().forEach(each -> known.put(each.segment(), each));
+    TreeMap<Integer, List<NodeId>> inSync = new TreeMap<>();
+    input
+        .segments()
+        .forEach(each -> inSync.put(each.configuration().segment(), each.equalMembers()));
+    return new BalancerInput(
+        settings.self(),
+        input.members().stream()
+            .map(member -> new Peer(member.nodeId(), member.zone(), stays(member.nodeId())))
+            .toList(),
+        input.statuses(),
+        load.load(),
+        known,
+        inSync,
+        !input.memoryLimit().evicts() || balancer.balanceOn() == BalanceOn.MEMORY,
+        mover.arriving());
+  }
+
+  private static SortedMap<Integer, MoveProgress> progress(List<SegmentSnapshot> segments) {
+    TreeMap<Integer, MoveProgress> progress = new TreeMap<>();
+    for (SegmentSnapshot segment : segments) {
+      MoveProgress move = segment.move();
+      if (move != null) {
+        progress.put(segment.configuration().segment(), move);
+      }
+    }
+    return progress;
+  }
+
+  private static PlacementReconciler newPlacement(
+      ControllerSettings settings, ControllerInput input) {
+    KnownSites sites = new KnownSites();
+    return new PlacementReconciler(
+        settings.self(),
+        settings.spread().replicas(),
+        settings.grace(),
+        settings.evacuation(),
+        input.configurations(),
+        input::members,
+        node -> reportedLifecycle(node, input),
+        () -> sites.of(input.members(), input.statuses(), input.memoryLimit().refuses()));
+  }
+
+  private static NodeLifecycle reportedLifecycle(NodeId node, ControllerInput input) {
+    if (input.isStopping(node)) {
+      return NodeLifecycle.STOPS;
+    }
+    for (NodeStatus status : input.statuses()) {
+      if (status.nodeId().equals(node)) {
+        return status.report().leave();
+      }
+    }
+    return NodeLifecycle.STAYS;
+  }
+
+  private final class MoverOutput implements Mover.Output {
+    @Override
+    public void send(NodeId to, MigrationMessage message) {
+      output.send(to, message);
+    }
+
+    @Override
+    public void aim(SortedMap<Integer, TargetConfiguration> targets) {
+      output.setTargets(targets);
+    }
+
+    @Override
+    public void admit(SortedSet<Integer> segments) {
+      output.admit(segments);
+    }
+
+    @Override
+    public void moved(Moved moved) {
+      balancer.moved(moved, now.wallMillis());
+    }
+
+    @Override
+    public void takeBack(TakeBack request) {
+      balancer.takeBack(request, balancerInput(), now.monotonicNanos(), now.wallMillis());
+    }
+
+    @Override
+    public void shedWanted(NodeId from, ShedWanted request) {
+      balancer.asked(from, request, balancerInput(), now.monotonicNanos(), now.wallMillis());
+    }
+
+    @Override
+    public void happened(MoveEvent event) {
+      output.migrationEvent(event);
+      migrations.happened(event);
+      placement.happened(event, now.monotonicNanos());
+      balancer.happened(event, now.monotonicNanos(), now.wallMillis());
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.starling.node.control;
+
+import io.starling.forecast.risk.NodeHealth;
+import io.starling.forecast.risk.PastFailures;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.node.control.forecast.Announcements;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.quota.MemoryLimit;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.NodeId;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+
+/** Everything that a {@link Controller} reads. No method blocks. */
+public interface ControllerInput {
+  /** The live nodes, including this one. */
+  List<Member> members();
+
+  /** The latest gossiped status of each live node, including this one. */
+  List<NodeStatus> statuses();
+
+  /** Whether a node has broadcast its shutdown, which is faster than status gossip. */
+  boolean isStopping(NodeId node);
+
+  /** The latest known configuration of each segment. */
+  KnownConfigurations configurations();
+
+  /** The state of the local replicas. */
+  List<SegmentSnapshot> segments();
+
+  /** The events that operators have announced. */
+  Announcements announcements();
+
+  /** This node's memory limit. Other nodes are assumed to have the same eviction policy. */
+  MemoryLimit memoryLimit();
+
+  /** Disk space available for new copies. */
+  long freeDiskBytes();
+
+  /** The size of the copies that this node holds without being a member. */
+  long reservedBytes();
+
+  /** Reads the load counters. */
+  LoadSample sampleLoad(Now now);
+
+  /**
+   * Reads the machine's health. Each sample counts as one second in the failure rules, so a
+   * simulation shortens their waits by returning several.
+   */
+  List<NodeHealth> sampleHealth(LoadMonitor load, Now now);
+
+  /** How often this node has crashed. */
+  PastFailures pastFailures(Now now);
+
+  /** Moves that override the controller's own choice, such as those of a simulated plan. */
+  default SortedMap<Integer, MigrationRequest> scriptedMoves() {
+    return Collections.emptySortedMap();
+  }
+}

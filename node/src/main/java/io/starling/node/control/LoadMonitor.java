@@ -1,0 +1,102 @@
+package io.starling.node.control;
+
+import io.starling.node.control.forecast.Announcements;
+import io.starling.node.control.forecast.ForecasterSettings;
+import io.starling.node.control.forecast.NodeForecaster;
+import io.starling.node.control.health.SegmentRisks;
+import io.starling.node.history.LoadHistoryStore;
+import io.starling.node.load.LoadTracker;
+import io.starling.node.load.NodeLoad;
+import io.starling.node.load.SegmentLoad;
+import io.starling.node.replication.protocol.Now;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The measured load of this node, its history and its forecast. {@link #load} and the rates may be
+ * read from any thread.
+ */
+public final class LoadMonitor {
+  /** An event loop that lags more is overloaded. */
+  private static final double LAG_MILLIS_MAX = 250;
+
+  private final LoadHistoryStore history = new LoadHistoryStore();
+  private final NodeForecaster forecaster;
+  private final LoadTracker tracker;
+  private @Nullable LoadSample previous;
+  private volatile float operationsPerSecond;
+
+  LoadMonitor(ForecasterSettings settings, Announcements announcements) {
+    SegmentRisks risks = new SegmentRisks();
+    this.forecaster = new NodeForecaster(history, settings, risks, announcements);
+    this.tracker =
+        new LoadTracker(
+            observed -> {
+              history.observed(observed);
+              risks.observed(observed);
+            },
+            forecaster);
+  }
+
+  /** Turns counters into rates and appends them to the history. */
+  void measure(LoadSample sample) {
+    if (previous != null) {
+      double seconds = (sample.machine().atNanos() - previous.machine().atNanos()) / 1e9;
+      operationsPerSecond =
+          (float) ((sample.commands() - previous.commands()) / Math.max(1e-3, seconds));
+    }
+    previous = sample;
+    tracker.measure(sample.capacity(), sample.machine(), sample.loops(), sample.latencyCounts());
+  }
+
+  /** Refreshes the forecasts that are due and updates {@link #load}. */
+  void forecast(Now now) {
+    forecaster.run(now.wallMillis(), this::primaries);
+    tracker.project();
+  }
+
+  private SortedSet<Integer> primaries() {
+    return load().segments().stream()
+        .filter(SegmentLoad::primary)
+        .map(SegmentLoad::segment)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Whether this node is too busy to accept more load. */
+  boolean isBusy(double threshold) {
+    NodeLoad now = load();
+    return now.utilisation().cpu() > threshold
+        || now.utilisation().network() > threshold
+        || now.loopLagMillis() > LAG_MILLIS_MAX;
+  }
+
+  public NodeForecaster forecaster() {
+    return forecaster;
+  }
+
+  public LoadHistoryStore history() {
+    return history;
+  }
+
+  /** The current and forecast load. */
+  public NodeLoad load() {
+    return tracker.load();
+  }
+
+  /** The CPU time of the smallest command. */
+  public double unitSeconds() {
+    return tracker.unitSeconds();
+  }
+
+  /** The command rate of this node's clients over the last interval. */
+  public float operationsPerSecond() {
+    return operationsPerSecond;
+  }
+
+  /** The higher of {@link #operationsPerSecond} and the command rate of the local primaries. */
+  public double commandsPerSecond() {
+    return Math.max(operationsPerSecond, tracker.commandsPerSecond());
+  }
+}

@@ -1,0 +1,81 @@
+package io.starling.node.controlloop;
+
+import io.starling.forecast.risk.NodeHealth;
+import io.starling.forecast.risk.PastFailures;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.node.control.ControllerInput;
+import io.starling.node.control.LoadMonitor;
+import io.starling.node.control.LoadSample;
+import io.starling.node.control.forecast.Announcements;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.quota.MemoryLimit;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.NodeId;
+import java.util.List;
+
+/** The controller's input on a real node. */
+record LiveInput(
+    NodeParts node,
+    NodeSensors sensors,
+    ClusterGossip gossip,
+    Leavers leavers,
+    Announcements announcements,
+    PastFailures failures)
+    implements ControllerInput {
+  @Override
+  public List<Member> members() {
+    return node.membership().members();
+  }
+
+  @Override
+  public List<NodeStatus> statuses() {
+    return gossip.statuses();
+  }
+
+  @Override
+  public boolean isStopping(NodeId peer) {
+    return leavers.isLeaving(peer);
+  }
+
+  @Override
+  public KnownConfigurations configurations() {
+    return node.configurations();
+  }
+
+  @Override
+  public List<SegmentSnapshot> segments() {
+    return node.loops().all().stream().flatMap(loop -> loop.snapshot().stream()).toList();
+  }
+
+  @Override
+  public MemoryLimit memoryLimit() {
+    return node.quota().limit();
+  }
+
+  @Override
+  public long freeDiskBytes() {
+    return node.disk().freeBytes();
+  }
+
+  @Override
+  public long reservedBytes() {
+    return node.quota().reservedBytes();
+  }
+
+  @Override
+  public LoadSample sampleLoad(Now now) {
+    return sensors.load(now);
+  }
+
+  @Override
+  public List<NodeHealth> sampleHealth(LoadMonitor load, Now now) {
+    return List.of(sensors.health(load, now));
+  }
+
+  @Override
+  public PastFailures pastFailures(Now now) {
+    return failures.at(now.wallMillis() / 1000);
+  }
+}

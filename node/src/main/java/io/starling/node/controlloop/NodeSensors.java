@@ -1,0 +1,138 @@
+package io.starling.node.controlloop;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.starling.forecast.history.LoadHistory;
+import io.starling.forecast.history.NodeQuantity;
+import io.starling.forecast.history.Resolution;
+import io.starling.forecast.risk.NodeHealth;
+import io.starling.gossip.status.Resources;
+import io.starling.gossip.transport.TransportCounters;
+import io.starling.node.control.LoadMonitor;
+import io.starling.node.control.LoadSample;
+import io.starling.node.control.health.HealthMeter;
+import io.starling.node.control.health.HealthMeter.Levels;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.history.NodeReading;
+import io.starling.node.load.MachineReading;
+import io.starling.node.load.NodeLoad;
+import io.starling.node.loop.NodeLoop;
+import io.starling.node.metrics.LoopMetrics;
+import io.starling.node.platform.KernelFigures;
+import io.starling.node.platform.MachineResources;
+import io.starling.node.platform.ResidentMemory;
+import io.starling.node.replication.protocol.Now;
+import java.io.File;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+
+/** Reads load and health from the event loops, the JVM, the kernel and the disk. */
+final class NodeSensors {
+  private static final int DISK_ERROR_HOURS = 24;
+
+  private final OperatingSystemMXBean system =
+      ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+  private final KernelFigures kernel = new KernelFigures(Path.of("/"));
+  private final HealthMeter meter = new HealthMeter(kernel.processors());
+  private final NodeParts node;
+  private final File directory;
+  private final Resources size;
+  private long diskUsedBytes;
+
+  NodeSensors(NodeParts node) {
+    this.node = node;
+    this.directory = node.settings().data().directory().toFile();
+    this.size = node.settings().balance().capacity().of(MachineResources.resources(directory));
+  }
+
+  /** The node's size. A {@code maxmemory} limit replaces the machine's memory. */
+  Resources capacity() {
+    long limit = node.quota().limit().bytes();
+    return new Resources(
+        size.cpu(), limit == 0 ? size.memory() : limit, size.disk(), size.network());
+  }
+
+  LoadSample load(Now now) {
+    long total = directory.getTotalSpace();
+    if (total > 0) { // Zero means that the call failed: keep the previous value.
+      diskUsedBytes = total - directory.getUsableSpace();
+    }
+    return new LoadSample(
+        capacity(),
+        new MachineReading(
+            now.monotonicNanos(),
+            system.getProcessCpuTime(),
+            node.quota().usedBytes(),
+            diskUsedBytes,
+            networkBytes()),
+        node.loops().all().stream().map(NodeLoop::measure).toList(),
+        node.metrics().latencyCounts(),
+        node.metrics().commandCount());
+  }
+
+  /**
+   * Reads the vital signs and records them in the node's history. Memory is the fuller of the
+   * process limit and the machine, because either kills the process.
+   */
+  NodeHealth health(LoadMonitor load, Now now) {
+    NodeReading reading = read(load.load(), now);
+    load.history().observed(reading);
+    double limit = system.getTotalMemorySize();
+    double memoryUsed =
+        Math.max(limit > 0 ? ResidentMemory.ownBytes() / limit : 0, reading.memoryUsed());
+    return meter.take(
+        reading,
+        new Levels(
+            memoryUsed,
+            diskErrors(load.history().ofNode(), now),
+            load.load().utilisation().disk()));
+  }
+
+  private NodeReading read(NodeLoad load, Now now) {
+    DataDisk disk = node.disk();
+    return new NodeReading(
+        now.monotonicNanos(),
+        now.wallMillis(),
+        node.metrics().commandCount(),
+        system.getProcessCpuTime(),
+        kernel.stolenNanos(),
+        kernel.waited(),
+        ResidentMemory.bytes(),
+        kernel.memoryUsed(),
+        gcPauseMillis(),
+        disk.thread().syncCount(),
+        disk.thread().workingNanos(),
+        disk.errors().read(),
+        networkBytes(),
+        node.loops().all().stream().mapToInt(loop -> loop.measure().waiting()).sum(),
+        load.loopLagMillis(),
+        load.p99Millis());
+  }
+
+  private long networkBytes() {
+    TransportCounters peers = node.transport().counters();
+    return node.metrics().sum(LoopMetrics::inputBytes)
+        + node.metrics().sum(LoopMetrics::outputBytes)
+        + peers.bytesReceived()
+        + peers.bytesSent();
+  }
+
+  private static double diskErrors(LoadHistory<NodeQuantity> history, Now now) {
+    double errors = 0;
+    if (!history.isEmpty()) {
+      long hour = Resolution.HOUR.cellAt(now.wallMillis());
+      for (int i = 0; i < DISK_ERROR_HOURS; i++) {
+        errors += history.amount(Resolution.HOUR, NodeQuantity.DISK_ERRORS, hour - i);
+      }
+    }
+    return errors;
+  }
+
+  /** Concurrent cycles are left out: they do not pause the application. */
+  private static long gcPauseMillis() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .filter(collector -> !collector.getName().endsWith("Cycles"))
+        .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+        .sum();
+  }
+}
