@@ -102,7 +102,7 @@ class VectorDetectorTest {
   @Test
   void refusesAnotherNumberOfMetrics() {
     assertEquals(
-        "3 values of 4",
+        "got 3 values, expected 4",
         assertThrows(IllegalArgumentException.class, () -> detector.score(0, 1, 2, 3))
             .getMessage());
   }

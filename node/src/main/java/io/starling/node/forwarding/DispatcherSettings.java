@@ -43,7 +43,8 @@ public record DispatcherSettings(
   public DispatcherSettings {
     if (timeout.isNegative() || timeout.isZero() || waitingMax < 1 || partBytes < 1) {
       throw new IllegalArgumentException(
-          "settings must be positive: timeout %s, %d waiting requests, part size %d bytes".formatted(timeout, waitingMax, partBytes));
+          "settings must be positive: timeout %s, %d waiting requests, part size %d bytes"
+              .formatted(timeout, waitingMax, partBytes));
     }
   }
 }

@@ -170,7 +170,7 @@ class PipelineTest {
     try (RawClient client = port.connect(PortMode.PLAIN)) {
       client.send("MULTI\r\nINCR n\r\nEXEC\r\nPING\r\n");
       assertTrue(client.readLine().startsWith("-ERR unknown command"));
-      assertTrue(client.readLine().startsWith("-ERR not applied"));
+      assertTrue(client.readLine().startsWith("-ERR transactions (MULTI) are not supported"));
       assertTrue(client.readLine().startsWith("-ERR unknown command"));
       client.expect("+PONG\r\n");
     }

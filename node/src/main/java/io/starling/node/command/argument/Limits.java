@@ -40,7 +40,8 @@ public final class Limits {
         ? null
         : Reply.failure(
             ErrorCode.ERR,
-            "the command has %d bytes for one segment; the limit is %d: use several commands".formatted(bytes, REQUEST_BYTES_MAX));
+            "the command has %d bytes for one segment; the limit is %d: use several commands"
+                .formatted(bytes, REQUEST_BYTES_MAX));
   }
 
   /** Refuses to read more values for one reply. */
