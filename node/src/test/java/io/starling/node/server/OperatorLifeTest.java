@@ -35,7 +35,7 @@ class OperatorLifeTest {
         new CommandLine(
                 ServiceLoader.load(CommandContribution.class).stream()
                     .flatMap(each -> each.get().commands().stream())
-                    .filter(each -> each.getClass().getSimpleName().equals(name + "Command"))
+                    .filter(each -> new CommandLine(each).getCommandName().equals(name))
                     .findFirst()
                     .orElseThrow())
             .setOut(new PrintWriter(out))
@@ -82,9 +82,9 @@ class OperatorLifeTest {
         third.awaitReady(3);
         write(client);
         String id = idOf(third, first);
-        assertEquals(1, run(second, "Drain", id), out::toString);
+        assertEquals(1, run(second, "drain", id), out::toString);
         assertTrue(out.toString().contains("only 2 other nodes are available"), out::toString);
-        assertEquals(0, run(second, "Drain", id, "--force"), out::toString);
+        assertEquals(0, run(second, "drain", id, "--force"), out::toString);
         assertTrue(out.toString().contains(id + " is drained: it may be stopped"), out::toString);
         assertEquals("v", client.get("k"));
       }
@@ -93,9 +93,9 @@ class OperatorLifeTest {
             report ->
                 report.nodes().size() == 3 && seen(again, report).health() == NodeHealth.DRAINED);
         String id = idOf(again, first);
-        assertEquals(0, run(first, "Drain", id, "--undo"), out::toString);
+        assertEquals(0, run(first, "drain", id, "--undo"), out::toString);
         again.awaitReady(3);
-        assertEquals(1, run(first, "Drain", "00000000"), out::toString);
+        assertEquals(1, run(first, "drain", "00000000"), out::toString);
         assertTrue(out.toString().contains("0 running nodes match"), out::toString);
         assertEquals("v", client.get("k"));
       }
@@ -106,7 +106,7 @@ class OperatorLifeTest {
   void theLastNodeThatStaysIsNotDrained() throws Exception {
     try (RealNode only = RealNode.found(data, Map.of(Setting.REPLICAS, "1"))) {
       only.awaitReady(1);
-      assertEquals(1, run(only, "Drain", idOf(only, only), "--force"), out::toString);
+      assertEquals(1, run(only, "drain", idOf(only, only), "--force"), out::toString);
       assertTrue(out.toString().contains("no other node can take"), out::toString);
     }
   }
@@ -132,11 +132,11 @@ class OperatorLifeTest {
 
   private void dieAndBeForgotten(RealNode first, RealNode second, RealNode third) throws Exception {
     String id = idOf(second, first);
-    assertEquals(1, run(first, "Forget", id), out::toString);
+    assertEquals(1, run(first, "forget", id), out::toString);
     assertTrue(out.toString().contains("is still running"), out::toString);
     second.close();
     first.await(report -> report.away().size() == 1);
-    assertEquals(0, run(first, "Forget", id), out::toString);
+    assertEquals(0, run(first, "forget", id), out::toString);
     assertTrue(out.toString().contains(id + " is forgotten"), out::toString);
     first.await(report -> report.away().isEmpty() && report.totals().underReplicated() == 0);
     third.awaitReady(3);
@@ -146,18 +146,18 @@ class OperatorLifeTest {
   void aPauseOfMovesAndItsReasonOutlastARestart() throws Exception {
     RealNode only = RealNode.found(data.resolve("1"), Map.of(Setting.REPLICAS, "1"));
     only.awaitReady(1);
-    assertEquals(0, run(only, "PauseMoves"), out::toString);
+    assertEquals(0, run(only, "pause-moves"), out::toString);
     only.await(OperatorLifeTest::pauses);
-    assertEquals(0, run(only, "Explain", "2"), out::toString);
+    assertEquals(0, run(only, "explain", "2"), out::toString);
     assertTrue(out.toString().contains("No balancing move starts now"), out::toString);
     assertTrue(out.toString().contains("moves are paused"), out::toString);
     only.close();
     try (RealNode again = only.restart()) {
       again.await(OperatorLifeTest::pauses);
-      assertEquals(0, run(again, "Decisions"), out::toString);
+      assertEquals(0, run(again, "decisions"), out::toString);
       long told = out.toString().lines().filter(line -> line.endsWith("are paused")).count();
       assertEquals(2, told, () -> "by the operator, and at the start: " + out);
-      assertEquals(0, run(again, "ResumeMoves"), out::toString);
+      assertEquals(0, run(again, "resume-moves"), out::toString);
       again.await(report -> !pauses(report));
     }
   }
@@ -172,9 +172,9 @@ class OperatorLifeTest {
         RealNode second = first.join(data.resolve("2"), Map.of());
         RealNode third = first.join(data.resolve("3"), Map.of())) {
       third.awaitReady(3);
-      first.await(report -> run(second, "Plan") == 0);
+      first.await(report -> run(second, "plan") == 0);
       assertTrue(out.toString().startsWith("NODE"), out::toString);
-      assertEquals(0, run(first, "Explain", "2"), out::toString);
+      assertEquals(0, run(first, "explain", "2"), out::toString);
       assertTrue(out.toString().contains("Candidates"), out::toString);
       out.toString().lines().forEach(line -> assertTrue(line.length() <= 80, line));
     }

@@ -51,7 +51,7 @@ final class MoveText {
     if (underWay + onProbation + done + undone == 0) {
       return pause;
     }
-    return "Moves: %d in progress, %d finished (%d on probation), %d rolled back%n"
+    return "Moves: %d in progress, %d finished, %d on probation, %d rolled back%n"
             .formatted(underWay, done, onProbation, undone)
         + pause;
   }

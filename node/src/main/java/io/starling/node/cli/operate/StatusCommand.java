@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
     description = {
       "%nShows the cluster as one node sees it. Moves in progress are listed with their"
           + " phase, progress and remaining time; other nodes are queried for details as"
-          + " needed. Finished moves are counted since each node started. A move on probation"
+          + " needed. Finished copy moves are counted since each node started. A move on probation"
           + " is finished but can still be rolled back."
     },
     footer = {

@@ -61,7 +61,7 @@ class MoveTextTest {
   void showsHowFarEachMoveIs() {
     assertEquals(
         """
-        Moves: 9 in progress, 30 finished (1 on probation), 2 rolled back
+        Moves: 9 in progress, 30 finished, 1 on probation, 2 rolled back
         SEGMENT  FROM      TO        CAUSE  PHASE    PROGRESS                 RATE  ETA
               7  01234567  fedcba98  drain  loading  [#####------]  50%  1.0 KiB/s  2 s
                  120 writes behind; attempt 2; last error: the stream broke off
@@ -91,7 +91,7 @@ class MoveTextTest {
   void sumsUpFinishedMovesInOneLine() {
     MoveReport finished = move("probation", 4_000, 4_000, 0, 0L);
     assertEquals(
-        "Moves: 0 in progress, 30 finished (20 on probation), 0 rolled back\n",
+        "Moves: 0 in progress, 30 finished, 20 on probation, 0 rolled back\n",
         MoveText.of(loads(new MoveTotals(0, 20, 30, 0, false), finished, finished), COLUMNS));
   }
 }
