@@ -35,8 +35,4 @@ record BalanceReport(
     List<Goal> goals,
     List<BalanceRun.Sample> samples,
     List<Double> before,
-    List<Double> after) {
-
-  /** Something that must be so. */
-  record Goal(String name, String found, boolean held) {}
-}
+    List<Double> after) {}

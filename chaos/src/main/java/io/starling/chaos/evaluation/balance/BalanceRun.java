@@ -1,20 +1,27 @@
 package io.starling.chaos.evaluation.balance;
 
-import io.starling.forecast.shed.Decision;
-import io.starling.forecast.shed.NodeView;
-import io.starling.forecast.shed.Past;
 import io.starling.forecast.shed.Policy;
-import io.starling.forecast.shed.SegmentView;
-import io.starling.forecast.shed.ShedRule;
-import io.starling.forecast.shed.View;
-import io.starling.forecast.whatif.WhatIf;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.balance.Balancer;
+import io.starling.node.control.balance.SpreadSettings;
+import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.IntConsumer;
 
-/** Lets a cluster run for a while, second by second. */
-final class BalanceRun {
+/** Runs a simulated cluster second by second, with a new {@link Balancer} on every node. */
+final class BalanceRun implements Traffic.Listener {
+  /** Simulated nodes have no JIT compiler to warm up. */
+  private static final SpreadSettings SPREAD =
+      new SpreadSettings(InitialPlacement.REPLICAS, Duration.ZERO);
+
   /** A sample of the whole: the busiest node beside the mean, and what has been moved so far. */
   record Sample(
       int second, double mean, double busiest, double idlest, int roles, int copies, double bytes) {
@@ -23,25 +30,37 @@ final class BalanceRun {
     }
   }
 
+  private record Sent(NodeId from, NodeId to, MigrationMessage message) {}
+
   private final Cluster cluster;
-  private final Policy policy;
-  private final ShedRule<Integer> rule;
-  private final WhatIf<Integer> whatIf;
-  private final StaleGossipModel staleGossip;
+  private final Conduct conduct;
+  private final StaleGossipModel gossip;
   private final Traffic traffic;
-  private final SplittableRandom random;
-  private final int intervalSeconds;
+  private final List<BalancerDriver> drivers = new ArrayList<>();
+  private final ArrayDeque<Sent> messages = new ArrayDeque<>();
   private final List<Sample> samples = new ArrayList<>();
+  private int second;
 
   BalanceRun(Cluster cluster, Policy policy, StatusAges ages, Conduct conduct, long seed) {
     this.cluster = cluster;
-    this.policy = policy;
-    this.rule = new ShedRule<>(policy, InitialPlacement::hash);
-    this.whatIf = new WhatIf<>(policy, conduct.distances());
-    this.random = new SplittableRandom(seed);
-    this.staleGossip = new StaleGossipModel(cluster.nodes().size(), ages, random.split());
-    this.traffic = new Traffic(policy, cluster, conduct.roomMin());
-    this.intervalSeconds = conduct.intervalSeconds();
+    this.conduct = conduct;
+    this.gossip =
+        new StaleGossipModel(cluster.nodes().size(), ages, new SplittableRandom(seed).split());
+    this.traffic = new Traffic(policy, cluster, conduct.bandwidthShareMin());
+    for (ModelNode node : cluster.nodes()) {
+      Balancer balancer =
+          new Balancer(
+              node.id,
+              SPREAD,
+              policy,
+              conduct.horizons(),
+              (to, message) -> messages.add(new Sent(node.id, to, message)));
+      drivers.add(new BalancerDriver(node, balancer, cluster, gossip, traffic));
+    }
+  }
+
+  BalancerDriver driver(NodeId node) {
+    return drivers.get(ModelNode.indexOf(node));
   }
 
   List<Sample> samples() {
@@ -58,58 +77,61 @@ final class BalanceRun {
    * @param events what happens to the cluster at the beginning of a second
    */
   void run(int from, int to, IntConsumer events) {
-    for (int second = from; second < to; second++) {
+    for (second = from; second < to; second++) {
       events.accept(second);
-      traffic.advance(second);
-      cluster.sumUp();
+      traffic.complete(second, this);
       for (ModelNode node : cluster.nodes()) {
         if (node.present) {
-          staleGossip.say(second, node);
+          gossip.publish(
+              node,
+              node.report(conduct.horizons(), traffic.reserve(node.id), traffic.report(node.id)),
+              second);
         }
       }
-      decide(second);
+      deliver();
+      for (BalancerDriver driver : drivers) {
+        boolean due = (second + driver.node.index) % conduct.intervalSeconds() == 0;
+        if (driver.node.present && (due || driver.isEvaluating(second))) {
+          driver.decide(second);
+        }
+      }
+      deliver();
+      traffic.offer(second, this);
       if (second % 10 == 0) {
-        sample(second);
+        sample();
       }
     }
   }
 
-  /** Those whose turn it is, beginning with another one each time. */
-  private void decide(int second) {
-    List<ModelNode> nodes = cluster.nodes();
-    int first = random.nextInt(nodes.size());
-    for (int i = 0; i < nodes.size(); i++) {
-      ModelNode node = nodes.get((first + i) % nodes.size());
-      if (node.present && (second + node.id) % intervalSeconds == 0) {
-        decide(node, second);
-      }
+  /** Delivers the messages queued so far; none is lost. */
+  private void deliver() {
+    for (int left = messages.size(); left > 0; left--) {
+      Sent sent = messages.remove();
+      driver(sent.to()).receive(sent.from(), sent.message(), second);
     }
   }
 
-  private void decide(ModelNode node, int second) {
-    Past past = node.past(second, policy.churn().window().toSeconds());
-    List<SegmentView<Integer>> segments =
-        node.held.stream().map(segment -> segment.view(second)).toList();
-    List<NodeView<Integer>> nodes = staleGossip.seenBy(node, cluster.nodes(), second);
-    View<Integer> view = new View<>(node.id, second * 1000L, nodes, segments, past);
-    Decision<Integer> decision = whatIf.tried(view, rule.decide(view));
-    if (!decision.over()) {
-      node.overSinceMillis = Past.NOT_OVER;
-    } else if (node.overSinceMillis == Past.NOT_OVER) {
-      node.overSinceMillis = second * 1000L;
-    }
-    decision.moves().forEach(move -> traffic.begin(node, move, second));
+  @Override
+  public void happened(MoveEvent event) {
+    driver(event.move().from().primary()).happened(event, second);
   }
 
-  private void sample(int second) {
+  @Override
+  public void adopted(Configuration former, Configuration next) {
+    TreeSet<NodeId> members = new TreeSet<>(former.members());
+    members.addAll(next.members());
+    members.forEach(member -> driver(member).adopted(former, next, second));
+  }
+
+  private void sample() {
     List<Double> utilisations = cluster.utilisations();
     Traffic.Ledger ledger = traffic.ledger();
     samples.add(
         new Sample(
             second,
             cluster.meanUtilisation(),
-            cluster.busiest(),
-            utilisations.stream().mapToDouble(u -> u).min().orElse(0),
+            Collections.max(utilisations),
+            Collections.min(utilisations),
             ledger.roles,
             ledger.copies,
             ledger.bytes));

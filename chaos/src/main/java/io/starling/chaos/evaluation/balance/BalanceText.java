@@ -36,14 +36,14 @@ final class BalanceText {
     line(
         String.format(
             Locale.ROOT,
-            "status of others was %d s old at the median, %d s at the 99th percentile",
+            "age of gossiped status: median %d s, p99 %d s",
             report.ageMedianSeconds(),
             report.age99Seconds()));
     line("");
   }
 
   private void table(List<BalanceRun.Sample> samples) {
-    line("  time    mean  busiest  /mean  least   roles  copies  shipped");
+    line("  time    mean  busiest  /mean  least   roles  copies  transferred");
     int step = Math.max(1, (samples.size() - 1 + ROWS - 1) / ROWS);
     for (int i = 0; i < samples.size(); i += step) {
       row(samples.get(i));
@@ -109,7 +109,7 @@ final class BalanceText {
     line(
         String.format(
             Locale.ROOT,
-            "%,d roles passed, %,d copies moved: %s of %s; %,d declined, %,d moved again",
+            "%,d primary roles and %,d copies moved (%s of %s); %,d offers declined, %,d repeat moves",
             report.roles(),
             report.copies(),
             size(report.bytes()),
@@ -119,17 +119,9 @@ final class BalanceText {
     int seconds = report.secondsToBalance();
     line(
         seconds < 0
-            ? "never balanced for good"
-            : String.format(Locale.ROOT, "balanced from %d:%02d on", seconds / 60, seconds % 60));
-    for (BalanceReport.Goal goal : report.goals()) {
-      line(
-          String.format(
-              Locale.ROOT,
-              "%s  %s: %s",
-              goal.held() ? "held  " : "MISSED",
-              goal.name(),
-              goal.found()));
-    }
+            ? "not balanced at the end"
+            : String.format(Locale.ROOT, "balanced after %d:%02d", seconds / 60, seconds % 60));
+    line(Goal.lines(report.goals()).stripLeading());
   }
 
   private static String size(double bytes) {

@@ -1,25 +1,29 @@
 package io.starling.chaos.evaluation.balance;
 
-import io.starling.forecast.shed.Resource;
-import io.starling.forecast.shed.ResourceVector;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.balance.Peer;
+import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The true state of all nodes and segments. */
 final class Cluster {
-  /** Of a node with its fair share of copies and roles. */
-  private static final double PRESENCE_UTILISATION = 0.1;
-
   private final List<ModelNode> nodes;
   private final List<ModelSegment> segments;
+  private final TreeMap<Integer, Configuration> configurations = new TreeMap<>();
+  private List<Peer> peers = List.of();
 
   Cluster(List<ModelNode> nodes, List<ModelSegment> segments) {
     this.nodes = nodes;
     this.segments = segments;
     for (ModelSegment segment : segments) {
-      segment.members.forEach(member -> nodes.get(member).held.add(segment));
+      segment.configuration.members().forEach(member -> node(member).held.add(segment));
+      configurations.put(segment.number, segment.configuration);
     }
-    sumUp();
+    listPeers();
   }
 
   List<ModelNode> nodes() {
@@ -34,39 +38,44 @@ final class Cluster {
     return nodes.stream().filter(node -> node.present).toList();
   }
 
-  /** Adds up what everybody bears, and what a fair share is. */
-  void sumUp() {
-    double presence = 0;
-    for (ModelSegment segment : segments) {
-      presence += ModelSegment.presenceOf(segment.members.size());
-    }
-    double cores = 0;
-    for (ModelNode node : nodes) {
-      cores += node.present && node.accepts ? node.capacity.cpu() : 0;
-    }
-    for (ModelNode node : nodes) {
-      ResourceVector own = node.capacity;
-      double fair = presence * own.cpu() / cores / PRESENCE_UTILISATION;
-      node.capacity = new ResourceVector(own.cpu(), own.memory(), own.disk(), own.network(), fair);
-      node.sumUp();
+  ModelNode node(NodeId id) {
+    return nodes.get(ModelNode.indexOf(id));
+  }
+
+  List<Peer> peers() {
+    return peers;
+  }
+
+  SortedMap<Integer, Configuration> configurations() {
+    return configurations;
+  }
+
+  /** Lets a node join, drain or leave. All nodes learn of it at once. */
+  void setMembership(ModelNode node, boolean present, boolean accepts) {
+    node.present = present;
+    node.accepts = accepts;
+    listPeers();
+  }
+
+  private void listPeers() {
+    peers = present().stream().map(node -> new Peer(node.id, node.zone, node.accepts)).toList();
+  }
+
+  /** Installs the next configuration of a segment. */
+  void adopt(Configuration next) {
+    ModelSegment segment = segments.get(next.segment());
+    segment.configuration.members().forEach(member -> node(member).held.remove(segment));
+    segment.configuration = next;
+    configurations.put(segment.number, next);
+    for (NodeId member : next.members()) {
+      node(member).held.add(segment);
+      node(member).held.sort(Comparator.comparingInt(each -> each.number));
     }
   }
 
-  /** What all would have with the same utilisation of what is scarcest: nobody can do better. */
+  /** The utilisation of every node under perfect balance. */
   double meanUtilisation() {
-    double scarcest = 0;
-    for (Resource resource : Resource.values()) {
-      double load = 0;
-      double capacity = 0;
-      for (ModelNode node : nodes) {
-        if (node.present) {
-          load += node.load.get(resource);
-          capacity += node.capacity.get(resource);
-        }
-      }
-      scarcest = Math.max(scarcest, load / capacity);
-    }
-    return scarcest;
+    return ModelNode.utilisation(present());
   }
 
   double busiest() {
@@ -88,7 +97,7 @@ final class Cluster {
   double bytes() {
     double bytes = 0;
     for (ModelSegment segment : segments) {
-      bytes += segment.bytes * segment.members.size();
+      bytes += (double) segment.bytes * segment.configuration.members().size();
     }
     return bytes;
   }

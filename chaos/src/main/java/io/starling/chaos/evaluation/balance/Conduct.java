@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What is alike for all nodes of a run.
+ * Settings shared by all nodes of a run.
  *
- * @param intervalSeconds between two decisions of a node
- * @param roomMin of the bandwidth: what copies get however busy their nodes are; 1 if they do not
- *     give way to clients
- * @param distances of the moments that loads are foreseen for
+ * @param intervalSeconds between decisions of a node that is not evaluating a move; a server
+ *     decides every second
+ * @param bandwidthShareMin fraction of the bandwidth that copies get on a saturated node
+ * @param horizons of the forecasts
  */
-record Conduct(int intervalSeconds, double roomMin, List<Duration> distances) {
-  /** Nodes that go by what they measure, and ship as fast as they can. */
-  static Conduct deciding(int intervalSeconds) {
+record Conduct(int intervalSeconds, double bandwidthShareMin, List<Duration> horizons) {
+  /** No forecasts, and copies at full bandwidth. */
+  static Conduct reactive(int intervalSeconds) {
     return new Conduct(intervalSeconds, 1, List.of());
   }
 }

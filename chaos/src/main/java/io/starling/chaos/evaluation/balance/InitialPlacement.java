@@ -1,17 +1,17 @@
 package io.starling.chaos.evaluation.balance;
 
 import io.starling.forecast.shed.Rendezvous;
-import io.starling.forecast.shed.ResourceVector;
+import io.starling.gossip.status.Resources;
+import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-/** Makes clusters: three copies of each segment in three zones, placed without regard to load. */
+/** Builds a cluster with three copies of each segment in three zones, ignoring load. */
 final class InitialPlacement {
   static final int REPLICAS = 3;
   private static final double MEAN_UTILISATION = 0.5;
-  private static final double RESERVE_BYTES = 1e9;
   private static final double BYTES_PER_CORE = 4e9;
 
   private final SplittableRandom random;
@@ -29,10 +29,9 @@ final class InitialPlacement {
   }
 
   InitialPlacement node(int cores, String zone) {
-    ResourceVector capacity =
-        new ResourceVector(
-            cores, cores * BYTES_PER_CORE, cores * 5 * BYTES_PER_CORE, cores * 3e8, 1);
-    nodes.add(new ModelNode(nodes.size(), zone, capacity, RESERVE_BYTES));
+    Resources capacity =
+        new Resources(cores, cores * BYTES_PER_CORE, cores * 5 * BYTES_PER_CORE, cores * 3e8);
+    nodes.add(new ModelNode(nodes.size(), zone, capacity));
     return this;
   }
 
@@ -93,14 +92,14 @@ final class InitialPlacement {
     return new Cluster(nodes, segments);
   }
 
-  private List<Integer> members(int segment) {
-    List<Integer> present =
+  private List<NodeId> members(int segment) {
+    List<NodeId> present =
         nodes.stream().filter(node -> node.present).map(node -> node.id).toList();
-    List<Integer> ranked = Rendezvous.ranked(segment, present, InitialPlacement::hash);
-    List<Integer> members = new ArrayList<>();
+    List<NodeId> ranked = Rendezvous.ranked(segment, present, NodeId::low);
+    List<NodeId> members = new ArrayList<>();
     TreeSet<String> zones = new TreeSet<>();
-    for (int node : ranked) {
-      if (members.size() < REPLICAS && zones.add(nodes.get(node).zone)) {
+    for (NodeId node : ranked) {
+      if (members.size() < REPLICAS && zones.add(nodes.get(ModelNode.indexOf(node)).zone)) {
         members.add(node);
       }
     }

@@ -2,17 +2,22 @@ package io.starling.chaos.evaluation.balance;
 
 import io.starling.forecast.scaling.ScalingAdvice;
 import io.starling.forecast.scaling.Told;
-import io.starling.forecast.shed.PastMoves;
 import io.starling.forecast.shed.Policy;
+import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Equal nodes under a load that changes, to see what comes of a way to balance it. It begins
  * balanced for what the day before was on average.
  */
 public final class LoadedCluster {
+  /** Between two samples of the workload. */
+  public static final int STEP_SECONDS = 5;
+
   /** Of every node. */
   public static final int CORES = 8;
 
@@ -24,14 +29,11 @@ public final class LoadedCluster {
 
   private static final int ZONES = 5;
   private static final double FILL = 0.5;
-  private static final int STEP_SECONDS = 5;
-  private static final double METER_SECONDS = 60;
   private static final int DECISION_SECONDS = 10;
 
   /** Of the bandwidth: copies give way to clients, but come to an end. */
-  private static final double ROOM_MIN = 0.05;
+  private static final double BANDWIDTH_SHARE_MIN = 0.05;
 
-  private static final int NEVER = Integer.MAX_VALUE;
   private static final int SETTLING_SECONDS = 7200;
   private static final int PERIOD_SECONDS = 300;
   private static final int DAY_SECONDS = 86_400;
@@ -67,11 +69,11 @@ public final class LoadedCluster {
       double nodeHours) {}
 
   public LoadedCluster(int nodes, int segments, Policy policy, long seed) {
-    InitialPlacement founding = new InitialPlacement(seed);
+    InitialPlacement placement = new InitialPlacement(seed);
     for (int i = 0; i < nodes; i++) {
-      founding.node(CORES, "z" + i % ZONES);
+      placement.node(CORES, "z" + i % ZONES);
     }
-    this.cluster = founding.cluster(segments, FILL);
+    this.cluster = placement.cluster(segments, FILL);
     this.policy = policy;
     this.ages = StatusAges.measured(nodes, seed);
     this.seed = seed;
@@ -83,49 +85,51 @@ public final class LoadedCluster {
    * @param from the first second, a day or more
    * @param sheds whether nodes move anything
    */
-  public List<Period> play(int from, int to, Demand demand, boolean sheds) {
-    settle(from, demand);
-    Conduct conduct = new Conduct(sheds ? DECISION_SECONDS : NEVER, ROOM_MIN, demand.distances());
+  public List<Period> play(int from, int to, Workload workload, boolean sheds) {
+    settle(from, workload);
+    Conduct conduct = new Conduct(DECISION_SECONDS, BANDWIDTH_SHARE_MIN, workload.horizons());
     BalanceRun run = new BalanceRun(cluster, policy, ages, conduct, seed);
-    run.run(
-        from,
-        to,
+    IntConsumer events =
         second -> {
           if (second % STEP_SECONDS == 0) {
-            step(demand, second);
+            step(workload, second);
           }
           if ((second + 1) % PERIOD_SECONDS == 0) {
-            end(second + 1, run.traffic().ledger(), demand.distances());
+            end(second + 1, run.traffic().ledger(), workload.horizons());
           }
-        });
+        };
+    if (sheds) {
+      run.run(from, to, events);
+    } else {
+      IntStream.range(from, to).forEach(events);
+    }
     return List.copyOf(periods);
   }
 
-  private void settle(int from, Demand demand) {
+  private void settle(int from, Workload workload) {
     for (ModelSegment segment : cluster.segments()) {
       double sum = 0;
       for (int second = from - DAY_SECONDS; second < from; second += PERIOD_SECONDS) {
-        sum += demand.cores(segment.number, second);
+        sum += workload.cores(segment.number, second);
       }
-      segment.measured(sum * PERIOD_SECONDS / DAY_SECONDS);
+      segment.setSteadyLoad(sum * PERIOD_SECONDS / DAY_SECONDS);
     }
-    Conduct calm = new Conduct(DECISION_SECONDS, ROOM_MIN, List.of());
+    Conduct calm = new Conduct(DECISION_SECONDS, BANDWIDTH_SHARE_MIN, List.of());
     new BalanceRun(cluster, policy, ages, calm, seed)
         .run(from - SETTLING_SECONDS, from, second -> {});
-    cluster.segments().forEach(segment -> segment.pastMoves = PastMoves.NONE);
   }
 
-  private void step(Demand demand, int second) {
-    demand.begin(second, this::primary);
+  private void step(Workload workload, int second) {
+    workload.begin(second, this::primary);
+    int horizons = workload.horizons().size();
     double[] asked = new double[cluster.nodes().size()];
     for (ModelSegment segment : cluster.segments()) {
-      double cores = demand.cores(segment.number, second);
-      for (int member : segment.members) {
-        asked[member] += member == segment.primary ? cores : cores * ModelSegment.BACKUP_SHARE;
+      double cores = workload.cores(segment.number, second);
+      for (NodeId member : segment.configuration.members()) {
+        asked[ModelNode.indexOf(member)] += cores * segment.shareOf(member);
       }
-      double measured = segment.factor();
-      segment.measured(measured + (cores - measured) * STEP_SECONDS / METER_SECONDS);
-      segment.foresee(demand);
+      segment.measure(cores, STEP_SECONDS);
+      segment.takeForecast(workload, horizons);
     }
     for (double cores : asked) {
       busiest = Math.max(busiest, cores / CORES);
@@ -134,11 +138,11 @@ public final class LoadedCluster {
   }
 
   private int primary(int segment) {
-    return cluster.segments().get(segment).primary;
+    return ModelNode.indexOf(cluster.segments().get(segment).configuration.primary());
   }
 
-  private void end(int second, Traffic.Ledger moved, List<Duration> distances) {
-    nodeHours += PERIOD_SECONDS / 3_600.0 * nodesWanted(distances);
+  private void end(int second, Traffic.Ledger moved, List<Duration> horizons) {
+    nodeHours += PERIOD_SECONDS / 3_600.0 * nodesWanted(horizons);
     periods.add(
         new Period(
             second, busiest, violationSeconds, moved.roles, moved.copies, moved.bytes, nodeHours));
@@ -146,12 +150,9 @@ public final class LoadedCluster {
   }
 
   /** By what is expected: nodes of this model tell no upper bounds. */
-  private int nodesWanted(List<Duration> distances) {
-    List<Told> told =
-        cluster.nodes().stream()
-            .map(node -> new Told(node.capacity, node.load, node.load))
-            .toList();
-    return ScalingAdvice.of(told, distances, policy.nodeThreshold(), InitialPlacement.REPLICAS)
+  private int nodesWanted(List<Duration> horizons) {
+    List<Told> told = cluster.nodes().stream().map(node -> node.usage(horizons.size())).toList();
+    return ScalingAdvice.of(told, horizons, policy.nodeThreshold(), InitialPlacement.REPLICAS)
         .wanted();
   }
 }

@@ -1,80 +1,172 @@
 package io.starling.chaos.evaluation.balance;
 
-import io.starling.forecast.shed.Past;
+import io.starling.forecast.scaling.Told;
+import io.starling.forecast.shed.Prospect;
+import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.ResourceVector;
-import java.util.ArrayDeque;
+import io.starling.gossip.status.Endpoints;
+import io.starling.gossip.status.HealthReport;
+import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.LoadAhead;
+import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.MovesReport;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeReport;
+import io.starling.gossip.status.Reserve;
+import io.starling.gossip.status.Resources;
+import io.starling.gossip.status.Utilisation;
+import io.starling.node.load.NodeLoad;
+import io.starling.node.load.SegmentLoad;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.SortedMap;
+import java.util.stream.IntStream;
 
-/** A node: what it can do, what it holds, and what is under way to and from it. */
+/** A simulated machine: its capacity, the segments it holds, and the measurements of their load. */
 final class ModelNode {
-  final int id;
+  /** Latency is not modelled. */
+  private static final float P99_MILLIS = 1;
+
+  private static final long SAME_ZONE_NANOS = 200_000;
+  private static final long OTHER_ZONE_NANOS = 800_000;
+
+  final int index;
+  final NodeId id;
   final String zone;
-  final double reserveBytes;
+  final Resources capacity;
+
+  /** In segment order. */
   final List<ModelSegment> held = new ArrayList<>();
-  final ArrayDeque<Shed> window = new ArrayDeque<>();
 
-  /** What it has decided, as long as it must reckon with what others have not heard. */
-  final List<Trip> sent = new ArrayList<>();
-
-  /** Copies that come to make loads even. */
-  final List<Trip> arriving = new ArrayList<>();
-
-  ResourceVector capacity;
-  ResourceVector load = ResourceVector.ZERO;
-  double reserveUsed;
   boolean present = true;
   boolean accepts = true;
-  @Nullable ModelNode feltFrom;
-  int feltUntilSecond;
-  double shipsUntilSecond;
-  long overSinceMillis = Past.NOT_OVER;
+  private final Endpoints endpoints;
 
-  /** What it shed, and when. */
-  record Shed(int second, double bytes) {}
-
-  ModelNode(int id, String zone, ResourceVector capacity, double reserveBytes) {
-    this.id = id;
+  ModelNode(int index, String zone, Resources capacity) {
+    this.index = index;
+    this.id = new NodeId(index, InitialPlacement.hash(index));
     this.zone = zone;
     this.capacity = capacity;
-    this.reserveBytes = reserveBytes;
+    this.endpoints = new Endpoints("node.example", 7946, 6379, 7379, 9379, zone);
   }
 
-  /** Moves of its own that are not over. */
-  int movesOut() {
-    return (int) sent.stream().filter(trip -> !trip.over).count();
+  static int indexOf(NodeId id) {
+    return (int) id.high();
   }
 
-  void sumUp() {
-    load = ResourceVector.sum(held.stream().map(segment -> segment.demandOn(id)).toList());
+  long roundTripNanos(ModelNode other) {
+    return zone.equals(other.zone) ? SAME_ZONE_NANOS : OTHER_ZONE_NANOS;
   }
 
-  /** What it remembers; forgets what it shed before the window. */
-  Past past(int second, long windowSeconds) {
-    while (!window.isEmpty() && second - window.getFirst().second() > windowSeconds) {
-      window.removeFirst();
+  /** The load over the last minute. */
+  Resources load() {
+    double cores = 0;
+    long bytes = 0;
+    for (ModelSegment segment : held) {
+      cores += segment.shareOf(id) * segment.minuteCores;
+      bytes += segment.bytes;
     }
-    double bytes = window.stream().mapToDouble(Shed::bytes).sum();
-    return new Past(overSinceMillis, window.size(), bytes, Past.NONE.latencyRise());
+    return ModelSegment.resources(cores, bytes);
   }
 
-  static double utilisation(ResourceVector load, ResourceVector capacity) {
-    double busiest = 0;
-    for (var resource : io.starling.forecast.shed.Resource.values()) {
-      if (capacity.get(resource) > 0) {
-        busiest = Math.max(busiest, load.get(resource) / capacity.get(resource));
+  /** Utilisation of the scarcest resource. */
+  double utilisation() {
+    return utilisation(List.of(this));
+  }
+
+  /** Utilisation of the scarcest resource if some nodes shared their load evenly. */
+  static double utilisation(List<ModelNode> nodes) {
+    ResourceVector load =
+        ResourceVector.sum(nodes.stream().map(node -> vector(node.load())).toList());
+    ResourceVector capacity =
+        ResourceVector.sum(nodes.stream().map(node -> vector(node.capacity)).toList());
+    return Arrays.stream(Resource.values())
+        .filter(resource -> capacity.get(resource) > 0)
+        .mapToDouble(resource -> load.get(resource) / capacity.get(resource))
+        .max()
+        .orElse(0);
+  }
+
+  double cpuShare() {
+    return load().cpu() / capacity.cpu();
+  }
+
+  private double expectedCores(int horizon) {
+    double cores = 0;
+    for (ModelSegment segment : held) {
+      cores += segment.shareOf(id) * segment.expectedCores(horizon);
+    }
+    return cores;
+  }
+
+  /** The input of the scaling advice, with means in place of upper bounds. */
+  Told usage(int horizons) {
+    double[] cores = IntStream.range(0, horizons).mapToDouble(this::expectedCores).toArray();
+    double[] network =
+        Arrays.stream(cores).map(each -> each * ModelSegment.BYTES_PER_CORE_SECOND).toArray();
+    ResourceVector load = vector(load()).withAhead(Prospect.of(cores, network));
+    return new Told(vector(capacity), load, load);
+  }
+
+  private static ResourceVector vector(Resources amounts) {
+    return new ResourceVector(
+        amounts.cpu(), amounts.memory(), amounts.disk(), amounts.network(), 0);
+  }
+
+  /** The report that this node gossips. */
+  NodeReport report(List<Duration> horizons, Reserve reserve, MovesReport moves) {
+    double cores = 0;
+    long bytes = 0;
+    int primaries = 0;
+    for (ModelSegment segment : held) {
+      cores += segment.shareOf(id) * segment.recentCores;
+      bytes += segment.bytes;
+      primaries += segment.isLedBy(id) ? 1 : 0;
+    }
+    Resources used = ModelSegment.resources(cores, bytes);
+    List<LoadAhead> ahead = new ArrayList<>(horizons.size());
+    for (int i = 0; i < horizons.size(); i++) {
+      float rise = hasForecast(i) ? (float) (expectedCores(i) - cores) : 0;
+      float network = (float) (rise * ModelSegment.BYTES_PER_CORE_SECOND);
+      ahead.add(new LoadAhead((int) horizons.get(i).toSeconds(), rise, network, rise, network));
+    }
+    return new NodeReport(
+        endpoints,
+        Utilisation.IDLE,
+        (float) (cores * Workload.COMMANDS_PER_CORE),
+        new Holdings(bytes, 0, primaries, held.size(), 0, 0),
+        accepts ? NodeLifecycle.STAYS : NodeLifecycle.DRAINS,
+        new LoadReport(capacity, used, used, 0, P99_MILLIS, ahead),
+        reserve,
+        moves,
+        HealthReport.SOUND,
+        List.of());
+  }
+
+  private boolean hasForecast(int horizon) {
+    for (ModelSegment segment : held) {
+      if (segment.hasForecast(horizon)) {
+        return true;
       }
     }
-    return busiest;
+    return false;
   }
 
-  double utilisation() {
-    return utilisation(load, capacity);
-  }
-
-  /** What part of its processors clients take. */
-  double cpuShare() {
-    return load.cpu() / capacity.cpu();
+  /** The node's own view of its load: the totals that it reported, and each segment. */
+  NodeLoad measured(LoadReport totals, SortedMap<NodeId, Long> roundTripNanos) {
+    List<SegmentLoad> segments = new ArrayList<>(held.size());
+    held.forEach(segment -> segments.add(segment.loadOn(id)));
+    return new NodeLoad(
+        capacity,
+        totals.used(),
+        totals.movable(),
+        0,
+        P99_MILLIS,
+        segments,
+        roundTripNanos,
+        totals.ahead());
   }
 }

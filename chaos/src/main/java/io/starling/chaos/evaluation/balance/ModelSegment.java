@@ -1,119 +1,115 @@
 package io.starling.chaos.evaluation.balance;
 
-import io.starling.forecast.shed.PastMoves;
-import io.starling.forecast.shed.ResourceVector;
-import io.starling.forecast.shed.SegmentView;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.Resources;
+import io.starling.node.load.Demand;
+import io.starling.node.load.KeyShares;
+import io.starling.node.load.SegmentLoad;
+import io.starling.node.load.SegmentUse;
+import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 
-/** A segment: who holds it, and what it costs whom. */
+/** A simulated segment: its configuration, size and load. */
 final class ModelSegment {
-  /** What a backup spends on writes, as a share of what a primary spends on all commands. */
+  /** Load of a backup as a fraction of the primary's load. */
   static final double BACKUP_SHARE = 0.25;
 
-  private static final double BYTES_PER_CORE_SECOND = 30e6;
-  private static final ResourceVector PER_CORE =
-      new ResourceVector(1, 0, 0, BYTES_PER_CORE_SECOND, 0);
-  private static final double PRESENCE_OF_COPY = 1;
-  private static final double PRESENCE_OF_ROLE = 1;
+  static final double BYTES_PER_CORE_SECOND = 30e6;
+  static final double DISK_PER_BYTE = 1.3;
+  private static final double RECENT_SECONDS = 5;
+  private static final double MINUTE_SECONDS = 60;
 
   final int number;
-  final double bytes;
-  final double hottestKeyShare;
-  final double coresAtRest;
-  final TreeMap<Integer, Integer> refusedUntilSecond = new TreeMap<>();
-  List<Integer> members;
-  int primary;
-  boolean moving;
-  PastMoves pastMoves = PastMoves.NONE;
-  private ResourceVector asPrimary = ResourceVector.ZERO;
-  private ResourceVector asBackup = ResourceVector.ZERO;
-  private double factor;
+  final long bytes;
+  final double baseCores;
+  private final KeyShares keyShares;
+  Configuration configuration;
 
+  /** The primary's load over the last seconds, which nodes gossip. */
+  double recentCores;
+
+  /** The primary's load over the last minute, by which nodes choose segments. */
+  double minuteCores;
+
+  private double[] forecastCores = new double[0];
+
+  /** The first member is the primary. */
   ModelSegment(
-      int number, double coresAtRest, double bytes, double hottestKeyShare, List<Integer> members) {
+      int number, double baseCores, double bytes, double hottestKeyShare, List<NodeId> members) {
     this.number = number;
-    this.coresAtRest = coresAtRest;
-    this.bytes = bytes;
-    this.hottestKeyShare = hottestKeyShare;
-    this.members = members.stream().sorted().toList();
-    this.primary = members.getFirst();
-    measured(1);
+    this.baseCores = baseCores;
+    this.bytes = (long) bytes;
+    this.keyShares = new KeyShares(hottestKeyShare, hottestKeyShare);
+    this.configuration = new Configuration(number, 1, members.getFirst(), members);
+    setSteadyLoad(baseCores);
   }
 
-  /** Weight of all copies and roles of a segment. */
-  static double presenceOf(int copies) {
-    return copies * PRESENCE_OF_COPY + PRESENCE_OF_ROLE;
+  void setSteadyLoad(double cores) {
+    recentCores = cores;
+    minuteCores = cores;
   }
 
-  /** What its meter says: so many times its load at rest. */
-  void measured(double factor) {
-    this.factor = factor;
-    double cores = coresAtRest * factor;
-    asPrimary = demand(cores, PRESENCE_OF_COPY + PRESENCE_OF_ROLE);
-    asBackup = demand(cores * BACKUP_SHARE, PRESENCE_OF_COPY);
+  /** Adds a load that lasted for 1 to 5 seconds to the moving averages. */
+  void measure(double cores, int seconds) {
+    recentCores += (cores - recentCores) * (seconds / RECENT_SECONDS);
+    minuteCores += (cores - minuteCores) * seconds / MINUTE_SECONDS;
   }
 
-  /** Puts what somebody foresees beside what its meter says; until the next measurement. */
-  void foresee(Demand demand) {
-    asPrimary = demand.foresee(number, asPrimary, PER_CORE);
-    asBackup = demand.foresee(number, asBackup, PER_CORE.times(BACKUP_SHARE));
-  }
-
-  double factor() {
-    return factor;
-  }
-
-  private ResourceVector demand(double cores, double presence) {
-    return new ResourceVector(cores, bytes, 1.3 * bytes, cores * BYTES_PER_CORE_SECOND, presence);
-  }
-
-  ResourceVector demandOn(int node) {
-    return node == primary ? asPrimary : asBackup;
-  }
-
-  ResourceVector asPrimary() {
-    return asPrimary;
-  }
-
-  ResourceVector asBackup() {
-    return asBackup;
-  }
-
-  boolean isFrozen(int second, long freezeSeconds) {
-    return pastMoves.isWithin(second * 1000L, freezeSeconds * 1000);
-  }
-
-  void replace(int from, int to) {
-    List<Integer> changed = new ArrayList<>(members);
-    changed.remove(Integer.valueOf(from));
-    changed.add(to);
-    members = changed.stream().sorted().toList();
-    if (primary == from) {
-      primary = to;
+  void takeForecast(Workload workload, int horizons) {
+    if (forecastCores.length != horizons) {
+      forecastCores = new double[horizons];
+    }
+    for (int i = 0; i < horizons; i++) {
+      forecastCores[i] = workload.forecastCores(number, i);
     }
   }
 
-  SegmentView<Integer> view(int second) {
-    List<Integer> refusedBy =
-        refusedUntilSecond.isEmpty()
-            ? List.of()
-            : refusedUntilSecond.entrySet().stream()
-                .filter(refusal -> refusal.getValue() > second)
-                .map(java.util.Map.Entry::getKey)
-                .toList();
-    return new SegmentView<>(
+  boolean hasForecast(int horizon) {
+    return !Double.isNaN(forecastCores[horizon]);
+  }
+
+  double expectedCores(int horizon) {
+    return hasForecast(horizon) ? forecastCores[horizon] : minuteCores;
+  }
+
+  boolean isLedBy(NodeId node) {
+    return configuration.primary().equals(node);
+  }
+
+  /** A member's load as a fraction of the primary's load. */
+  double shareOf(NodeId member) {
+    return isLedBy(member) ? 1 : BACKUP_SHARE;
+  }
+
+  /** The segment as one of its members measures it. */
+  SegmentLoad loadOn(NodeId member) {
+    boolean primary = isLedBy(member);
+    List<SegmentUse> ahead = new ArrayList<>(forecastCores.length);
+    for (int i = 0; i < forecastCores.length; i++) {
+      ahead.add(use(expectedCores(i), primary));
+    }
+    return new SegmentLoad(
         number,
         primary,
-        members,
-        members,
-        asPrimary,
-        asBackup,
+        0,
         bytes,
-        hottestKeyShare,
-        moving ? new PastMoves(second * 1000L, Math.max(1, pastMoves.times())) : pastMoves,
-        refusedBy,
-        List.of());
+        primary ? keyShares : KeyShares.NONE,
+        0,
+        List.of(),
+        use(recentCores, primary),
+        use(minuteCores, primary),
+        ahead);
+  }
+
+  private SegmentUse use(double cores, boolean primary) {
+    Resources asBackup = resources(cores * BACKUP_SHARE, bytes);
+    return new SegmentUse(Demand.NONE, primary ? resources(cores, bytes) : asBackup, asBackup);
+  }
+
+  /** The resources that a CPU load and an amount of data take together. */
+  static Resources resources(double cores, long bytes) {
+    return new Resources(
+        cores, (double) bytes, DISK_PER_BYTE * bytes, cores * BYTES_PER_CORE_SECOND);
   }
 }

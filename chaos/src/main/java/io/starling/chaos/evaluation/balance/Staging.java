@@ -1,12 +1,13 @@
 package io.starling.chaos.evaluation.balance;
 
-import io.starling.chaos.evaluation.balance.BalanceReport.Goal;
-import io.starling.forecast.shed.Move;
-import io.starling.forecast.shed.PastMoves;
 import io.starling.forecast.shed.Placement;
 import io.starling.forecast.shed.PlacementRule;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Site;
+import io.starling.node.control.balance.Peer;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +19,6 @@ final class Staging {
   static final double EVEN = 1.15;
 
   private static final int MINUTE = 60;
-  private static final int DRAIN_AT_A_TIME = 4;
 
   private final Scenario scenario;
   private final int nodes;
@@ -49,11 +49,11 @@ final class Staging {
 
   private BalanceReport skew() {
     int[] cores = {4, 12, 4, 8, 6, 8};
-    InitialPlacement founding = new InitialPlacement(seed);
+    InitialPlacement placement = new InitialPlacement(seed);
     for (int i = 0; i < nodes; i++) {
-      founding.node(cores[i % cores.length], "z" + i / 2 % 3);
+      placement.node(cores[i % cores.length], "z" + i / 2 % 3);
     }
-    Cluster cluster = founding.cluster(Popularity.zipfWithHotRanges(segments, seed));
+    Cluster cluster = placement.cluster(Popularity.zipfWithHotRanges(segments, seed));
     Stage stage = new Stage(cluster, 5);
     stage.run.run(0, minutes * MINUTE, second -> {});
     evenAtTheEnd(stage);
@@ -80,14 +80,13 @@ final class Staging {
         new InitialPlacement(seed).nodes(nodes, 3).cluster(Popularity.manyKeys(segments, 0, seed));
     Stage calm = new Stage(cluster, 5);
     calm.run.run(0, 30 * MINUTE, second -> {});
-    cluster.segments().forEach(segment -> segment.pastMoves = PastMoves.NONE);
     Weather weather = new Weather(segments, seed);
     Stage stage = new Stage(cluster, 5);
-    stage.run.run(0, minutes * MINUTE, second -> weather.blow(cluster, second));
+    stage.run.run(0, minutes * MINUTE, second -> weather.advance(cluster, second));
     int moves = stage.moves();
     int most = Math.max(2, segments * minutes / 60 / 50);
     goal(
-        "next to no moves: at most 1 in 50 segments an hour",
+        "at most 1 move per 50 segments per hour",
         "%d of %,d".formatted(moves, segments),
         moves <= most);
     return stage.report(minutes);
@@ -95,70 +94,64 @@ final class Staging {
 
   private BalanceReport life() {
     int[] cores = {4, 12, 4, 8, 6, 8};
-    InitialPlacement founding = new InitialPlacement(seed);
+    InitialPlacement placement = new InitialPlacement(seed);
     for (int i = 0; i < nodes; i++) {
-      founding.node(cores[i % cores.length], "z" + i / 2 % 3);
+      placement.node(cores[i % cores.length], "z" + i / 2 % 3);
     }
-    Cluster cluster = founding.laterNode(8, "z0").cluster(Popularity.manyKeys(segments, 0, seed));
+    Cluster cluster = placement.laterNode(8, "z0").cluster(Popularity.manyKeys(segments, 0, seed));
     Stage stage = new Stage(cluster, 5);
     int joins = minutes * MINUTE / 4;
     int drains = minutes * MINUTE / 2;
     stage.run.run(0, joins, second -> {});
     double bytesBefore = stage.run.traffic().ledger().bytes;
     ModelNode newcomer = cluster.nodes().getLast();
-    newcomer.present = true;
-    newcomer.accepts = true;
-    cluster.sumUp();
+    cluster.setMembership(newcomer, /* present= */ true, /* accepts= */ true);
     double mean = cluster.meanUtilisation();
     stage.run.run(joins, drains, second -> {});
     double filled = newcomer.utilisation() / mean;
-    goal("the newcomer is filled to 0.8 of the mean", ratio(filled), filled >= 0.8);
+    goal("the new node reaches 0.8 times the mean utilisation", ratio(filled), filled >= 0.8);
     double shipped = stage.run.traffic().ledger().bytes - bytesBefore;
-    double needed = newcomer.load.memory();
+    double needed = newcomer.load().memory();
     goal(
-        "no more than 1.5 times the bytes it holds were shipped",
+        "at most 1.5 times the new node's data is transferred",
         ratio(shipped / needed),
         shipped <= 1.5 * needed);
     ModelNode leaver = cluster.nodes().getFirst();
-    leaver.accepts = false;
-    stage.run.run(drains, minutes * MINUTE, second -> drain(stage, leaver, second));
-    goal("the leaver is empty", leaver.held.size() + " copies", !leaver.present);
+    drain(stage, leaver);
+    stage.run.run(
+        drains,
+        minutes * MINUTE,
+        second -> cluster.setMembership(leaver, !leaver.held.isEmpty(), /* accepts= */ false));
+    goal("the drained node is empty", leaver.held.size() + " copies", !leaver.present);
     evenAtTheEnd(stage);
     restsFrom(stage, minutes * MINUTE * 5 / 6);
     return stage.report(minutes);
   }
 
-  /** What the node's steering does: a few segments at a time to where placement wants them. */
-  private void drain(Stage stage, ModelNode leaver, int second) {
-    if (leaver.held.isEmpty()) {
-      leaver.present = false;
-      return;
-    }
-    List<Integer> live =
-        stage.cluster.present().stream().filter(n -> n.accepts).map(n -> n.id).toList();
-    TreeMap<Integer, Site> sites = new TreeMap<>();
+  /** Requires a replacement, chosen by the placement rule, for each copy of a node. */
+  private static void drain(Stage stage, ModelNode leaver) {
+    stage.cluster.setMembership(leaver, /* present= */ true, /* accepts= */ false);
+    List<NodeId> live = stage.cluster.peers().stream().filter(Peer::stays).map(Peer::id).toList();
+    TreeMap<NodeId, Site> sites = new TreeMap<>();
     stage.cluster.present().forEach(n -> sites.put(n.id, new Site(n.zone, n.capacity.cpu(), true)));
-    TreeMap<Integer, List<Integer>> present = new TreeMap<>();
-    leaver.held.stream()
-        .filter(segment -> !segment.moving)
-        .forEach(segment -> present.put(segment.number, segment.members));
-    new PlacementRule<>(3, InitialPlacement::hash)
+    TreeMap<Integer, List<NodeId>> present = new TreeMap<>();
+    leaver.held.forEach(segment -> present.put(segment.number, segment.configuration.members()));
+    new PlacementRule<>(InitialPlacement.REPLICAS, NodeId::low)
         .desired(present, live, List.of(leaver.id), sites)
-        .forEach((segment, placement) -> replace(stage, leaver, segment, placement, second));
-  }
-
-  private static void replace(
-      Stage stage, ModelNode leaver, int number, Placement<Integer> placement, int second) {
-    List<Integer> members = stage.cluster.segments().get(number).members;
-    placement.members().stream()
-        .filter(node -> !members.contains(node) && leaver.movesOut() < DRAIN_AT_A_TIME)
-        .findFirst()
-        .ifPresent(
-            to ->
-                stage
-                    .run
-                    .traffic()
-                    .place(leaver, new Move.MoveCopy<>(number, leaver.id, to), second));
+        .forEach(
+            (number, desired) -> {
+              ModelSegment segment = stage.cluster.segments().get(number);
+              NodeId primary = segment.configuration.primary();
+              Placement<NodeId> to =
+                  desired.members().contains(primary)
+                      ? new Placement<>(primary, desired.members())
+                      : desired;
+              MigrationRequest request = new MigrationRequest(to, MoveKind.DRAIN, segment.bytes);
+              segment
+                  .configuration
+                  .members()
+                  .forEach(member -> stage.run.driver(member).require(number, request));
+            });
   }
 
   private void evenAtTheEnd(Stage stage) {
@@ -170,13 +163,13 @@ final class Staging {
     int last = stage.run.traffic().ledger().lastSecond;
     goal(
         "nothing moves from minute %d on".formatted(second / MINUTE),
-        last < 0 ? "nothing ever moved" : "last move in minute %d".formatted(last / MINUTE),
+        last < 0 ? "no moves" : "last move in minute %d".formatted(last / MINUTE),
         last < second);
   }
 
   private void noneTwiceWithinItsFreeze(Stage stage) {
     int twice = stage.run.traffic().ledger().movedWithinFreeze;
-    goal("no segment moved twice within its freeze", twice + " segments", twice == 0);
+    goal("no segment moved twice within its cooldown", twice + " segments", twice == 0);
   }
 
   private void goal(String name, String found, boolean held) {
@@ -197,7 +190,7 @@ final class Staging {
     Stage(Cluster cluster, int intervalSeconds) {
       this.cluster = cluster;
       this.ages = StatusAges.measured(cluster.nodes().size(), seed);
-      this.run = new BalanceRun(cluster, policy, ages, Conduct.deciding(intervalSeconds), seed);
+      this.run = new BalanceRun(cluster, policy, ages, Conduct.reactive(intervalSeconds), seed);
       this.before = cluster.utilisations();
     }
 

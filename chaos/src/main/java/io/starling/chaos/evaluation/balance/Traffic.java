@@ -1,158 +1,229 @@
 package io.starling.chaos.evaluation.balance;
 
-import io.starling.forecast.shed.Move;
+import io.starling.forecast.shed.Placement;
 import io.starling.forecast.shed.Policy;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.MovesReport;
+import io.starling.gossip.status.Reserve;
+import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MigrationSettings;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Moves, as nodes make them. A primary role is passed without asking. A copy is offered, again and
- * again for a while, until its target has room and has felt what another source has sent.
+ * Models the migration protocol. A primary role moves in one second. A copy is offered until its
+ * target admits it, and is then sent by the primary with the bandwidth that clients leave.
  */
 final class Traffic {
   private static final MigrationSettings SETTINGS = MigrationSettings.DEFAULT;
+  private static final long RESERVE_BYTES = 1_000_000_000;
 
-  /** As many as a node makes before it takes silence, or a no, for an answer. */
+  /** Declined offers after which the balancer is notified. */
   private static final int OFFERS = 5;
 
   private final Policy policy;
   private final Cluster cluster;
-  private final double roomMin;
-  private final List<Trip> underWay = new ArrayList<>();
+  private final double bandwidthShareMin;
+  private final List<Transfers> transfers;
   private final Ledger ledger = new Ledger();
 
-  /**
-   * @param roomMin see {@link Conduct}
-   */
-  Traffic(Policy policy, Cluster cluster, double roomMin) {
+  /** Receives the results of moves. */
+  interface Listener {
+    void happened(MoveEvent event);
+
+    void adopted(Configuration former, Configuration next);
+  }
+
+  /** The moves from and to one node. */
+  private static final class Transfers {
+    final List<Trip> outbound = new ArrayList<>();
+    final List<Trip> inbound = new ArrayList<>();
+    long reservedBytes;
+    double sendsUntilSecond;
+    @Nullable NodeId lastSource;
+    int settlesUntilSecond;
+  }
+
+  Traffic(Policy policy, Cluster cluster, double bandwidthShareMin) {
     this.policy = policy;
     this.cluster = cluster;
-    this.roomMin = roomMin;
+    this.bandwidthShareMin = bandwidthShareMin;
+    this.transfers = cluster.nodes().stream().map(node -> new Transfers()).toList();
   }
 
   Ledger ledger() {
     return ledger;
   }
 
-  /**
-   * A node has decided to be rid of something; nothing comes of it if the segment moves already.
-   */
-  void begin(ModelNode source, Move<Integer> move, int second) {
-    begin(source, move, second, /* balances= */ true);
+  private Transfers of(NodeId node) {
+    return transfers.get(ModelNode.indexOf(node));
   }
 
-  /** A copy that is placed, balanced or not. */
-  void place(ModelNode source, Move<Integer> move, int second) {
-    begin(source, move, second, /* balances= */ false);
+  Reserve reserve(NodeId node) {
+    return new Reserve(RESERVE_BYTES, of(node).reservedBytes);
   }
 
-  private void begin(ModelNode source, Move<Integer> move, int second, boolean balances) {
-    ModelSegment segment = cluster.segments().get(move.segment());
-    if (segment.moving) {
-      return;
+  MovesReport report(NodeId node) {
+    List<Trip> outbound = of(node).outbound;
+    return outbound.isEmpty()
+        ? MovesReport.NONE
+        : new MovesReport(
+            outbound.stream().limit(MovesReport.FIRST_MAX).map(Trip::status).toList(),
+            outbound.size(),
+            0,
+            0,
+            0,
+            false);
+  }
+
+  /** The nodes that a primary is sending data to. */
+  SortedSet<NodeId> receivers(NodeId primary) {
+    TreeSet<NodeId> receivers = new TreeSet<>();
+    for (Trip trip : of(primary).outbound) {
+      if (trip.granted) {
+        receivers.addAll(trip.targets);
+      }
     }
-    segment.moving = true;
-    Trip trip = new Trip(source, cluster.nodes().get(move.to()), segment, move, balances);
-    source.sent.add(trip);
-    source.window.add(new ModelNode.Shed(second, trip.bytes()));
-    underWay.add(trip);
-    offer(trip, second);
+    return receivers;
   }
 
-  /** Ends what is due, from now on the target has it; and offers again what was declined. */
-  void advance(int second) {
-    for (Trip trip : List.copyOf(underWay)) {
-      if (trip.granted && trip.arrivesAtSecond <= second) {
-        arrive(trip, second);
-      } else if (!trip.granted && trip.offerAtSecond <= second) {
-        offer(trip, second);
+  /** Starts the moves that a primary requests, and cancels those that it no longer does. */
+  void request(ModelNode primary, SortedMap<Integer, MigrationRequest> requests) {
+    List<Trip> outbound = of(primary.id).outbound;
+    for (Trip trip : List.copyOf(outbound)) {
+      if (!trip.request.equals(requests.get(trip.from.segment()))) {
+        end(trip);
+      }
+    }
+    requests.forEach(
+        (segment, request) -> {
+          Configuration from = cluster.segments().get(segment).configuration;
+          Placement<NodeId> to = request.placement();
+          if (from.primary().equals(primary.id)
+              && !(to.primary().equals(primary.id) && to.members().equals(from.members()))
+              && outbound.stream().noneMatch(trip -> trip.from.segment() == segment)) {
+            outbound.add(new Trip(from, request));
+          }
+        });
+  }
+
+  /** Completes the moves that are due. */
+  void complete(int second, Listener listener) {
+    for (Trip trip : due(second)) {
+      if (trip.granted) {
+        arrive(trip, second, listener);
       }
     }
   }
 
-  private void offer(Trip trip, int second) {
-    if (!trip.target.present || !trip.target.accepts) {
-      giveUp(trip, second);
-    } else if (trip.role || takes(trip, second)) {
-      depart(trip, second);
-    } else {
-      ledger.declined++;
+  /** Offers new moves, and declined ones whose pause has ended. */
+  void offer(int second, Listener listener) {
+    for (Trip trip : due(second)) {
       trip.offers++;
-      trip.offerAtSecond = second + (int) SETTINGS.declinedPause().toSeconds();
-      if (trip.offers == OFFERS) {
-        trip.segment.refusedUntilSecond.put(
-            trip.target.id, second + (int) policy.freeze().toSeconds());
-        giveUp(trip, second);
+      Optional<NodeId> decliner =
+          trip.targets.stream().filter(target -> !admits(target, trip, second)).findFirst();
+      if (decliner.isEmpty()) {
+        depart(trip, second);
+        continue;
+      }
+      ledger.declined++;
+      trip.dueSecond = second + (int) SETTINGS.declinedPause().toSeconds();
+      if (trip.balances() && trip.offers == OFFERS) {
+        end(trip);
+        listener.happened(new MoveEvent.Refused(trip.view(), decliner.get(), "offer declined"));
       }
     }
   }
 
-  private boolean takes(Trip trip, int second) {
-    ModelNode target = trip.target;
-    if (trip.bytes() > target.reserveBytes - target.reserveUsed) {
+  private List<Trip> due(int second) {
+    List<Trip> due = new ArrayList<>();
+    for (Transfers node : transfers) {
+      for (Trip trip : node.outbound) {
+        if (trip.dueSecond <= second) {
+          due.add(trip);
+        }
+      }
+    }
+    return due;
+  }
+
+  /**
+   * A target takes load from one source at a time, and waits until it shows in its measurements.
+   */
+  private boolean admits(NodeId node, Trip trip, int second) {
+    Transfers target = of(node);
+    NodeId source = trip.from.primary();
+    boolean fits =
+        target.reservedBytes == 0 || target.reservedBytes + trip.request.bytes() <= RESERVE_BYTES;
+    if (!cluster.node(node).accepts || !fits) {
       return false;
     }
-    List<Trip> arriving = target.arriving;
-    boolean ofAnother = arriving.stream().anyMatch(each -> each.source != trip.source);
-    boolean feelsAnother = target.feltFrom != trip.source && second < target.feltUntilSecond;
-    return !trip.balances
-        || (target.cpuShare() <= policy.nodeThreshold()
-            && !ofAnother
-            && !feelsAnother
-            && arriving.size() < SETTINGS.batchIn());
+    List<Trip> balancing = target.inbound.stream().filter(Trip::balances).toList();
+    return !trip.balances()
+        || (cluster.node(node).cpuShare() <= policy.nodeThreshold()
+            && balancing.stream().allMatch(each -> each.from.primary().equals(source))
+            && (source.equals(target.lastSource) || second >= target.settlesUntilSecond)
+            && balancing.size() < SETTINGS.batchIn());
   }
 
   private void depart(Trip trip, int second) {
-    ModelNode source = trip.source;
     trip.granted = true;
-    if (trip.role) {
-      trip.arrivesAtSecond = second + 1;
-    } else {
-      double room = Math.max(roomMin, 1 - Math.max(source.cpuShare(), trip.target.cpuShare()));
-      source.shipsUntilSecond =
-          Math.max(second, source.shipsUntilSecond) + policy.transferSeconds(trip.bytes()) / room;
-      trip.arrivesAtSecond = 1 + (int) Math.ceil(source.shipsUntilSecond);
-      trip.target.reserveUsed += trip.bytes();
-      if (trip.balances) {
-        trip.target.arriving.add(trip);
-      }
+    trip.offeredAtSecond = second;
+    trip.dueSecond = second + 1;
+    Transfers source = of(trip.from.primary());
+    for (NodeId target : trip.targets) {
+      double busy =
+          Math.max(cluster.node(trip.from.primary()).cpuShare(), cluster.node(target).cpuShare());
+      double seconds =
+          policy.transferSeconds((double) trip.request.bytes())
+              / Math.max(bandwidthShareMin, 1 - busy);
+      source.sendsUntilSecond = Math.max(second, source.sendsUntilSecond) + seconds;
+      trip.dueSecond = 1 + (int) Math.ceil(source.sendsUntilSecond);
+      of(target).reservedBytes += trip.request.bytes();
+      of(target).inbound.add(trip);
     }
     ledger.begun(trip, second, policy.freeze().toSeconds());
   }
 
-  private void arrive(Trip trip, int second) {
-    ModelSegment segment = trip.segment;
-    segment.pastMoves = segment.pastMoves.moved(second * 1000L, policy.freeze().toMillis());
-    if (trip.role) {
-      segment.primary = trip.target.id;
-    } else {
-      segment.replace(trip.source.id, trip.target.id);
-      trip.source.held.remove(segment);
-      trip.target.held.add(segment);
-      trip.target.reserveUsed -= trip.bytes();
-    }
-    if (trip.target.arriving.remove(trip)) {
-      trip.target.feltFrom = trip.source;
-      trip.target.feltUntilSecond = second + (int) SETTINGS.settle().toSeconds();
-    }
+  private void arrive(Trip trip, int second, Listener listener) {
     end(trip);
-  }
-
-  /** Nothing has changed: nothing is missing in what anybody says. */
-  private void giveUp(Trip trip, int second) {
-    trip.arrivesAtSecond = second;
-    trip.source.sent.remove(trip);
-    end(trip);
+    ledger.arrivedAtSecond.put(trip.from.segment(), second);
+    if (trip.balances()) {
+      for (NodeId target : trip.targets) {
+        of(target).lastSource = trip.from.primary();
+        of(target).settlesUntilSecond = second + (int) SETTINGS.settle().toSeconds();
+      }
+    }
+    if (!trip.targets.isEmpty()) {
+      listener.happened(
+          new MoveEvent.Arrived(
+              trip.view(), TimeUnit.SECONDS.toNanos(second - trip.offeredAtSecond)));
+    }
+    Placement<NodeId> to = trip.request.placement();
+    Configuration next = trip.from.withMembers(to.primary(), to.members());
+    cluster.adopt(next);
+    listener.adopted(trip.from, next);
   }
 
   private void end(Trip trip) {
-    trip.over = true;
-    trip.segment.moving = false;
-    underWay.remove(trip);
+    of(trip.from.primary()).outbound.remove(trip);
+    for (NodeId target : trip.targets) {
+      if (of(target).inbound.remove(trip)) {
+        of(target).reservedBytes -= trip.request.bytes();
+      }
+    }
   }
 
-  /** What was moved so far. */
+  /** Totals of the moves started so far. */
   static final class Ledger {
     int roles;
     int copies;
@@ -161,20 +232,17 @@ final class Traffic {
     int movedWithinFreeze;
     int movedAgain;
     int lastSecond = -1;
+    private final TreeMap<Integer, Integer> arrivedAtSecond = new TreeMap<>();
 
     private void begun(Trip trip, int second, long freezeSeconds) {
       lastSecond = second;
-      bytes += trip.bytes();
-      if (trip.role) {
-        roles++;
-      } else {
-        copies++;
-      }
-      if (trip.segment.isFrozen(second, freezeSeconds)) {
-        movedWithinFreeze++;
-      }
-      if (trip.segment.pastMoves.times() > 0) {
+      bytes += (double) trip.bytes();
+      roles += trip.targets.isEmpty() ? 1 : 0;
+      copies += trip.targets.size();
+      Integer previous = arrivedAtSecond.get(trip.from.segment());
+      if (previous != null) {
         movedAgain++;
+        movedWithinFreeze += second - previous < freezeSeconds ? 1 : 0;
       }
     }
   }

@@ -1,44 +1,68 @@
 package io.starling.chaos.evaluation.balance;
 
-import io.starling.forecast.shed.Move;
-import io.starling.forecast.shed.ResourceVector;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.MoveCause;
+import io.starling.gossip.status.MovePhase;
+import io.starling.gossip.status.MoveStatus;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.control.migration.MoveView;
+import io.starling.storage.id.NodeId;
+import java.util.List;
 
-/** A move that a node has decided on, until everybody has heard that it is over. */
+/** A move that the primary of a segment is carrying out. */
 final class Trip {
-  final ModelNode source;
-  final ModelNode target;
-  final ModelSegment segment;
+  final Configuration from;
+  final MigrationRequest request;
 
-  /** Whether the target holds a copy already, and gets the primary role alone. */
-  final boolean role;
-
-  /** What it takes from its source and brings to its target. */
-  final ResourceVector load;
-
-  /** Whether it is to make loads even; others wait for nobody but for room. */
-  final boolean balances;
+  /** Nodes that receive a copy; empty if only the primary role moves. */
+  final List<NodeId> targets;
 
   int offers;
-  int offerAtSecond;
-  int arrivesAtSecond = Integer.MAX_VALUE;
+  int offeredAtSecond;
   boolean granted;
-  boolean over;
 
-  Trip(ModelNode source, ModelNode target, ModelSegment segment, Move<?> move, boolean balances) {
-    this.source = source;
-    this.target = target;
-    this.segment = segment;
-    this.role = move instanceof Move.PassRole;
-    this.load = role ? segment.asPrimary().minus(segment.asBackup()) : segment.demandOn(source.id);
-    this.balances = balances;
+  /** When it arrives if granted, otherwise when it is offered next. */
+  int dueSecond;
+
+  Trip(Configuration from, MigrationRequest request) {
+    this.from = from;
+    this.request = request;
+    this.targets =
+        request.placement().members().stream().filter(node -> !from.hasMember(node)).toList();
   }
 
-  double bytes() {
-    return role ? 0 : segment.bytes;
+  boolean balances() {
+    return request.kind() == MoveKind.BALANCE;
   }
 
-  /** Whether what a node said in this second does not tell of it. */
-  boolean isMissingIn(int second) {
-    return !over || second < arrivesAtSecond;
+  long bytes() {
+    return request.bytes() * targets.size();
+  }
+
+  MoveView view() {
+    return new MoveView(from, request, targets, granted, offers, "");
+  }
+
+  MoveStatus status() {
+    NodeId source =
+        targets.isEmpty()
+            ? from.primary()
+            : from.members().stream()
+                .filter(node -> !request.placement().members().contains(node))
+                .findFirst()
+                .orElse(from.primary());
+    return new MoveStatus(
+        from.segment(),
+        source,
+        targets.isEmpty() ? request.placement().primary() : targets.getFirst(),
+        request.kind() == MoveKind.DRAIN ? MoveCause.DRAIN : MoveCause.BALANCE,
+        granted ? MovePhase.LOADING : MovePhase.OFFERED,
+        0,
+        bytes(),
+        0,
+        0,
+        offers,
+        "");
   }
 }

@@ -1,11 +1,9 @@
 /**
- * How a cluster balances itself, in virtual time: {@code starling simulate-balance}.
+ * Simulates load balancing in virtual time: {@code starling simulate-balance}.
  *
- * <p>One thread, one seed. Each simulated node runs the very {@link
- * io.starling.forecast.shed.ShedRule} over what it has heard of the others, which is as old as the
- * real exchange of status leaves it ({@code StatusAges}); targets grant with their present load,
- * one batch at a time. What is modelled, and no more: demand of segments and how it is measured,
- * time to ship bytes, reserve, and that a load shows up some time after it has arrived.
+ * <p>Each node runs the server's {@link io.starling.node.control.balance.Balancer}. Load and its
+ * measurement, gossip delay, admission of copies and transfer time are modelled. Latency is
+ * constant, nothing fails, and configurations are known everywhere at once.
  *
  * <p>Thread rule: one owner.
  */

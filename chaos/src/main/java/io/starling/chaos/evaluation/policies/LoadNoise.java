@@ -1,8 +1,7 @@
 package io.starling.chaos.evaluation.policies;
 
 /**
- * Chance, without memory or pattern beyond a while: a factor around 1, drawn anew for each segment
- * every so often, with a straight line from one to the next.
+ * A random factor with mean 1 for each segment, drawn at fixed intervals and interpolated linearly.
  *
  * @param strength standard deviation of its logarithm
  * @param seconds between two draws

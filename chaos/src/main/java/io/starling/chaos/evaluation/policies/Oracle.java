@@ -1,9 +1,7 @@
 package io.starling.chaos.evaluation.policies;
 
-import io.starling.chaos.evaluation.balance.Demand;
+import io.starling.chaos.evaluation.balance.Workload;
 import io.starling.forecast.foresight.Foresight;
-import io.starling.forecast.shed.Prospect;
-import io.starling.forecast.shed.ResourceVector;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -12,7 +10,7 @@ import java.util.function.IntUnaryOperator;
  * A demand of which the truth is known in advance, in the form that forecasts have: for each moment
  * the mean of its hour of the clock.
  */
-record Oracle(SizedLoads loads, double[][] ahead) implements Demand {
+record Oracle(SizedLoads loads, double[][] ahead) implements Workload {
   private static final int HOUR_SECONDS = 3_600;
   private static final int SAMPLE_SECONDS = 60;
   private static final List<Duration> DISTANCES = Foresight.AN_HOUR;
@@ -44,18 +42,12 @@ record Oracle(SizedLoads loads, double[][] ahead) implements Demand {
   }
 
   @Override
-  public List<Duration> distances() {
+  public List<Duration> horizons() {
     return Foresight.AN_HOUR;
   }
 
   @Override
-  public ResourceVector foresee(int segment, ResourceVector measured, ResourceVector perCore) {
-    double[] cpu = new double[DISTANCES.size()];
-    double[] network = new double[cpu.length];
-    for (int i = 0; i < cpu.length; i++) {
-      cpu[i] = ahead[segment][i] * perCore.cpu();
-      network[i] = ahead[segment][i] * perCore.network();
-    }
-    return measured.withAhead(Prospect.of(cpu, network));
+  public double forecastCores(int segment, int horizon) {
+    return ahead[segment][horizon];
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.chaos.evaluation.policies;
 
+import io.starling.chaos.evaluation.balance.Goal;
 import io.starling.chaos.evaluation.balance.LoadedCluster.Period;
 import java.util.List;
 
@@ -39,12 +40,4 @@ record PolicyReport(
       double bytes,
       double nodeHours,
       List<Period> periods) {}
-
-  /** Something that must be so. */
-  record Goal(String name, String found, boolean held) {
-    /** A line for people. */
-    String line() {
-      return (held ? "held    " : "MISSED  ") + name + ": " + found;
-    }
-  }
 }

@@ -1,9 +1,9 @@
 package io.starling.chaos.evaluation.policies;
 
-import io.starling.chaos.evaluation.balance.Demand;
+import io.starling.chaos.evaluation.balance.Goal;
 import io.starling.chaos.evaluation.balance.LoadedCluster;
 import io.starling.chaos.evaluation.balance.LoadedCluster.Period;
-import io.starling.chaos.evaluation.policies.PolicyReport.Goal;
+import io.starling.chaos.evaluation.balance.Workload;
 import io.starling.chaos.evaluation.policies.PolicyReport.Outcome;
 import io.starling.forecast.shed.Policy;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ record PolicyTrial(
     for (DecisionKind kind : kinds) {
       List<Period> periods =
           new LoadedCluster(nodes, loads.segments(), policy, seed)
-              .play(from, to, demand(kind, sized, from), kind != DecisionKind.STATIC);
+              .play(from, to, workload(kind, sized, from), kind != DecisionKind.STATIC);
       outcomes.put(kind, outcome(kind, periods));
     }
     List<Goal> goals = goals(outcomes, rhythmic);
@@ -60,11 +60,11 @@ record PolicyTrial(
         goals);
   }
 
-  private static Demand demand(DecisionKind kind, SizedLoads sized, int from) {
+  private static Workload workload(DecisionKind kind, SizedLoads sized, int from) {
     return switch (kind) {
       case STATIC, REACTIVE -> sized::at;
       case PREDICTIVE ->
-          new SimulatedForecaster(sized, Math.max(0, from - LEARNT_DAYS * DAY_SECONDS), from);
+          new SimulatedForecaster(sized, Math.max(0, from - LEARNT_DAYS * DAY_SECONDS));
       case ORACLE -> Oracle.of(sized);
     };
   }
@@ -96,8 +96,8 @@ record PolicyTrial(
               rhythmic
                   ? "predictive has 72 % fewer violation-seconds than reactive"
                   : "predictive has no more violation-seconds than reactive",
-              "%,d beside %,d%s"
-                  .formatted(found, most, most == 0 ? ", so there was nothing to save" : ""),
+              "%,d versus %,d%s"
+                  .formatted(found, most, most == 0 ? " (reactive had no violations)" : ""),
               found <= (rhythmic ? (1 - FEWER) * most : most)));
     }
     if (predictive != null && oracle != null && rhythmic) {

@@ -1,6 +1,6 @@
 package io.starling.chaos.evaluation.policies;
 
-import io.starling.chaos.evaluation.policies.PolicyReport.Goal;
+import io.starling.chaos.evaluation.balance.Goal;
 import io.starling.chaos.evaluation.policies.PolicyReport.Outcome;
 import java.util.ArrayList;
 import java.util.List;

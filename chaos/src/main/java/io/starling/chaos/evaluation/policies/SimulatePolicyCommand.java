@@ -1,15 +1,10 @@
 package io.starling.chaos.evaluation.policies;
 
-import com.fasterxml.jackson.jr.ob.JSON;
-import io.starling.forecast.shed.Policy;
-import io.starling.forecast.shed.Strategy;
-import io.starling.node.chart.SvgChart;
+import io.starling.chaos.evaluation.balance.SimulationOptions;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.series.Load;
 import io.starling.node.cli.series.LoadOptions;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,61 +16,56 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code starling simulate-policy}. */
 @Command(
     name = "simulate-policy",
-    header = "Play a recorded load to ways of deciding what moves.",
+    header = "Compare balancing policies on a recorded or generated load trace.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpWidth = 100,
     defaultValueProvider = SimulatePolicyCommand.Defaults.class,
     description = {
-      "%nPlays the last days of a load to a simulated cluster of equal nodes, once for each policy;"
-          + " the days before, up to four weeks, are there to learn from. Nodes run the rule and"
-          + " the forecasts that real nodes run, over what they have heard of each other.",
+      "%nReplays the last days of a trace on a simulated cluster of equal nodes, once per"
+          + " policy. Up to four earlier weeks serve as history. The nodes run the server's "
+          + "balancer and forecaster.",
       "%nPolicies:",
-      "  static      nothing moves",
-      "  reactive    goes by what is measured",
-      "  predictive  goes by its forecasts as well",
-      "  oracle      goes by what will truly come as well",
-      "%nA load with keys (--key) gives each segment its own. Any other is spread over the segments"
-          + " by popularity."
+      "  static      never moves a segment",
+      "  reactive    uses measured load",
+      "  predictive  uses measured load and forecasts",
+      "  oracle      uses measured load and the true mean of the next clock hour",
+      "%nWith --key, each segment gets the load of its keys. Otherwise the total load is "
+          + "distributed over the segments with random weights."
     },
     footer = {
-      "%nThe table: a violation-second is a second in which one node is asked for more than 80 %%"
-          + " of what it can do. busiest: the highest use of any node. roles passed, copies moved."
-          + " node-hours: what it would take if there were as many nodes as /api/scale asks for.",
+      "%nColumns: violation-s is the time above 80 %% CPU utilisation, summed over nodes;"
+          + " busiest is the highest utilisation of any node; roles and copies count moves; "
+          + "node-hours is the cost of following the scaling advice.",
       "%nExamples:",
       "    starling simulate-policy --generate jobs",
       "    starling simulate-policy --trace page-counts.csv --column requests --key page",
       "    starling simulate-policy --trace requests.csv --zones 2 --days 3 --svg policies.svg",
-      "%nExit codes: 0 the goals were reached, 1 some were missed or the load could not be read, 2"
-          + " wrong command line."
+      "%nExit codes: 0 all goals met, 1 a goal missed or the trace is unusable, 2 invalid"
+          + " arguments."
     })
 public final class SimulatePolicyCommand implements Callable<Integer> {
   /** Of a node without clients, as measured: 80,000 entries of 200 bytes. */
   private static final double SHIPPED_BYTES_PER_SECOND = 16e6;
-
-  @Spec private CommandSpec spec = CommandSpec.create();
 
   @ArgGroup(multiplicity = "1")
   private Source source = new Source();
 
   /** Where the load comes from. */
   static final class Source {
-    @Option(names = "--trace", paramLabel = "FILE", description = "CSV, also as .gz.")
+    @Option(names = "--trace", paramLabel = "FILE", description = "CSV file, optionally gzipped.")
     private @Nullable Path trace;
 
     @Option(
         names = "--generate",
         paramLabel = "NAME",
-        description = "${COMPLETION-CANDIDATES}: two weeks to learn from, and a day.")
+        description = "${COMPLETION-CANDIDATES}: generate 15 days of load.")
     private @Nullable GeneratedLoad generated;
   }
 
@@ -84,7 +74,7 @@ public final class SimulatePolicyCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       defaultValue = "static,reactive,predictive,oracle",
-      description = "Default: ${DEFAULT-VALUE}.")
+      description = "Policies to compare. Default: ${DEFAULT-VALUE}.")
   private List<DecisionKind> kinds = List.of();
 
   @Option(
@@ -101,75 +91,57 @@ public final class SimulatePolicyCommand implements Callable<Integer> {
       paramLabel = "K",
       defaultValue = "3",
       description =
-          "Parts of the world that a load without keys comes from: one has it hours after the"
-              + " other. Default: ${DEFAULT-VALUE}.")
+          "Time zones over which a trace without keys is distributed, 1 to 24. Default: "
+              + "${DEFAULT-VALUE}.")
   private int zones;
 
   @Option(
       names = "--days",
       paramLabel = "N",
       defaultValue = "1",
-      description = "Days that are played, 1 to 14. Default: ${DEFAULT-VALUE}.")
+      description = "Days to replay, 1 to 14. Default: ${DEFAULT-VALUE}.")
   private int days;
 
   @Option(
       names = "--from-day",
       paramLabel = "D",
-      description = "The first of them, from 1. Default: so that they end with the load.")
+      description = "First day to replay, counted from 1. Default: replay the end of the trace.")
   private int fromDay;
 
   @Option(
       names = "--peak",
       paramLabel = "PERCENT",
       defaultValue = "70",
-      description =
-          "How busy all nodes are at the peak if load is even, 10 to 100. Default:"
-              + " ${DEFAULT-VALUE}.")
+      description = "Mean CPU utilisation at peak load, 10 to 100. Default: ${DEFAULT-VALUE}.")
   private int peak;
 
-  @Option(
-      names = "--strategy",
-      paramLabel = "NAME",
-      defaultValue = "balanced",
-      description = "conservative, balanced or aggressive. Default: ${DEFAULT-VALUE}.")
-  private Strategy strategy = Strategy.BALANCED;
-
-  @Option(
-      names = "--seed",
-      paramLabel = "S",
-      defaultValue = "1",
-      description = "Draws the cluster and its luck. Default: ${DEFAULT-VALUE}.")
-  private long seed;
+  @Mixin private SimulationOptions simulation = new SimulationOptions();
 
   @Option(
       names = "--seeds",
       paramLabel = "COUNT",
       defaultValue = "1",
       description =
-          "So many seeds, from that one on, 1 to 100: prints a line for each, and the medians."
-              + " Default: ${DEFAULT-VALUE}.")
+          "Number of consecutive seeds to run, 1 to 100. Prints each result and the medians. "
+              + "Default: ${DEFAULT-VALUE}.")
   private int seeds;
-
-  @Option(names = "--svg", paramLabel = "FILE", description = "Write a plot to this file as well.")
-  private @Nullable Path svg;
-
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
 
   @Override
   public Integer call() throws IOException, CommandFailedException {
-    requireRange("--nodes", nodes, 3, 200);
-    requireRange("--segments", options.segments(), 16, 4096);
-    requireRange("--zones", zones, 1, 24);
-    requireRange("--days", days, 1, 14);
-    requireRange("--peak", peak, 10, 100);
-    requireRange("--seeds", seeds, 1, 100);
+    simulation.requireRange("--nodes", nodes, 3, 200);
+    simulation.requireRange("--segments", options.segments(), 16, 4096);
+    simulation.requireRange("--zones", zones, 1, 24);
+    simulation.requireRange("--days", days, 1, 14);
+    simulation.requireRange("--peak", peak, 10, 100);
+    simulation.requireRange("--seeds", seeds, 1, 100);
+    long seed = simulation.seed();
     LongFunction<Loads> loads = loads();
     int known = loads.apply(seed).seconds() / PolicyTrial.DAY_SECONDS;
     int firstDay = fromDay > 0 ? fromDay - 1 : known - days;
     if (firstDay < 1 || firstDay + days > known) {
       throw new CommandFailedException(
-          "%d days of load are known: the first one is there to learn from, and then %d are played"
+          ("the trace covers %d day(s); the %d day(s) to replay must lie within it, after at "
+                  + "least one day of history")
               .formatted(known, days));
     }
     List<PolicyReport> reports =
@@ -178,26 +150,18 @@ public final class SimulatePolicyCommand implements Callable<Integer> {
             .mapToObj(each -> play(loads.apply(each), firstDay, each))
             .toList();
     PolicyReport first = reports.getFirst();
-    if (svg != null) {
-      Files.writeString(svg, SvgChart.of(PolicyPicture.of(first)));
-    }
     if (seeds == 1) {
-      return print(first.held(), first, PolicyText.of(first));
+      simulation.print(first, PolicyText.of(first), PolicyPicture.of(first));
+      return first.held() ? 0 : 1;
     }
     SeedsReport all = SeedsReport.of(reports);
-    return print(all.held(), all, SeedsText.of(all));
+    simulation.print(all, PolicyText.of(all), PolicyPicture.of(first));
+    return all.held() ? 0 : 1;
   }
 
   private PolicyReport play(Loads loads, int firstDay, long each) {
     return new PolicyTrial(name(), loads, firstDay, days, nodes, peak / 100.0, each)
-        .of(kinds, Policy.of(strategy).withBandwidth(SHIPPED_BYTES_PER_SECOND), isRhythmic());
-  }
-
-  private int print(boolean held, Object report, String text) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(report) : text);
-    out.flush();
-    return held ? 0 : 1;
+        .of(kinds, simulation.policy().withBandwidth(SHIPPED_BYTES_PER_SECOND), isRhythmic());
   }
 
   /** The load, by the seed that chance is drawn from. */
@@ -228,13 +192,6 @@ public final class SimulatePolicyCommand implements Callable<Integer> {
 
   private boolean isRhythmic() {
     return source.generated == null || source.generated.isRhythmic();
-  }
-
-  private void requireRange(String name, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw new ParameterException(
-          spec.commandLine(), "%s is %d to %d, not %d".formatted(name, least, most, value));
-    }
   }
 
   /** A cluster has more segments than a plot has lines. */

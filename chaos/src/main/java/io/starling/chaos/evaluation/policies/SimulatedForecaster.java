@@ -1,10 +1,16 @@
 package io.starling.chaos.evaluation.policies;
 
-import io.starling.chaos.evaluation.balance.Demand;
-import io.starling.forecast.LoadForecaster;
-import io.starling.forecast.foresight.Foresight;
-import io.starling.forecast.foresight.NodeCredit;
-import io.starling.forecast.shed.ResourceVector;
+import io.starling.chaos.evaluation.balance.LoadedCluster;
+import io.starling.chaos.evaluation.balance.Workload;
+import io.starling.node.control.forecast.ForecasterSettings;
+import io.starling.node.control.forecast.NodeForecaster;
+import io.starling.node.control.health.SegmentRisks;
+import io.starling.node.history.LoadHistoryStore;
+import io.starling.node.load.Demand;
+import io.starling.node.load.DemandCount;
+import io.starling.node.load.KeyShares;
+import io.starling.node.load.ObservedSegment;
+import io.starling.node.load.SegmentMeasure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,35 +18,46 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /**
- * A demand that is foreseen from its past alone, as nodes do it: from a measurement a minute, every
- * quarter of an hour. Each node judges the forecasts of the segments that it leads.
+ * Forecasts a workload with the server's {@link NodeForecaster}, fed through a {@link
+ * LoadHistoryStore}.
+ *
+ * <p>Fitting models is expensive, so three things differ from a real cluster. A segment is forecast
+ * only by the node that is its primary when the run starts, and all members use that result.
+ * Forecasts are renewed hourly, which is their resolution, instead of every 15 minutes. The
+ * recurrent network is not trained.
  */
-final class SimulatedForecaster implements Demand {
-  private static final int MEASURED_SECONDS = 60;
-  private static final int FORECAST_SECONDS = 900;
-  private static final double LEVEL = 0.95;
+final class SimulatedForecaster implements Workload {
+  private static final int MINUTE = 60;
+  private static final int HOUR = 3600;
+  private static final ForecasterSettings SETTINGS =
+      new ForecasterSettings(Duration.ofHours(1), Duration.ofHours(1));
 
-  /** Before the run: from then on forecasts are judged. */
-  private static final int JUDGED_SECONDS = 2 * 86_400;
+  /**
+   * With the forecaster's start-up delay, rounds begin 7 minutes past the hour: the mean delay of a
+   * server.
+   */
+  private static final int HEAD_START_SECONDS = HOUR + 5 * MINUTE;
+
+  /** History is recorded by the minute for the period on which new forecasts are backtested. */
+  private static final int DETAILED_SECONDS = 27 * HOUR;
 
   private final SizedLoads loads;
-  private final List<LoadForecaster> forecasters = new ArrayList<>();
-  private final List<Foresight> foresights = new ArrayList<>();
-  private final TreeMap<Integer, NodeCredit> credits = new TreeMap<>();
+  private final int historyFromSecond;
+  private final TreeMap<Integer, Node> nodes = new TreeMap<>();
+  private final List<Node> bySegment = new ArrayList<>();
 
-  /** One that has watched the load from one second to another. */
-  SimulatedForecaster(SizedLoads loads, int from, int to) {
+  private record Node(LoadHistoryStore history, NodeForecaster forecaster) {
+    static Node create() {
+      LoadHistoryStore history = new LoadHistoryStore();
+      return new Node(
+          history, new NodeForecaster(history, SETTINGS, new SegmentRisks(), segment -> List.of()));
+    }
+  }
+
+  /** The history and the run must begin on the hour. */
+  SimulatedForecaster(SizedLoads loads, int historyFromSecond) {
     this.loads = loads;
-    for (int segment = 0; segment < loads.segments(); segment++) {
-      forecasters.add(new LoadForecaster(from * 1000L, LEVEL, Foresight.AN_HOUR.getFirst()));
-      foresights.add(new Foresight(Foresight.AN_HOUR));
-    }
-    for (int second = from; second < to; second += MEASURED_SECONDS) {
-      measure(second);
-      if (second >= to - JUDGED_SECONDS && second % FORECAST_SECONDS == 0) {
-        look(second);
-      }
-    }
+    this.historyFromSecond = historyFromSecond;
   }
 
   @Override
@@ -50,50 +67,72 @@ final class SimulatedForecaster implements Demand {
 
   @Override
   public void begin(int second, IntUnaryOperator primary) {
-    if (second % MEASURED_SECONDS == 0) {
-      measure(second);
+    if (nodes.isEmpty()) {
+      for (int segment = 0; segment < loads.segments(); segment++) {
+        bySegment.add(nodes.computeIfAbsent(primary.applyAsInt(segment), index -> Node.create()));
+      }
+      replayHistory(second);
     }
-    if (second % FORECAST_SECONDS == 0) {
-      look(second);
-      judge(second, primary);
+    step(second);
+  }
+
+  private void replayHistory(int until) {
+    int second = historyFromSecond;
+    while (second + MINUTE < until - HEAD_START_SECONDS) {
+      int length = second < until - DETAILED_SECONDS ? HOUR : MINUTE;
+      record(second, second + length);
+      second += length;
+    }
+    for (second += MINUTE; second < until; second += LoadedCluster.STEP_SECONDS) {
+      step(second);
     }
   }
 
-  private void measure(int second) {
-    for (int segment = 0; segment < loads.segments(); segment++) {
-      forecasters.get(segment).observe(second * 1000L, loads.at(segment, second));
+  private void step(int second) {
+    if (second % MINUTE == 0) {
+      record(second - MINUTE, second);
+    }
+    for (Node node : nodes.values()) {
+      // A call forecasts at least three segments; a round should end within about a minute.
+      for (int calls = 1 + node.history().segments().size() / 36; calls > 0; calls--) {
+        node.forecaster().run(second * 1000L, node.history()::segments);
+      }
     }
   }
 
-  private void look(int second) {
+  private void record(int from, int to) {
     for (int segment = 0; segment < loads.segments(); segment++) {
-      LoadForecaster forecaster = forecasters.get(segment);
-      forecaster.refit();
-      double load = loads.at(segment, second);
-      foresights.get(segment).update(second * 1000L, load, forecaster::ahead);
+      double coreSeconds = 0;
+      for (int second = from + MINUTE / 2; second < to; second += MINUTE) {
+        coreSeconds += MINUTE * loads.at(segment, second);
+      }
+      long commands = Math.round(coreSeconds * COMMANDS_PER_CORE);
+      bySegment
+          .get(segment)
+          .history()
+          .observed(
+              new ObservedSegment(
+                  measure(segment, 0),
+                  measure(segment, commands),
+                  coreSeconds,
+                  to - from,
+                  to * 1000L));
     }
   }
 
-  private void judge(int second, IntUnaryOperator primary) {
-    TreeMap<Integer, List<Foresight>> led = new TreeMap<>();
-    for (int segment = 0; segment < loads.segments(); segment++) {
-      led.computeIfAbsent(primary.applyAsInt(segment), node -> new ArrayList<>())
-          .add(foresights.get(segment));
-    }
-    led.forEach(
-        (node, all) ->
-            credits
-                .computeIfAbsent(node, first -> new NodeCredit(Duration.ofDays(1)))
-                .update(second * 1000L, all));
+  private static SegmentMeasure measure(int segment, long commands) {
+    return new SegmentMeasure(
+        segment, true, 0, 0, 0, 0, KeyShares.NONE, new DemandCount(commands, 0, 0, 0, 0, 0, 0));
   }
 
   @Override
-  public List<Duration> distances() {
-    return Foresight.AN_HOUR;
+  public List<Duration> horizons() {
+    return SETTINGS.decided();
   }
 
   @Override
-  public ResourceVector foresee(int segment, ResourceVector measured, ResourceVector perCore) {
-    return foresights.get(segment).foresee(measured, perCore);
+  public double forecastCores(int segment, int horizon) {
+    Demand expected = bySegment.get(segment).forecaster().of(segment).get(horizon).demand();
+    return expected == null ? Double.NaN : expected.commands() / COMMANDS_PER_CORE;
   }
 }

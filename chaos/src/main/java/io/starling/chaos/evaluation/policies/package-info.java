@@ -1,10 +1,8 @@
 /**
- * What foresight is worth: {@code starling simulate-policy} plays a recorded or generated load to a
- * simulated cluster, once for each way to decide what moves.
+ * Compares balancing policies on a load trace: {@code starling simulate-policy}.
  *
- * <p>The cluster, the rule and the age of what nodes know of each other are those of {@link
- * io.starling.chaos.evaluation.balance}; forecasts are made as a node makes them. Ways to decide
- * differ in nothing but the demand that the rule is shown.
+ * <p>The cluster is that of {@link io.starling.chaos.evaluation.balance}. The policies that move
+ * segments differ only in the forecasts that the balancer receives.
  *
  * <p>Thread rule: one owner.
  */

@@ -2,7 +2,6 @@ package io.starling.chaos.evaluation.policies;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.starling.forecast.shed.ResourceVector;
 import java.util.Arrays;
 import java.util.Collections;
 import org.junit.jupiter.api.Test;
@@ -27,7 +26,6 @@ class OracleTest {
   private static double foreseenAt(int second, SizedLoads loads) {
     Oracle oracle = Oracle.of(loads);
     oracle.begin(second, segment -> 0);
-    ResourceVector core = new ResourceVector(1, 0, 0, 0, 0);
-    return oracle.foresee(0, ResourceVector.ZERO, core).cpuAt(1) / loads.at(0, 0);
+    return oracle.forecastCores(0, 0) / loads.at(0, 0);
   }
 }

@@ -58,7 +58,7 @@ class SimulatePolicyCommandTest {
   void aDayToLearnFromIsMissing() throws IOException {
     Said said = run("--trace", pages(1).toString(), "--column", "requests", "--key", "page");
     assertEquals(1, said.code());
-    assertTrue(said.err().contains("1 days of load are known"), said.err());
+    assertTrue(said.err().contains("the trace covers 1 day(s)"), said.err());
   }
 
   @Test

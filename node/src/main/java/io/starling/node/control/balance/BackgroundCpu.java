@@ -4,18 +4,16 @@ import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 
 /**
- * Processor time that nodes take whatever is asked of their segments: for gossip, garbage, streams,
- * and clients that they answer for others. It makes a node as busy as anything else, and no move
- * takes it away.
+ * Estimates the CPU use of each node that no move can remove: gossip, garbage collection, streams
+ * and forwarding.
  *
- * <p>What counts is the calmest half minute of the last minutes: what compiling, copying and
- * collecting take for a while would move segments for nothing.
+ * <p>The estimate is the lowest 30-second mean of the last five minutes, so that temporary work
+ * causes no moves.
  */
 final class BackgroundCpu {
   private static final Duration WINDOW = Duration.ofSeconds(30);
@@ -24,11 +22,10 @@ final class BackgroundCpu {
   /** Before that a process that has just begun still compiles. */
   private static final int WINDOWS_MIN = 4;
 
-  private final TreeMap<NodeId, Course> courses = new TreeMap<>();
+  private final Map<NodeId, Course> courses = new LinkedHashMap<>();
 
   /** Takes what the nodes tell now; about once a second. */
   void observe(List<NodeStatus> statuses, long nowNanos) {
-    courses.keySet().retainAll(statuses.stream().map(NodeStatus::nodeId).toList());
     for (NodeStatus status : statuses) {
       Course course = courses.get(status.nodeId());
       if (course == null || course.incarnation != status.stamp().incarnation()) {
@@ -37,18 +34,21 @@ final class BackgroundCpu {
       }
       course.take(status.report().load(), nowNanos);
     }
+    StatusAges.forgetAbsent(courses, statuses);
   }
 
   /** Of a node; 0 until enough was seen of it. */
   double cores(NodeId node) {
     Course course = courses.get(node);
-    return course == null || course.calm.size() < WINDOWS_MIN ? 0 : Collections.min(course.calm);
+    return course == null ? 0 : course.lowest;
   }
 
   /** One process. */
   private static final class Course {
     private final long incarnation;
-    private final ArrayDeque<Double> calm = new ArrayDeque<>();
+    private final double[] means = new double[WINDOWS_MAX];
+    private int windows;
+    private double lowest;
     private long beganNanos;
     private double sum;
     private int samples;
@@ -58,14 +58,17 @@ final class BackgroundCpu {
       this.beganNanos = nowNanos;
     }
 
-    void take(LoadReport told, long nowNanos) {
-      sum += Math.max(0, told.used().cpu() - told.movable().cpu());
+    void take(LoadReport reported, long nowNanos) {
+      sum += Math.max(0, reported.used().cpu() - reported.movable().cpu());
       samples++;
       if (nowNanos - beganNanos >= WINDOW.toNanos()) {
-        if (calm.size() == WINDOWS_MAX) {
-          calm.removeFirst();
+        means[windows++ % WINDOWS_MAX] = sum / samples;
+        if (windows >= WINDOWS_MIN) {
+          lowest = means[0];
+          for (int i = 1; i < Math.min(windows, WINDOWS_MAX); i++) {
+            lowest = Math.min(lowest, means[i]);
+          }
         }
-        calm.addLast(sum / samples);
         beganNanos = nowNanos;
         sum = 0;
         samples = 0;

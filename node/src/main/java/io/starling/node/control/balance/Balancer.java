@@ -27,8 +27,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what this node sheds, and sees its decisions through. What is structural comes first: of
@@ -38,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * that goes on nobody weighs loads that tell of copying. After that load decides, step by step.
  * Copies that share a zone without need are parted one by one, all the time.
  *
- * <p>A decision is a wish until the segment is in another epoch, whatever that one says, or until
+ * <p>A decision is pending until the segment is in another epoch, whatever that one says, or until
  * it has taken too long; then its target counts as one that refused it.
  */
 public final class Balancer {
@@ -46,7 +44,7 @@ public final class Balancer {
 
   private final NodeId self;
   private final Policy policy;
-  private final Spreading spreading;
+  private final SpreadDecisions spreading;
   private final PacedRule rule;
   private final Output output;
   private final DecisionLog log = new DecisionLog();
@@ -56,16 +54,12 @@ public final class Balancer {
   private final PendingDecisions pending = new PendingDecisions();
   private final RollbackRequests rollbacks = new RollbackRequests();
   private final MoveEvaluator evaluator = new MoveEvaluator();
-  private final RollbackPolicy blame = new RollbackPolicy();
+  private final RollbackPolicy rollbackPolicy = new RollbackPolicy();
   private final UnreportedMoves unreported = new UnreportedMoves();
   private Past past = Past.NONE;
   private long windowEndsMillis = Long.MIN_VALUE;
   private boolean paused;
   private boolean tooFewNodes;
-  private @Nullable Long spreadAtNanos;
-
-  /** The segment whose copies are being parted; -1 if none. */
-  private int parted = -1;
 
   /** Where the effects go. */
   @FunctionalInterface
@@ -80,10 +74,10 @@ public final class Balancer {
       NodeId self, SpreadSettings spread, Policy policy, List<Duration> foreseen, Output output) {
     this.self = self;
     this.policy = policy;
-    this.spreading = new Spreading(spread);
     this.rule = new PacedRule(policy, foreseen);
     this.output = output;
     this.memory = new SegmentMemory(policy.freeze().toMillis());
+    this.spreading = new SpreadDecisions(spread, pending, memory, log);
   }
 
   /** The last decisions. */
@@ -106,7 +100,7 @@ public final class Balancer {
       if (pause) {
         pending.keepOrders();
       }
-      note(-1, pause ? "moves are paused" : "moves are resumed", nowMillis);
+      log.note(-1, pause ? "moves are paused" : "moves are resumed", nowMillis);
     }
   }
 
@@ -127,7 +121,7 @@ public final class Balancer {
       long nowMillis) {
     ages.observe(around.statuses(), nowNanos);
     calm.observe(around.statuses(), nowNanos);
-    blame
+    rollbackPolicy
         .of(evaluator.observe(around.statuses(), nowNanos), nowNanos)
         .forEach(verdict -> judge(verdict, around, nowNanos, nowMillis));
     rollbacks.tick(around, nowNanos, output);
@@ -138,9 +132,8 @@ public final class Balancer {
     if (paused || tooFewNodes || !loadView.isComplete()) {
       return;
     }
-    spread(around, loadView, structural, nowNanos, nowMillis);
-    partInZones(around, loadView, structural, nowNanos, nowMillis);
-    if (fills(nowNanos)) {
+    spreading.decide(around, loadView, structural, nowNanos, nowMillis);
+    if (spreading.isFilling(nowNanos)) {
       return;
     }
     View<NodeId> view = loadView.view(nowMillis, past, memory);
@@ -148,7 +141,7 @@ public final class Balancer {
     long since = decision.over() ? Math.min(past.overSinceMillis(), nowMillis) : Past.NOT_OVER;
     past = new Past(since, past.windowSegments(), past.windowBytes(), past.latencyRise());
     if (decision.early() && !decision.moves().isEmpty()) {
-      note(-1, "sheds before a load comes that is foreseen", nowMillis);
+      log.note(-1, "moves segments ahead of forecast load", nowMillis);
     }
     for (Explanation<NodeId> taken : decision.explanations()) {
       pending
@@ -157,86 +150,17 @@ public final class Balancer {
     }
   }
 
-  /** Fills nodes that have next to nothing. */
-  private void spread(
-      BalancerInput around,
-      ClusterLoadView loadView,
-      SortedMap<Integer, MigrationRequest> structural,
-      long nowNanos,
-      long nowMillis) {
-    SortedMap<Integer, Placement<NodeId>> steps =
-        spreading.steps(around, loadView::strength, memory::refusedBy, nowNanos);
-    if (!steps.isEmpty()) {
-      spreadAtNanos = nowNanos;
-    }
-    TreeMap<NodeId, Integer> begun = new TreeMap<>();
-    steps.forEach(
-        (segment, to) ->
-            pending
-                .free(segment, around, structural)
-                .filter(known -> known.primary().equals(self))
-                .map(known -> wish(known, to, MoveKind.SPREAD, around, nowNanos))
-                .ifPresent(wish -> begun.merge(wish.target(), 1, Integer::sum)));
-    begun.forEach(
-        (node, count) -> note(-1, "fills " + node + " with " + count + " segments", nowMillis));
-  }
-
-  /** Whether that goes on, or has ended just now. */
-  private boolean fills(long nowNanos) {
-    Long last = spreadAtNanos;
-    return spreading.waits() || (last != null && nowNanos - last < UnreportedMoves.FELT.toNanos());
-  }
-
   /** Why nothing is shed now, whatever {@link #plan} says; empty if that is what is done. */
   public String standstill(long nowNanos) {
     if (paused) {
       return "moves are paused";
     }
     if (tooFewNodes) {
-      return "there are fewer nodes than copies wanted: nothing moves before there are enough";
+      return "balancing is suspended: the cluster has fewer nodes than the replication factor";
     }
-    return fills(nowNanos) ? "a node is filled first: loads are weighed after that" : "";
-  }
-
-  /**
-   * One segment at a time, for nothing is missing. But it would not survive its zone: so it waits
-   * for no freeze, is not declined as load would be, and is not taken back.
-   */
-  private void partInZones(
-      BalancerInput around,
-      ClusterLoadView loadView,
-      SortedMap<Integer, MigrationRequest> structural,
-      long nowNanos,
-      long nowMillis) {
-    if (pending.concern(parted)) {
-      return;
-    }
-    parted = -1;
-    spreading
-        .apart(
-            around,
-            loadView::strength,
-            segment -> pending.free(segment, around, structural).isPresent(),
-            memory::refusedBy)
-        .ifPresent(
-            step -> {
-              PendingDecision wish =
-                  wish(step.from(), step.to(), MoveKind.SPREAD, around, nowNanos);
-              parted = step.from().segment();
-              note(parted, "has copies that share a zone: " + wish.text(), nowMillis);
-            });
-  }
-
-  private PendingDecision wish(
-      Configuration known,
-      Placement<NodeId> to,
-      MoveKind kind,
-      BalancerInput around,
-      long nowNanos) {
-    PendingDecision wish =
-        PendingDecision.of(self, known, to, kind, around.bytes(known.segment()), nowNanos);
-    pending.put(wish);
-    return wish;
+    return spreading.isFilling(nowNanos)
+        ? "load balancing waits until an underfilled node has received its segments"
+        : "";
   }
 
   /** A move that hurt goes back, and neither it nor its like is tried again soon. */
@@ -245,12 +169,13 @@ public final class Balancer {
     past = past.learned(verdict.latencyRise());
     evaluator.lessons().latencyRise(past.latencyRise());
     if (!verdict.hurt()) {
-      note(verdict.now().segment(), "has done well: " + verdict.why(), nowMillis);
+      log.note(verdict.now().segment(), "move passed evaluation: " + verdict.why(), nowMillis);
       return;
     }
     Configuration now = verdict.now();
     memory.hurt(now.segment(), verdict.decision().target(), nowMillis);
-    note(now.segment(), "goes back, it hurts: " + verdict.why(), nowMillis);
+    log.note(
+        now.segment(), "move degraded service, requesting rollback: " + verdict.why(), nowMillis);
     if (now.primary().equals(self)) {
       takeBack(new TakeBack(now.segment(), now.epoch()), around, nowNanos, nowMillis);
     } else {
@@ -272,8 +197,8 @@ public final class Balancer {
         .find(back, known, around)
         .ifPresent(
             to -> {
-              PendingDecision undone = wish(known, to, MoveKind.UNDO, around, nowNanos);
-              note(segment, "is taken back: " + undone.text(), nowMillis);
+              PendingDecision undone = pending.add(known, to, MoveKind.UNDO, around, nowNanos);
+              log.note(segment, "rollback: " + undone.text(), nowMillis);
             });
   }
 
@@ -321,7 +246,7 @@ public final class Balancer {
       int segment = refused.move().segment();
       if (pending.giveUp(segment, refused.by(), nowNanos)) {
         memory.refused(segment, refused.by(), nowMillis);
-        note(segment, "gave up, " + refused.by() + " is no good: " + refused.why(), nowMillis);
+        log.note(segment, "move to " + refused.by() + " abandoned: " + refused.why(), nowMillis);
       }
     }
   }
@@ -343,7 +268,7 @@ public final class Balancer {
             .filter(each -> each.segment() == move.segment())
             .findFirst()
             .orElseThrow();
-    PendingDecision wish =
+    PendingDecision decision =
         new PendingDecision(
             move,
             known,
@@ -351,27 +276,27 @@ public final class Balancer {
             move.to(),
             correction(move, segment),
             PendingDecision.limit(move, nowNanos));
-    pending.put(wish);
+    pending.put(decision);
     past =
         new Past(
             past.overSinceMillis(),
             past.windowSegments() + 1,
             past.windowBytes() + (move instanceof MoveCopy ? segment.bytes() : 0),
             past.latencyRise());
-    log.add(new DecisionLog.Entry(nowMillis, move.segment(), wish.text(), Terms.of(taken)));
-    if (wish.wanted() == null) {
-      ask(wish);
+    log.add(new DecisionLog.Entry(nowMillis, move.segment(), decision.text(), Terms.of(taken)));
+    if (decision.wanted() == null) {
+      ask(decision);
     }
   }
 
   /** A primary that has heard of it already, or may not do it now, passes it over. */
   private void askAgain() {
-    pending.all().stream().filter(wish -> wish.wanted() == null).forEach(this::ask);
+    pending.all().stream().filter(decision -> decision.wanted() == null).forEach(this::ask);
   }
 
-  private void ask(PendingDecision wish) {
-    Configuration known = wish.from();
-    output.send(known.primary(), new ShedWanted(known.segment(), known.epoch(), wish.target()));
+  private void ask(PendingDecision decision) {
+    Configuration known = decision.from();
+    output.send(known.primary(), new ShedWanted(known.segment(), known.epoch(), decision.target()));
   }
 
   /** A backup that becomes primary bears the difference; a newcomer bears all. */
@@ -385,32 +310,32 @@ public final class Balancer {
    * not been moved lately, which the backup may not have heard of.
    */
   public void asked(
-      NodeId from, ShedWanted wish, BalancerInput around, long nowNanos, long nowMillis) {
-    Configuration known = around.configurations().get(wish.segment());
+      NodeId from, ShedWanted request, BalancerInput around, long nowNanos, long nowMillis) {
+    Configuration known = around.configurations().get(request.segment());
     if (known == null || paused) {
       return;
     }
     boolean possible =
-        known.epoch() == wish.epoch()
+        known.epoch() == request.epoch()
             && known.primary().equals(self)
             && known.hasMember(from)
             && !from.equals(self)
-            && !known.hasMember(wish.to())
-            && around.stays(wish.to())
-            && !pending.concern(wish.segment())
-            && !memory.refusedBy(wish.segment()).contains(wish.to())
-            && !memory.isFrozen(wish.segment(), nowMillis);
+            && !known.hasMember(request.to())
+            && around.stays(request.to())
+            && !pending.concern(request.segment())
+            && !memory.refusedBy(request.segment()).contains(request.to())
+            && !memory.isFrozen(request.segment(), nowMillis);
     if (!possible) {
       return;
     }
-    MoveCopy<NodeId> move = new MoveCopy<>(wish.segment(), from, wish.to());
+    MoveCopy<NodeId> move = new MoveCopy<>(request.segment(), from, request.to());
     pending.put(
         new PendingDecision(
             move,
             known,
-            PendingDecision.wanted(self, move, known, around.bytes(wish.segment())),
-            wish.to(),
-            new Correction(wish.to(), ResourceVector.ZERO, ResourceVector.ZERO),
+            PendingDecision.wanted(self, move, known, around.bytes(request.segment())),
+            request.to(),
+            new Correction(request.to(), ResourceVector.ZERO, ResourceVector.ZERO),
             PendingDecision.limit(move, nowNanos)));
   }
 
@@ -420,9 +345,10 @@ public final class Balancer {
    */
   public void order(
       Configuration known, Placement<NodeId> to, long bytes, long nowNanos, long nowMillis) {
-    PendingDecision wish = PendingDecision.of(self, known, to, MoveKind.MANUAL, bytes, nowNanos);
-    pending.put(wish);
-    note(known.segment(), "ordered: " + wish.text(), nowMillis);
+    PendingDecision decision =
+        PendingDecision.of(self, known, to, MoveKind.MANUAL, bytes, nowNanos);
+    pending.put(decision);
+    log.note(known.segment(), "operator request: " + decision.text(), nowMillis);
   }
 
   /**
@@ -440,30 +366,31 @@ public final class Balancer {
     if (former.primary().equals(self) && memory.isFrozen(now.segment(), nowMillis)) {
       tellMembers(now, former.members());
     }
-    PendingDecision wish = pending.remove(now.segment());
-    if (wish != null && wish.from().epoch() >= now.epoch()) {
+    PendingDecision decision = pending.remove(now.segment());
+    if (decision != null && decision.from().epoch() >= now.epoch()) {
       // A configuration is known before it is told here: this was wished in between.
-      pending.put(wish);
+      pending.put(decision);
       return;
     }
-    if (wish == null || !wish.from().equals(former)) {
+    if (decision == null || !decision.from().equals(former)) {
       return;
     }
-    if (wish.isManual() && now.equals(former.withMembers(former.primary(), former.members()))) {
-      pending.put(wish.inEpochOf(now));
+    if (decision.isManual() && now.equals(former.withMembers(former.primary(), former.members()))) {
+      pending.put(decision.inEpochOf(now));
       return;
     }
     boolean cameTrue =
-        now.primary().equals(wish.target())
-            || (now.hasMember(wish.target()) && !former.hasMember(wish.target()));
+        now.primary().equals(decision.target())
+            || (now.hasMember(decision.target()) && !former.hasMember(decision.target()));
     if (cameTrue) {
-      unreported.add(wish.correction(), nowNanos);
+      unreported.add(decision.correction(), nowNanos);
       boolean insists =
-          now.segment() == parted || memory.refusedBy(now.segment()).contains(wish.target());
+          spreading.isSeparating(now.segment())
+              || memory.refusedBy(now.segment()).contains(decision.target());
       memory.moved(now.segment(), nowMillis);
       tellMembers(now, List.of());
-      if (wish.wanted() != null && wish.wanted().kind() != MoveKind.UNDO && !insists) {
-        evaluator.begin(wish, self, now, nowNanos);
+      if (decision.wanted() != null && decision.wanted().kind() != MoveKind.UNDO && !insists) {
+        evaluator.begin(decision, self, now, nowNanos);
       }
     }
   }
@@ -488,15 +415,11 @@ public final class Balancer {
       windowEndsMillis = nowMillis + policy.churn().window().toMillis();
       past = new Past(past.overSinceMillis(), 0, 0, past.latencyRise());
     }
-    for (PendingDecision wish : pending.tick(around, nowNanos)) {
-      int segment = wish.move().segment();
-      memory.refused(segment, wish.target(), nowMillis);
-      note(segment, "gave up, it took too long: " + wish.text(), nowMillis);
+    for (PendingDecision decision : pending.tick(around, nowNanos)) {
+      int segment = decision.move().segment();
+      memory.refused(segment, decision.target(), nowMillis);
+      log.note(segment, "timed out: " + decision.text(), nowMillis);
     }
-  }
-
-  private void note(int segment, String what, long nowMillis) {
-    log.add(new DecisionLog.Entry(nowMillis, segment, what, ""));
   }
 
   /** What is wanted of this node's segments, decisions included. */

@@ -10,16 +10,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * All that a decision is made from, as it is at one moment.
+ * A snapshot of the state that the balancer decides from.
  *
- * @param peers that are there, this one among them
- * @param statuses what they told last
- * @param own what this node measured last
+ * @param peers live nodes, including this one
+ * @param statuses the latest report of each node
+ * @param own the latest local measurement
  * @param configurations the latest known of every segment
- * @param equalMembers by segment that this node leads, the other members that could lead at once
- * @param memoryCounts whether a node can have too much in its memory: not if it makes room by
- *     itself, for then all are full, and nobody would seem busier than the others
- * @param arriving the nodes at which something of a copy from here has arrived lately
+ * @param equalMembers the in-sync backups of each segment that this node leads
+ * @param memoryCounts whether memory is balanced; with eviction all nodes are equally full
+ * @param arriving nodes that recently received copy data from this node
  */
 public record BalancerInput(
     NodeId self,

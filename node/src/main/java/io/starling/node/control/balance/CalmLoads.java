@@ -5,8 +5,9 @@ import io.starling.gossip.status.NodeStatus;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 
 /**
  * The rates that nodes tell, smoothed over about half a minute: a burst of some seconds, such as a
@@ -17,7 +18,7 @@ final class CalmLoads {
   /** In which a rate that jumps has gone two thirds of the way. */
   static final Duration TIME = Duration.ofSeconds(20);
 
-  private final TreeMap<NodeId, Calm> calm = new TreeMap<>();
+  private final Map<NodeId, Calm> calm = new LinkedHashMap<>();
   private final BackgroundCpu backgroundCpu = new BackgroundCpu();
 
   private record Calm(double cpu, double network, long atNanos) {}

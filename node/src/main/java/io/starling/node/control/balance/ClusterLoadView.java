@@ -17,29 +17,40 @@ import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What the shed rule is shown: what the nodes told, corrected by what this one has set in motion
- * since.
+ * Builds the input of the shed rule from status reports, corrected for this node's moves that the
+ * reports do not show yet.
  *
- * <p>What else is on a disk is no load that a move could take away: of a disk the copies count, and
- * what is free beside them.
+ * <p>Disk capacity is segment data plus free space, since no move can remove other files.
  */
 final class ClusterLoadView {
   private static final double LAG_MILLIS_MAX = 500;
 
   private final BalancerInput around;
   private final Collection<PendingDecision> underWay;
+  private final Collection<Correction> pending;
   private final Collection<Correction> unreported;
   private final CalmLoads calm;
   private final long nowNanos;
   private final Predicate<NodeId> silent;
-  private final TreeMap<NodeId, NodeReport> reports = new TreeMap<>();
-  private final LoadView loads;
+  private final Map<NodeId, String> zones;
+  private final Map<NodeId, Reported> reported;
+
+  /** By target, the other nodes that send it copies for balance. Own moves are corrections. */
+  private final Map<NodeId, Set<NodeId>> senders = new LinkedHashMap<>();
+
   private final RoundTrips roundTrips;
+
+  private record Reported(NodeReport report, Spreading.Strength strength) {}
 
   /**
    * @param underWay what is being carried out
@@ -55,27 +66,39 @@ final class ClusterLoadView {
       Predicate<NodeId> silent) {
     this.around = around;
     this.underWay = underWay;
+    this.pending = underWay.stream().map(PendingDecision::correction).toList();
     this.unreported = unreported;
     this.calm = calm;
     this.nowNanos = nowNanos;
     this.silent = silent;
+    this.zones = LinkedHashMap.newLinkedHashMap(around.peers().size());
+    around.peers().forEach(peer -> zones.put(peer.id(), peer.zone()));
+    TreeMap<NodeId, NodeReport> reports = new TreeMap<>();
     for (NodeStatus status : around.statuses()) {
       if (isPresent(status.nodeId())) {
         reports.put(status.nodeId(), status.report());
       }
     }
-    this.loads = new LoadView(reports, around.memoryCounts());
+    LoadView loads = new LoadView(reports, around.memoryCounts());
+    this.reported = LinkedHashMap.newLinkedHashMap(reports.size());
+    reports.forEach(
+        (node, report) -> {
+          reported.put(
+              node,
+              new Reported(report, new Spreading.Strength(loads.capacity(node), loads.load(node))));
+          report.moves().first().forEach(this::countSender);
+        });
     this.roundTrips = new RoundTrips(around.own().roundTripNanos(), around.peers());
-    calm.retain(around.peers().stream().map(Peer::id).toList());
+    calm.retain(zones.keySet());
   }
 
   private boolean isPresent(NodeId node) {
-    return around.peers().stream().anyMatch(peer -> peer.id().equals(node));
+    return zones.containsKey(node);
   }
 
   /** Whether enough is known for a decision: all that are there have told of themselves. */
   boolean isComplete() {
-    return reports.size() == around.peers().size() && !around.own().segments().isEmpty();
+    return reported.size() == around.peers().size() && !around.own().segments().isEmpty();
   }
 
   View<NodeId> view(long nowMillis, Past past, SegmentMemory memory) {
@@ -93,27 +116,49 @@ final class ClusterLoadView {
 
   /** What a node can do, and what it told that it bears. */
   Spreading.Strength strength(NodeId node) {
-    return new Spreading.Strength(loads.capacity(node), loads.load(node));
+    return reported(node).strength();
+  }
+
+  /** Whether two present members of a segment are in the same zone. */
+  boolean sharesZone(Configuration known) {
+    List<String> seen = new ArrayList<>(known.members().size());
+    for (NodeId member : known.members()) {
+      String zone = zones.get(member);
+      if (zone != null) {
+        if (seen.contains(zone)) {
+          return true;
+        }
+        seen.add(zone);
+      }
+    }
+    return false;
+  }
+
+  private Reported reported(NodeId node) {
+    Reported known = reported.get(node);
+    if (known == null) {
+      throw new IllegalStateException("no status report from node " + node);
+    }
+    return known;
   }
 
   private NodeView<NodeId> node(Peer peer) {
     NodeId id = peer.id();
-    NodeReport report = reports.get(id);
-    if (report == null) {
-      throw new IllegalStateException("nothing is known of " + id);
-    }
+    Reported known = reported(id);
+    NodeReport report = known.report();
     double ownDisk = report.holdings().usedBytes();
-    ResourceVector told = loads.capacity(id);
-    double free = Math.max(0, told.disk() - loads.load(id).disk());
+    ResourceVector capacity = known.strength().capacity();
+    ResourceVector load = known.strength().load();
+    double free = Math.max(0, capacity.disk() - load.disk());
     return new NodeView<>(
         id,
         peer.zone(),
-        withDisk(told, ownDisk + free),
-        corrected(id, withDisk(loads.load(id), ownDisk)),
+        withDisk(capacity, ownDisk + free),
+        corrected(id, withDisk(load, ownDisk)),
         report.reserve().freeBytes(),
         peer.stays(),
         report.load().loopLagMillis() > LAG_MILLIS_MAX || silent.test(id),
-        movesTo(id),
+        senders.getOrDefault(id, Collections.emptySet()).size(),
         movesFrom(id, report),
         report.load().p99Millis(),
         id.equals(around.self()) ? 0 : roundTrips.millis(peer));
@@ -124,11 +169,12 @@ final class ClusterLoadView {
         vector.cpu(), vector.memory(), disk, vector.network(), vector.presence(), vector.ahead());
   }
 
-  private ResourceVector corrected(NodeId node, ResourceVector told) {
-    ResourceVector felt = with(unreported, node, calm.take(node, told, nowNanos));
+  private ResourceVector corrected(NodeId node, ResourceVector gossiped) {
+    ResourceVector smoothed = with(unreported, node, calm.take(node, gossiped, nowNanos));
     // Who foresees nothing stays as it is, with what has come and gone.
-    ResourceVector load = told.ahead().moments() == 0 ? felt.withAhead(Prospect.NONE) : felt;
-    return with(underWay.stream().map(PendingDecision::correction).toList(), node, load);
+    ResourceVector load =
+        gossiped.ahead().moments() == 0 ? smoothed.withAhead(Prospect.NONE) : smoothed;
+    return with(pending, node, load);
   }
 
   private ResourceVector with(
@@ -145,24 +191,23 @@ final class ClusterLoadView {
     return load;
   }
 
-  /** What this node itself sends to it is part of the corrections. */
-  private int movesTo(NodeId node) {
-    long told =
-        reports.values().stream()
-            .flatMap(report -> report.moves().first().stream())
-            .filter(move -> move.to().equals(node) && !move.from().equals(around.self()))
-            .filter(move -> move.cause() == MoveCause.BALANCE)
-            .filter(move -> move.phase() != MovePhase.PROBATION && move.bytesTotal() > 0)
-            .map(MoveStatus::from)
-            .distinct()
-            .count();
-    return (int) told;
+  private void countSender(MoveStatus move) {
+    if (!move.from().equals(around.self())
+        && move.cause() == MoveCause.BALANCE
+        && move.phase() != MovePhase.PROBATION
+        && move.bytesTotal() > 0) {
+      senders.computeIfAbsent(move.to(), target -> new TreeSet<>()).add(move.from());
+    }
   }
 
   private int movesFrom(NodeId node, NodeReport report) {
-    return node.equals(around.self())
-        ? (int) underWay.stream().map(PendingDecision::target).distinct().count()
-        : (int) report.moves().first().stream().map(MoveStatus::to).distinct().count();
+    Set<NodeId> targets = new TreeSet<>();
+    if (node.equals(around.self())) {
+      underWay.forEach(decision -> targets.add(decision.target()));
+    } else {
+      report.moves().first().forEach(move -> targets.add(move.to()));
+    }
+    return targets.size();
   }
 
   private SegmentView<NodeId> segment(Configuration known, SegmentLoad load, SegmentMemory memory) {
@@ -172,7 +217,7 @@ final class ClusterLoadView {
         load.segment(),
         known.primary(),
         known.members(),
-        leads ? equal.stream().filter(this::isPresent).toList() : List.of(),
+        leads ? present(equal) : List.of(),
         LoadView.asPrimary(load),
         LoadView.asBackup(load),
         load.bytes(),
@@ -181,5 +226,11 @@ final class ClusterLoadView {
         memory.refusedBy(load.segment()),
         load.coAccessed(),
         load.urgency());
+  }
+
+  private List<NodeId> present(List<NodeId> nodes) {
+    return zones.keySet().containsAll(nodes)
+        ? nodes
+        : nodes.stream().filter(this::isPresent).toList();
   }
 }

@@ -22,6 +22,11 @@ public final class DecisionLog {
    */
   public record Entry(long atMillis, int segment, String what, String terms) {}
 
+  /** Adds an entry without score terms. */
+  void note(int segment, String what, long nowMillis) {
+    add(new Entry(nowMillis, segment, what, ""));
+  }
+
   synchronized void add(Entry entry) {
     if (entries.size() == LENGTH_MAX) {
       entries.removeFirst();

@@ -6,28 +6,26 @@ import io.starling.gossip.status.Stamp;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of moves that this node decided: what their two nodes told of latency, late loops,
- * errors and load before, beside what they tell while the move is on probation, and what was
- * expected. What the other nodes feel as well is not its doing.
+ * Evaluates a move by comparing latency, loop lag, errors and load of its two nodes before and
+ * after. Changes that other nodes also report are discounted.
  *
  * <pre>
- * (came true) -> WARMING: reports still tell of the time before, and of the switch itself
+ * (completed) -> WARMING: reports still cover the switch
  * WARMING     -> WATCHED: each new report is a sample
- * WATCHED     -> over:    enough samples, or after a while half as many: the medians decide. Fewer:
- *                         nothing is decided
- * any         -> over:    the segment has gone on to another epoch
+ * WATCHED     -> over:    the medians decide; with too few samples there is no verdict
+ * any         -> over:    the segment has a newer epoch
  * </pre>
  *
- * A report tells the worst of some seconds, so one pause is in several of them; half of all samples
- * must be bad before a move is blamed, and clearly so. The more nodes there are, the less often
- * news of each of them comes here.
+ * <p>One pause appears in several reports, so half of the samples must be clearly worse for a move
+ * to fail.
  */
 final class MoveEvaluator {
   private static final Duration WARM_UP = Duration.ofSeconds(6);
@@ -50,12 +48,12 @@ final class MoveEvaluator {
   /** Of a segment that takes less nothing is learned: other loads change by more. */
   private static final double CORES_MIN = 0.02;
 
-  private final TreeMap<NodeId, ReportedUsage> told = new TreeMap<>();
+  private final Map<NodeId, ReportedUsage> reported = new LinkedHashMap<>();
   private final TreeMap<Integer, Trial> running = new TreeMap<>();
   private final Lessons lessons = new Lessons();
 
   /** What is known of a node: smoothed, up to now. */
-  private record ReportedUsage(Stamp stamp, ServiceLevelSample felt, long atNanos) {}
+  private record ReportedUsage(Stamp stamp, ServiceLevelSample sample, long atNanos) {}
 
   /**
    * What came of a move.
@@ -91,7 +89,7 @@ final class MoveEvaluator {
     boolean wasAsked() {
       int enough = samples.size() < SAMPLES ? SAMPLES_MIN : SAMPLES;
       return before.p99Millis() > 0
-          && samples.stream().filter(felt -> felt.p99Millis() > 0).count() >= enough;
+          && samples.stream().filter(sample -> sample.p99Millis() > 0).count() >= enough;
     }
 
     double latencyRise(ServiceLevelSample now) {
@@ -118,29 +116,28 @@ final class MoveEvaluator {
 
   /** Takes what the nodes tell now; answers the verdicts that can be given. */
   List<Verdict> observe(List<NodeStatus> statuses, long nowNanos) {
-    TreeSet<NodeId> present = new TreeSet<>();
     for (NodeStatus status : statuses) {
-      present.add(status.nodeId());
-      ReportedUsage before = told.get(status.nodeId());
+
+      ReportedUsage before = reported.get(status.nodeId());
       if (before == null || !before.stamp.equals(status.stamp())) {
-        told.put(status.nodeId(), told(before, status, nowNanos));
+        reported.put(status.nodeId(), reported(before, status, nowNanos));
         running.values().forEach(trial -> sample(trial, status, nowNanos));
       }
     }
-    told.keySet().retainAll(present);
+    StatusAges.forgetAbsent(reported, statuses);
     List<Verdict> verdicts = new ArrayList<>();
     running.values().removeIf(trial -> isOver(trial, verdicts, nowNanos));
     return verdicts;
   }
 
-  private static ReportedUsage told(
+  private static ReportedUsage reported(
       @Nullable ReportedUsage before, NodeStatus status, long nowNanos) {
     ServiceLevelSample now = ServiceLevelSample.of(status.report().load());
     if (before == null) {
       return new ReportedUsage(status.stamp(), now, nowNanos);
     }
     double share = Math.min(1, (nowNanos - before.atNanos) / 1e9 / CALM_SECONDS);
-    return new ReportedUsage(status.stamp(), before.felt.towards(now, share), nowNanos);
+    return new ReportedUsage(status.stamp(), before.sample.towards(now, share), nowNanos);
   }
 
   private static void sample(Trial trial, NodeStatus status, long nowNanos) {
@@ -166,16 +163,16 @@ final class MoveEvaluator {
   /** What the nodes feel that have no part in a move, in the middle; nothing if there are none. */
   private ServiceLevelSample others(List<NodeId> involved) {
     return ServiceLevelSample.median(
-        told.entrySet().stream()
+        reported.entrySet().stream()
             .filter(each -> !involved.contains(each.getKey()))
-            .map(each -> each.getValue().felt)
+            .map(each -> each.getValue().sample)
             .toList());
   }
 
   private void watch(NodeId node, double cores, List<Watched> nodes) {
-    ReportedUsage known = told.get(node);
+    ReportedUsage known = reported.get(node);
     if (known != null) {
-      nodes.add(new Watched(node, known.felt, cores, new ArrayList<>()));
+      nodes.add(new Watched(node, known.sample, cores, new ArrayList<>()));
     }
   }
 

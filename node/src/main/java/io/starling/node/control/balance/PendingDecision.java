@@ -16,13 +16,13 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decision that is being carried out.
+ * A decision in progress.
  *
- * @param from the configuration that it was made in, and ends with
- * @param wanted where this node, as the primary, takes the segment; null if another node is asked
- * @param target who gets something
- * @param correction to what the nodes tell, until they tell it themselves
- * @param untilNanos when it has taken too long, unless a copy is on its way
+ * @param from the configuration for which it is valid
+ * @param wanted the migration if this node is the primary; null if it asks the primary
+ * @param target receives the copy or role
+ * @param correction applied to reported loads meanwhile
+ * @param untilNanos deadline, ignored while data is being transferred
  */
 record PendingDecision(
     Move<NodeId> move,
@@ -42,7 +42,7 @@ record PendingDecision(
       MoveKind kind,
       long bytes,
       long nowNanos) {
-    NodeId target = newcomer(known, to);
+    NodeId target = targetOf(known, to);
     Move<NodeId> move =
         known.hasMember(target)
             ? new PassRole<>(known.segment(), target)
@@ -88,7 +88,7 @@ record PendingDecision(
   }
 
   /** Who gets a copy, or the role alone. */
-  private static NodeId newcomer(Configuration known, Placement<NodeId> to) {
+  private static NodeId targetOf(Configuration known, Placement<NodeId> to) {
     return to.members().stream()
         .filter(node -> !known.hasMember(node))
         .findFirst()

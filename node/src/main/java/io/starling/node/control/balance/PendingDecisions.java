@@ -1,5 +1,6 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveKind;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The decisions that are being carried out, one for a segment. */
+/** The decisions in progress, at most one per segment. */
 final class PendingDecisions {
   private final TreeMap<Integer, PendingDecision> bySegment = new TreeMap<>();
 
@@ -50,6 +51,19 @@ final class PendingDecisions {
   /** Takes the place of what was wished of the segment. */
   void put(PendingDecision decision) {
     bySegment.put(decision.move().segment(), decision);
+  }
+
+  /** Records and returns a decision of the primary that needs no load correction. */
+  PendingDecision add(
+      Configuration known,
+      Placement<NodeId> to,
+      MoveKind kind,
+      BalancerInput around,
+      long nowNanos) {
+    PendingDecision decision =
+        PendingDecision.of(around.self(), known, to, kind, around.bytes(known.segment()), nowNanos);
+    put(decision);
+    return decision;
   }
 
   /** Answers what was wished; null if nothing was. */

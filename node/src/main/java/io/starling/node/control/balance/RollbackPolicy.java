@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * What follows from verdicts. When many segments have come to a node together and it is worse off,
- * each of them looks guilty: a part of them goes back, and whether that helps is seen before more
- * do.
+ * Selects the moves to roll back. When several moves to one node fail evaluation together, the
+ * cause is ambiguous: a quarter is rolled back, and further rollbacks wait for the effect.
  */
 final class RollbackPolicy {
   /** Of those that have hurt one node together. */

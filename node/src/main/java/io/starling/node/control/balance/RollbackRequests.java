@@ -9,12 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Where segments were before their present epoch, and which of them other primaries are asked to
- * take back there.
+ * Remembers the previous placement of segments and asks other primaries to roll moves back.
  *
- * <p>A message may be lost, and nobody answers this one. So it is said again each second until the
- * segment is known to be in a later epoch; for half a minute at most, since a primary that cannot
- * take it back need not say so.
+ * <p>Requests are not acknowledged, so each is repeated every second until the epoch changes, for
+ * at most 30 seconds.
  */
 final class RollbackRequests {
   private static final Duration ASKED_MAX = Duration.ofSeconds(30);

@@ -73,6 +73,9 @@ final class SegmentMemory {
 
   /** Who would not have it; who was hurt by another segment lately is asked for none. */
   List<NodeId> refusedBy(int segment) {
+    if (hurtAtMillis.isEmpty() && !refusedAtMillis.containsKey(segment)) {
+      return List.of();
+    }
     TreeSet<NodeId> refused = new TreeSet<>(hurtAtMillis.keySet());
     refused.addAll(refusedAtMillis.getOrDefault(segment, new TreeMap<>()).keySet());
     return List.copyOf(refused);

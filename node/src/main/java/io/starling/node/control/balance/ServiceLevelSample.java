@@ -6,17 +6,20 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What a node tells of how its clients are served, and of what its segments ask of it.
+ * The service quality and load that a node reported.
  *
- * @param p99Millis 0 if nobody asked anything
- * @param lagMillis by how much its loops came too late
- * @param refused commands a second
- * @param cores that its segments take
+ * @param p99Millis 0 if there were no requests
+ * @param lagMillis event loop lag
+ * @param refused rejected commands per second
+ * @param cores used by its segments
  */
 record ServiceLevelSample(double p99Millis, double lagMillis, double refused, double cores) {
-  static ServiceLevelSample of(LoadReport told) {
+  static ServiceLevelSample of(LoadReport reported) {
     return new ServiceLevelSample(
-        told.p99Millis(), told.loopLagMillis(), told.turnedAwayPerSecond(), told.movable().cpu());
+        reported.p99Millis(),
+        reported.loopLagMillis(),
+        reported.turnedAwayPerSecond(),
+        reported.movable().cpu());
   }
 
   /** Moved towards a later one by a share of the difference, 0 to 1. */
@@ -48,7 +51,7 @@ record ServiceLevelSample(double p99Millis, double lagMillis, double refused, do
   static ServiceLevelSample median(List<ServiceLevelSample> samples) {
     return new ServiceLevelSample(
         median(
-            samples.stream().filter(felt -> felt.p99Millis > 0).toList(),
+            samples.stream().filter(sample -> sample.p99Millis > 0).toList(),
             ServiceLevelSample::p99Millis),
         median(samples, ServiceLevelSample::lagMillis),
         median(samples, ServiceLevelSample::refused),
@@ -65,8 +68,8 @@ record ServiceLevelSample(double p99Millis, double lagMillis, double refused, do
   String to(ServiceLevelSample after) {
     return String.format(
         Locale.ROOT,
-        "p99 %.1f then %.1f ms, loops %.0f then %.0f ms late, %.0f then %.0f refused a second,"
-            + " %.2f then %.2f cores",
+        "p99 %.1f -> %.1f ms, loop lag %.0f -> %.0f ms, %.0f -> %.0f rejected/s, %.2f -> "
+            + "%.2f cores",
         p99Millis,
         after.p99Millis,
         lagMillis,

@@ -8,12 +8,13 @@ import io.starling.forecast.shed.ZoneRule;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.control.balance.UnderfilledNodes.Share;
 import io.starling.storage.id.NodeId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ final class Spreading {
   private final ZoneRule<NodeId> zoneRule = new ZoneRule<>(NodeId::low);
   private final UnderfilledNodes underfilled = new UnderfilledNodes();
   private final WarmUp warmUp;
+  private final SegmentCounts counts = new SegmentCounts();
+
   private boolean waits;
 
   Spreading(SpreadSettings settings) {
@@ -73,29 +76,30 @@ final class Spreading {
     }
   }
 
+  /** Takes the state of the cluster for the next calls of {@link #steps} and {@link #apart}. */
+  void observe(BalancerInput around, long nowNanos) {
+    warmUp.observe(around.statuses(), around.configurations().size(), nowNanos);
+    counts.update(around.self(), around.configurations().values());
+  }
+
   /**
-   * What segments should go elsewhere, those of other primaries included.
+   * The moves that fill underfilled nodes, including those of other primaries.
    *
-   * @param strength of the nodes that are there
-   * @param refusedBy the nodes that would not have a segment
+   * @param refusedBy the nodes that declined a segment
    */
   SortedMap<Integer, Placement<NodeId>> steps(
       BalancerInput around,
-      Function<NodeId, Strength> strength,
+      ClusterLoadView loads,
       IntFunction<List<NodeId>> refusedBy,
       long nowNanos) {
-    warmUp.observe(around.statuses(), around.configurations().size(), nowNanos);
-    SortedMap<NodeId, Site> sites = sites(around, strength);
-    TreeMap<NodeId, Double> utilisations = new TreeMap<>();
-    sites.keySet().forEach(node -> utilisations.put(node, strength.apply(node).utilisation()));
-    SortedMap<Integer, Placement<NodeId>> present = present(around);
-    SortedSet<NodeId> toFill = underfilled.observe(shares(present, sites, utilisations), nowNanos);
-    waits = !toFill.isEmpty() && grows(present, sites.size());
+    SortedSet<NodeId> toFill = underfilled.observe(shares(around, loads), nowNanos);
+    waits = !toFill.isEmpty() && grows(around);
     if (toFill.isEmpty() || waits) {
       return new TreeMap<>();
     }
+    SortedMap<Integer, Placement<NodeId>> present = present(around);
     SortedMap<Integer, Placement<NodeId>> steps =
-        rule.steps(present, sites, toFill, warmUp::rolesMax);
+        rule.steps(present, sites(around, loads), toFill, warmUp::rolesMax);
     steps
         .entrySet()
         .removeIf(
@@ -116,12 +120,11 @@ final class Spreading {
     return steps;
   }
 
-  private static SortedMap<NodeId, Site> sites(
-      BalancerInput around, Function<NodeId, Strength> strength) {
+  private static SortedMap<NodeId, Site> sites(BalancerInput around, ClusterLoadView loads) {
     TreeMap<NodeId, Site> sites = new TreeMap<>();
     for (Peer peer : around.peers()) {
       if (peer.stays()) {
-        Strength own = strength.apply(peer.id());
+        Strength own = loads.strength(peer.id());
         sites.put(peer.id(), new Site(peer.zone(), own.size(), own.hasRoom()));
       }
     }
@@ -145,27 +148,26 @@ final class Spreading {
    */
   Optional<Step> apart(
       BalancerInput around,
-      Function<NodeId, Strength> strength,
+      ClusterLoadView loads,
       IntPredicate mayMove,
       IntFunction<List<NodeId>> refusedBy) {
-    SortedMap<NodeId, Site> sites = sites(around, strength);
+    List<Configuration> crowded = counts.led().stream().filter(loads::sharesZone).toList();
+    if (crowded.isEmpty()) {
+      return Optional.empty();
+    }
+    SortedMap<NodeId, Site> sites = sites(around, loads);
     if (sites.values().stream().map(Site::zone).distinct().count() < 2) {
       return Optional.empty();
     }
-    TreeMap<NodeId, Integer> copies = new TreeMap<>();
-    around
-        .configurations()
-        .values()
-        .forEach(known -> known.members().forEach(it -> copies.merge(it, 1, Integer::sum)));
-    for (Configuration known : around.configurations().values()) {
+    for (Configuration known : crowded) {
       int segment = known.segment();
-      if (known.primary().equals(around.self()) && mayMove.test(segment)) {
+      if (mayMove.test(segment)) {
         Optional<Placement<NodeId>> better =
             zoneRule.step(
                 segment,
                 new Placement<>(known.primary(), known.members()),
                 sites,
-                node -> copies.getOrDefault(node, 0),
+                counts::copies,
                 refusedBy.apply(segment));
         if (better.isPresent()) {
           return Optional.of(new Step(known, better.get()));
@@ -187,9 +189,10 @@ final class Spreading {
   }
 
   /** Whether there are segments that lack members though there are nodes for them. */
-  private boolean grows(SortedMap<Integer, Placement<NodeId>> present, int nodes) {
-    return nodes >= replicas
-        && present.values().stream().anyMatch(each -> each.members().size() < replicas);
+  private boolean grows(BalancerInput around) {
+    return !hasTooFewNodes(around)
+        && around.configurations().values().stream()
+            .anyMatch(each -> each.members().size() < replicas);
   }
 
   /** Whether some node is to be filled once all segments have their members, or it is warm. */
@@ -204,28 +207,21 @@ final class Spreading {
     return (to.members().contains(node) && !held) || (to.primary().equals(node) && !led);
   }
 
-  private static SortedMap<NodeId, Share> shares(
-      SortedMap<Integer, Placement<NodeId>> present,
-      SortedMap<NodeId, Site> sites,
-      SortedMap<NodeId, Double> utilisations) {
-    TreeMap<NodeId, Integer> copies = new TreeMap<>();
-    TreeMap<NodeId, Integer> roles = new TreeMap<>();
-    double all = 0;
-    for (Placement<NodeId> placement : present.values()) {
-      placement.members().forEach(member -> copies.merge(member, 1, Integer::sum));
-      roles.merge(placement.primary(), 1, Integer::sum);
-      all += placement.members().size();
-    }
-    double size = sites.values().stream().mapToDouble(Site::size).sum();
-    TreeMap<NodeId, Share> shares = new TreeMap<>();
-    for (NodeId node : sites.keySet()) {
-      double fair = sites.get(node).size() / size;
+  private Map<NodeId, Share> shares(BalancerInput around, ClusterLoadView loads) {
+    List<NodeId> staying =
+        around.peers().stream().filter(Peer::stays).map(Peer::id).sorted().toList();
+    double size = staying.stream().mapToDouble(node -> loads.strength(node).size()).sum();
+    int segments = around.configurations().size();
+    Map<NodeId, Share> shares = LinkedHashMap.newLinkedHashMap(staying.size());
+    for (NodeId node : staying) {
+      Strength strength = loads.strength(node);
+      double fair = strength.size() / size;
       shares.put(
           node,
           new Share(
-              copies.getOrDefault(node, 0) / Math.max(1, Math.min(present.size(), fair * all)),
-              roles.getOrDefault(node, 0) / Math.max(1, fair * present.size()),
-              utilisations.getOrDefault(node, 0.0)));
+              counts.copies(node) / Math.max(1, Math.min(segments, fair * counts.totalCopies())),
+              counts.roles(node) / Math.max(1, fair * segments),
+              strength.utilisation()));
     }
     return shares;
   }

@@ -3,24 +3,33 @@ package io.starling.node.control.balance;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.Stamp;
 import io.starling.storage.id.NodeId;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.TreeSet;
 
 /** How long ago this node last heard something new of each other. */
 final class StatusAges {
-  private final TreeMap<NodeId, Heard> heard = new TreeMap<>();
+  private final Map<NodeId, Heard> heard = new LinkedHashMap<>();
 
   private record Heard(Stamp stamp, long atNanos) {}
 
   void observe(List<NodeStatus> statuses, long nowNanos) {
-    TreeMap<NodeId, Heard> present = new TreeMap<>();
+
     for (NodeStatus status : statuses) {
       Heard before = heard.get(status.nodeId());
-      boolean isNews = before == null || !before.stamp.equals(status.stamp());
-      present.put(status.nodeId(), isNews ? new Heard(status.stamp(), nowNanos) : before);
+      if (before == null || !before.stamp.equals(status.stamp())) {
+        heard.put(status.nodeId(), new Heard(status.stamp(), nowNanos));
+      }
     }
-    heard.clear();
-    heard.putAll(present);
+    forgetAbsent(heard, statuses);
+  }
+
+  /** Removes nodes without a status from a map that has an entry for every node with one. */
+  static void forgetAbsent(Map<NodeId, ?> byNode, List<NodeStatus> statuses) {
+    if (byNode.size() > statuses.size()) {
+      byNode.keySet().retainAll(new TreeSet<>(statuses.stream().map(NodeStatus::nodeId).toList()));
+    }
   }
 
   /** Whether the last news of a node is older than this, or there is none. */

@@ -13,7 +13,7 @@ public final class Terms {
   /** All that spoke for a move and against it. */
   public static String of(Explanation<?> each) {
     String costs = costs(each.costs());
-    return "source %s%%, target %s%%, gain %s, cost %s%s, bar %s"
+    return "source %s%%, target %s%%, gain %s, cost %s%s, minimum gain %s"
         .formatted(
             change(each.sourceBefore(), each.sourceAfter()),
             change(each.targetBefore(), each.targetAfter()),
@@ -26,7 +26,7 @@ public final class Terms {
   /** The costs that are not nothing. */
   public static String costs(Costs costs) {
     return List.of(
-            term("room", costs.room()),
+            term("space", costs.room()),
             term("transfer", costs.transfer()),
             term("disruption", costs.disruption()),
             term("distance", costs.distance()),

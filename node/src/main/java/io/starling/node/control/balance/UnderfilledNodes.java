@@ -2,24 +2,21 @@ package io.starling.node.control.balance;
 
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which nodes are to be filled by count: those that have joined, or have come back.
+ * Detects new or returned nodes that should receive segments by count. A node that is busy with few
+ * segments is not underfilled.
  *
  * <pre>
- * (any)   -> FILLING: it has less than a quarter of its fair share of copies or of primary roles,
- *                     and little to do
- * FILLING -> RESTING: it has become as busy as the others, or nothing has come to it for minutes
- * FILLING -> (any):   there is nothing more to bring; the caller says so. Whoever is hollow again
- *                     soon after it got something rests first: it could not keep it
- * RESTING -> (any):   a while has passed
+ * (any)   -> FILLING: low load, and under a quarter of its fair share of copies or primary roles
+ * FILLING -> RESTING: as busy as the others, no progress for minutes, or filled
+ * FILLING -> (any):   there was nothing to move to it
+ * RESTING -> (any):   after five minutes
  * </pre>
- *
- * A node whose few segments keep it busy is not hollow: load has decided what it has.
  */
 final class UnderfilledNodes {
   private static final double UNDERFILLED = 0.25;
@@ -46,7 +43,7 @@ final class UnderfilledNodes {
   private record Filling(Share last, boolean brought, long sinceNanos) {}
 
   /** Takes what all nodes have now; answers which of them are to be filled. */
-  SortedSet<NodeId> observe(SortedMap<NodeId, Share> shares, long nowNanos) {
+  SortedSet<NodeId> observe(Map<NodeId, Share> shares, long nowNanos) {
     double mean = shares.values().stream().mapToDouble(Share::utilisation).average().orElse(0);
     filling.keySet().retainAll(shares.keySet());
     restsUntilNanos.values().removeIf(until -> nowNanos - until >= 0);

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Moves that were made, for as long as what the nodes tell does not show it. */
+/** Load corrections for completed moves that status reports do not reflect yet. */
 final class UnreportedMoves {
   /** How long a move is not part of their rates, which are smoothed. */
-  static final Duration FELT = CalmLoads.TIME.multipliedBy(2);
+  static final Duration REPORT_DELAY = CalmLoads.TIME.multipliedBy(2);
 
   /** How long it is not part of what they count either. */
   private static final Duration COUNTED = Duration.ofSeconds(3);
@@ -17,10 +17,10 @@ final class UnreportedMoves {
   private record Made(Correction correction, long atNanos) {
     /** Fades as the smoothed loads take it in: it would count twice otherwise. */
     Correction unreported(long nowNanos) {
-      double toldNanos = (double) (nowNanos - atNanos - COUNTED.toNanos());
-      return toldNanos < 0
+      double reportedNanos = (double) (nowNanos - atNanos - COUNTED.toNanos());
+      return reportedNanos < 0
           ? correction
-          : correction.ofRates(StrictMath.exp(-toldNanos / CalmLoads.TIME.toNanos()));
+          : correction.ofRates(StrictMath.exp(-reportedNanos / CalmLoads.TIME.toNanos()));
     }
   }
 
@@ -30,7 +30,7 @@ final class UnreportedMoves {
 
   /** What is still missing in what the nodes tell. */
   List<Correction> corrections(long nowNanos) {
-    moves.removeIf(made -> nowNanos - made.atNanos >= FELT.toNanos());
+    moves.removeIf(made -> nowNanos - made.atNanos >= REPORT_DELAY.toNanos());
     return moves.stream().map(made -> made.unreported(nowNanos)).toList();
   }
 }

@@ -4,9 +4,9 @@ import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Map;
 
 /**
  * How many primary roles nodes may be filled with. A process that has just begun answers slowly:
@@ -41,7 +41,7 @@ final class WarmUp {
   private static final Duration CALM_MAX = Duration.ofMinutes(2);
 
   private final Duration length;
-  private final TreeMap<NodeId, Runner> runners = new TreeMap<>();
+  private final Map<NodeId, Runner> runners = new LinkedHashMap<>();
   private long calmNanos;
   private boolean asked;
 
@@ -77,9 +77,8 @@ final class WarmUp {
             .average()
             .orElse(0);
     double late = Math.max(LATE_MILLIS, LATER_THAN_OTHERS * mean);
-    TreeSet<NodeId> present = new TreeSet<>();
     for (NodeStatus status : statuses) {
-      present.add(status.nodeId());
+
       runners.compute(
           status.nodeId(),
           (node, before) ->
@@ -89,7 +88,7 @@ final class WarmUp {
                   ? new Runner(status.stamp().incarnation(), nowNanos + COLD.toNanos(), 0)
                   : next(before, status.report().load().loopLagMillis() > late, nowNanos));
     }
-    runners.keySet().retainAll(present);
+    StatusAges.forgetAbsent(runners, statuses);
   }
 
   private static int doublingsTo(int fairShare) {

@@ -1,12 +1,12 @@
 /**
- * What this node decides to shed, and remembers of it: the shed rule of {@code forecast}, fed with
- * what the node measures and what the others tell.
+ * Decides which segments this node moves away, from local measurements and gossiped status, and
+ * evaluates the results.
  *
- * <p>Words: a <em>wish</em> is a decision that is being carried out; a <em>structural</em> need is
- * one of the placement rule, for members that are missing or leave.
+ * <p>A <em>structural</em> request comes from the placement rule, for missing or leaving members,
+ * and overrides a pending decision.
  *
  * <p>Thread rule: cores without threads or clocks, owned by the control thread; {@code DecisionLog}
- * is safe in any.
+ * is thread-safe.
  */
 @NullMarked
 package io.starling.node.control.balance;

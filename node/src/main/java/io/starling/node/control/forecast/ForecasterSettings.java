@@ -6,10 +6,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * How far a node looks ahead.
+ * Forecast settings of a node.
  *
- * @param distance of the moment that moves are decided for; zero for a node that only measures
- * @param interval between two looks at a segment
+ * @param distance the horizon that moves are decided for; zero disables forecasting
+ * @param interval between two forecasts of a segment
  */
 public record ForecasterSettings(Duration distance, Duration interval) {
   /** For planners: six times as far, which is a shift, and 24 times, which is a day. */
@@ -17,7 +17,8 @@ public record ForecasterSettings(Duration distance, Duration interval) {
 
   public ForecasterSettings {
     if (distance.isNegative() || !interval.isPositive()) {
-      throw new IllegalArgumentException(distance + " ahead, every " + interval);
+      throw new IllegalArgumentException(
+          "invalid forecast horizon " + distance + " or interval " + interval);
     }
   }
 

@@ -19,10 +19,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Foresees the segments of this node. It looks at all of them in a round, a few each second, since
- * learning takes some milliseconds each; then their forecasts are judged together, and those are
- * expected that hold. Segments that were never looked at do not wait for the next round, and none
- * of them does when something is announced.
+ * Forecasts the load of this node's segments in rounds, a few segments per second, since each fit
+ * takes milliseconds. After a round the forecasts are validated together and the trusted ones are
+ * published. New segments and announced events do not wait for the next round.
  */
 public final class NodeForecaster implements Expectations {
   /** Of one processor, or of a node that has less, for {@link #train}. */
@@ -37,7 +36,7 @@ public final class NodeForecaster implements Expectations {
   /** Beyond what is needed to end a round in half the time between two. */
   private static final int MORE = 3;
 
-  private final LoadHistoryStore book;
+  private final LoadHistoryStore histories;
   private final ForecasterSettings settings;
   private final SegmentRisks risks;
   private final Announcements announced;
@@ -56,11 +55,11 @@ public final class NodeForecaster implements Expectations {
    * @param announced what is known beforehand of a segment, and what was
    */
   public NodeForecaster(
-      LoadHistoryStore book,
+      LoadHistoryStore histories,
       ForecasterSettings settings,
       SegmentRisks risks,
       Announcements announced) {
-    this.book = book;
+    this.histories = histories;
     this.settings = settings;
     this.risks = risks;
     this.announced = announced;
@@ -75,19 +74,19 @@ public final class NodeForecaster implements Expectations {
    * @param led segments that this node is the primary of
    */
   public void run(long nowMillis, Supplier<SortedSet<Integer>> led) {
-    risks.retain(book.segments());
+    risks.retain(histories.segments());
     firstRunMillis = Math.min(firstRunMillis, nowMillis);
     boolean starts = nowMillis - firstRunMillis < settings.interval().toMillis() / SHARE_TO_START;
     if (moments.isEmpty() || starts) {
       return;
     }
-    segments.keySet().removeAll(book.takePastLearned()); // They are judged anew.
-    segments.keySet().retainAll(book.segments());
-    toLookAt.retainAll(book.segments());
+    segments.keySet().removeAll(histories.takePastLearned()); // They are judged anew.
+    segments.keySet().retainAll(histories.segments());
+    toLookAt.retainAll(histories.segments());
     if (toLookAt.isEmpty()) {
       begin(nowMillis);
     }
-    long count = MORE + 2_000L * book.segments().size() / settings.interval().toMillis();
+    long count = MORE + 2_000L * histories.segments().size() / settings.interval().toMillis();
     List<Integer> next = toLookAt.stream().limit(count).toList();
     next.forEach(segment -> look(segment, nowMillis));
     next.forEach(toLookAt::remove);
@@ -97,7 +96,7 @@ public final class NodeForecaster implements Expectations {
   }
 
   private void begin(long nowMillis) {
-    toLookAt.addAll(book.segments());
+    toLookAt.addAll(histories.segments());
     long edition = announced.edition();
     round =
         edition != reckonedWith
@@ -111,7 +110,7 @@ public final class NodeForecaster implements Expectations {
   }
 
   private void look(int segment, long nowMillis) {
-    LoadHistory<SegmentQuantity> history = book.ofSegment(segment);
+    LoadHistory<SegmentQuantity> history = histories.ofSegment(segment);
     if (history != null && !history.isEmpty()) {
       segments
           .computeIfAbsent(segment, unused -> new SegmentForecaster(settings, pool, network))
@@ -127,13 +126,13 @@ public final class NodeForecaster implements Expectations {
               .map(Map.Entry::getValue)
               .toList();
       credit.update(nowMillis, own.stream().map(SegmentForecaster::foresight).toList());
-      tellOfEvents(own);
+      reportEventEffects(own);
     }
     segments.values().forEach(SegmentForecaster::conclude);
   }
 
   /** What an event does to the segments together, each by its load. */
-  private void tellOfEvents(List<SegmentForecaster> own) {
+  private void reportEventEffects(List<SegmentForecaster> own) {
     TreeMap<String, SeenEffect> sums = new TreeMap<>();
     TreeMap<String, Double> loads = new TreeMap<>();
     for (SegmentForecaster segment : own) {

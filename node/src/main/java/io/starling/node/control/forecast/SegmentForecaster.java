@@ -20,8 +20,8 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Foresees one segment. Each update learns anew from the history. The first one plays the last day
- * through the forecasts, to see whether they deserve belief; later ones go on from there.
+ * Forecasts one segment, refitting from its history on every update. The first update backtests the
+ * last day to decide whether the forecasts can be trusted.
  */
 final class SegmentForecaster {
   private static final List<SegmentQuantity> COMMANDS =
@@ -35,7 +35,7 @@ final class SegmentForecaster {
   private final Calibration calibration;
   private final SharedNetwork network;
   private boolean judged;
-  private @Nullable Said said;
+  private @Nullable Result result;
   private List<ExpectedDemand> expected;
 
   /**
@@ -48,7 +48,7 @@ final class SegmentForecaster {
    * @param effects what past events did
    * @param networkShares how much the node's network counts at each of the moments
    */
-  private record Said(
+  private record Result(
       List<Expectation> ahead,
       OptionalDouble announced,
       UsualDemand usual,
@@ -102,24 +102,24 @@ final class SegmentForecaster {
         settings.distances().stream()
             .map(distance -> forecaster.share(SharedNetwork.NAME, distance))
             .toList();
-    said =
-        new Said(
+    result =
+        new Result(
             ahead, changed, UsualDemand.of(history), course.load, forecaster.seenEffects(), shares);
   }
 
   /** The load at the last look. */
   double load() {
-    return said == null ? 0 : said.load();
+    return result == null ? 0 : result.load();
   }
 
   /** How much the node's network counted at the last look, at each of the moments. */
   List<Double> networkShares() {
-    return said == null ? List.of() : said.networkShares();
+    return result == null ? List.of() : result.networkShares();
   }
 
   /** What past events did to it, by kind. */
   SortedMap<String, SeenEffect> seenEffects() {
-    return said == null ? Collections.emptySortedMap() : said.effects();
+    return result == null ? Collections.emptySortedMap() : result.effects();
   }
 
   /** To be judged together with the others of the node; {@link #conclude} comes after that. */
@@ -132,7 +132,7 @@ final class SegmentForecaster {
    * deserve belief, and events in any case; of the others, which are for planners, forecasts do.
    */
   void conclude() {
-    Said last = said;
+    Result last = result;
     if (last == null) {
       return;
     }

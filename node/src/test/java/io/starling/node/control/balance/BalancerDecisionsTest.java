@@ -159,7 +159,7 @@ class BalancerDecisionsTest {
             assertEquals(
                 world.configurations.get(segment).members(), wanted.placement().members()));
     String logged = balancer.log().entries().toString();
-    assertTrue(logged.contains("that is foreseen"), logged);
+    assertTrue(logged.contains("ahead of forecast load"), logged);
   }
 
   @Test
@@ -346,7 +346,7 @@ class BalancerDecisionsTest {
     assertEquals(wished, pending(world, MoveKind.SPREAD).size());
     world.arriving.clear();
     decide(world);
-    assertTrue(balancer.log().entries().toString().contains("it took too long"));
+    assertTrue(balancer.log().entries().toString().contains("timed out"));
   }
 
   @Test
@@ -440,7 +440,8 @@ class BalancerDecisionsTest {
             .findFirst()
             .orElseThrow();
     assertTrue(
-        entry.terms().matches("source .*, target .*, gain .*, cost .*, bar .*"), entry::terms);
+        entry.terms().matches("source .*, target .*, gain .*, cost .*, minimum gain .*"),
+        entry::terms);
   }
 
   @Test
@@ -450,7 +451,10 @@ class BalancerDecisionsTest {
     assertEquals("", balancer.standstill(nowMillis * 1_000_000));
     world.nodes.add(id(4));
     decide(world);
-    assertTrue(balancer.standstill(nowMillis * 1_000_000).startsWith("a node is filled first"));
+    assertTrue(
+        balancer
+            .standstill(nowMillis * 1_000_000)
+            .startsWith("load balancing waits until an underfilled node"));
     balancer.pause(true, nowMillis);
     assertEquals("moves are paused", balancer.standstill(nowMillis * 1_000_000));
   }

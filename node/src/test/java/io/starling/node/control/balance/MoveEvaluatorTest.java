@@ -99,11 +99,11 @@ class MoveEvaluatorTest {
     assertEquals(0.5, verdict.latencyRise(), 1e-6);
     assertEquals(
         id(1)
-            + " had p99 2.0 then 1.5 ms, loops 5 then 4 ms late, 0 then 0 refused a second,"
-            + " 1.00 then 0.50 cores (-0.50 expected); "
+            + " had p99 2.0 -> 1.5 ms, loop lag 5 -> 4 ms, 0 -> 0 rejected/s,"
+            + " 1.00 -> 0.50 cores (-0.50 expected); "
             + id(2)
-            + " had p99 2.0 then 3.0 ms, loops 5 then 6 ms late, 0 then 0 refused a second,"
-            + " 0.25 then 0.75 cores (+0.50 expected)",
+            + " had p99 2.0 -> 3.0 ms, loop lag 5 -> 6 ms, 0 -> 0 rejected/s,"
+            + " 0.25 -> 0.75 cores (+0.50 expected)",
         verdict.why());
     assertEquals(1, evaluator.lessons().coresRatio(), 1e-6);
     assertEquals(1, evaluator.lessons().judged());

@@ -1,0 +1,126 @@
+package io.starling.chaos.evaluation.balance;
+
+import io.starling.forecast.shed.Placement;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.balance.Balancer;
+import io.starling.node.control.balance.BalancerInput;
+import io.starling.node.control.migration.MigrationMessage;
+import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.ShedWanted;
+import io.starling.node.control.migration.MigrationMessage.TakeBack;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveEvent;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.storage.id.NodeId;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Connects the server's {@link Balancer} to a simulated node. It makes no decision itself. */
+final class BalancerDriver {
+  /** After a move the balancer needs a report every second for this long to evaluate it. */
+  private static final int EVALUATION_SECONDS = 25;
+
+  final ModelNode node;
+  final Balancer balancer;
+  private final Cluster cluster;
+  private final StaleGossipModel gossip;
+  private final Traffic traffic;
+  private final TreeMap<Integer, MigrationRequest> structural = new TreeMap<>();
+  private final TreeMap<Integer, List<NodeId>> inSync = new TreeMap<>();
+  private final TreeMap<NodeId, Long> roundTripNanos = new TreeMap<>();
+  private int evaluatesUntilSecond;
+
+  BalancerDriver(
+      ModelNode node,
+      Balancer balancer,
+      Cluster cluster,
+      StaleGossipModel gossip,
+      Traffic traffic) {
+    this.node = node;
+    this.balancer = balancer;
+    this.cluster = cluster;
+    this.gossip = gossip;
+    this.traffic = traffic;
+    node.held.forEach(segment -> track(segment.configuration));
+  }
+
+  boolean isEvaluating(int second) {
+    return second < evaluatesUntilSecond;
+  }
+
+  void decide(int second) {
+    balancer.decide(input(second), structural, nanos(second), millis(second));
+    traffic.request(node, balancer.wanted(structural));
+  }
+
+  void receive(NodeId from, MigrationMessage message, int second) {
+    if (message instanceof Moved moved) {
+      balancer.moved(moved, millis(second));
+    } else if (message instanceof ShedWanted request) {
+      balancer.asked(from, request, input(second), nanos(second), millis(second));
+    } else if (message instanceof TakeBack rollback) {
+      balancer.takeBack(rollback, input(second), nanos(second), millis(second));
+    } else {
+      throw new IllegalArgumentException("unexpected message from a balancer: " + message);
+    }
+    traffic.request(node, balancer.wanted(structural));
+  }
+
+  void happened(MoveEvent event, int second) {
+    balancer.happened(event, nanos(second), millis(second));
+  }
+
+  void adopted(Configuration former, Configuration next, int second) {
+    track(next);
+    balancer.adopted(former, next, nanos(second), millis(second));
+    if (former.primary().equals(node.id)) {
+      evaluatesUntilSecond = second + EVALUATION_SECONDS;
+    }
+  }
+
+  /** Requires a placement until the next configuration of the segment. */
+  void require(int segment, MigrationRequest request) {
+    structural.put(segment, request);
+    traffic.request(node, balancer.wanted(structural));
+  }
+
+  private void track(Configuration known) {
+    int segment = known.segment();
+    structural.remove(segment);
+    inSync.remove(segment);
+    if (known.hasMember(node.id)) {
+      structural.put(
+          segment,
+          new MigrationRequest(
+              new Placement<>(known.primary(), known.members()),
+              MoveKind.FILL,
+              cluster.segments().get(segment).bytes));
+    }
+    if (known.primary().equals(node.id)) {
+      List<NodeId> backups = known.othersThan(node.id);
+      inSync.put(segment, backups);
+      backups.forEach(
+          backup -> roundTripNanos.put(backup, node.roundTripNanos(cluster.node(backup))));
+    }
+  }
+
+  private BalancerInput input(int second) {
+    return new BalancerInput(
+        node.id,
+        cluster.peers(),
+        gossip.seenBy(node.index, cluster.peers(), second),
+        node.measured(gossip.status(node.index, second).report().load(), roundTripNanos),
+        cluster.configurations(),
+        inSync,
+        /* memoryCounts= */ true,
+        traffic.receivers(node.id));
+  }
+
+  private static long nanos(int second) {
+    return second * 1_000_000_000L;
+  }
+
+  private static long millis(int second) {
+    return second * 1000L;
+  }
+}
