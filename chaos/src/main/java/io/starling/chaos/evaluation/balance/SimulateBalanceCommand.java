@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
           + "transfer are modelled. The same seed gives the same result.",
       "%nScenarios:",
       "  skew   six unequal nodes, Zipf 0.99 over keys and three hot ranges",
-      "  large  1,000 nodes and 16,384 segments (takes several minutes)",
+      "  large  1,000 nodes and 16,384 segments (slow; see --nodes)",
       "  noise  random load, which should cause almost no moves",
       "  life   one node joins, then another is drained"
     },
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
           + "node divided by the mean; roles and copies count the moves so far.",
       "%nExamples:",
       "    starling simulate-balance",
-      "    starling simulate-balance --scenario large --nodes 200 --segments 4096",
+      "    starling simulate-balance --scenario large --nodes 100 --segments 2048",
       "    starling simulate-balance --scenario life --strategy aggressive --svg life.svg",
       "%nExit codes: 0 all goals met, 1 a goal missed, 2 invalid arguments."
     })
