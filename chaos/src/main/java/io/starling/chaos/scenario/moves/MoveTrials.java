@@ -146,8 +146,8 @@ final class MoveTrials {
       return true;
     }
     long deadline = System.nanoTime() + PHASE_TIMEOUT.toNanos();
-    String beginning = parties.course().beginningOf(trial.phase());
-    boolean came = log.await(line -> line.contains(beginning), deadline);
+    Course course = parties.course();
+    boolean came = log.await(line -> course.begins(trial.phase(), line), deadline);
     if (came && trial.isOfALongPhase()) {
       Thread.sleep(random.nextInt(DELAY_MILLIS_MAX));
     }

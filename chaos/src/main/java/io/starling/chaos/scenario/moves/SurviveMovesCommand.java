@@ -48,7 +48,7 @@ import picocli.CommandLine.Option;
     footer = {
       "%nExamples:",
       "    starling survive-moves --nodes 5",
-      "    starling survive-moves --phases sealed,switching --faults source,target --rounds 5",
+      "    starling survive-moves --phases sealed,switching --faults source,target",
       "%nExit codes: 0 passed, 1 failed, 2 invalid arguments."
     })
 public final class SurviveMovesCommand extends ScenarioCommand {
@@ -176,9 +176,7 @@ public final class SurviveMovesCommand extends ScenarioCommand {
   }
 
   private Flags flags(Tripwire tripwire) {
-    List<String> jvm = new ArrayList<>();
-    jvm.add("-Dorg.slf4j.simpleLogger.log.io.starling.node.loop.TransitionLog=debug");
-    jvm.add("-Dorg.slf4j.simpleLogger.log.io.starling.node.controlloop.MoveLog=debug");
+    List<String> jvm = new ArrayList<>(Course.LOG_OPTIONS);
     // The jar of another release may not have the wire, and would log nothing then.
     if (cluster.jar().isEmpty()) {
       jvm.addAll(tripwire.jvmOptions());

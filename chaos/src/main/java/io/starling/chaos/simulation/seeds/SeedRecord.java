@@ -18,7 +18,7 @@ final class SeedRecord {
   /** Where the source is: the record and its table are part of it. */
   static final Path PAGE = Path.of("docs", "simulation-results.md");
 
-  private static final Path FILE = Path.of("docs", "data", "seeds.json");
+  static final Path FILE = Path.of("docs", "data", "seeds.json");
   private static final String TABLE = "seeds";
 
   private final List<Range> ranges;
@@ -84,10 +84,10 @@ final class SeedRecord {
   }
 
   /** A file that is not there is an empty record. */
-  static SeedRecord read() throws IOException {
+  static SeedRecord read(Path file) throws IOException {
     return new SeedRecord(
-        Files.exists(FILE)
-            ? JSON.std.beanFrom(Kept.class, Files.readString(FILE)).ranges()
+        Files.exists(file)
+            ? JSON.std.beanFrom(Kept.class, Files.readString(file)).ranges()
             : List.of());
   }
 

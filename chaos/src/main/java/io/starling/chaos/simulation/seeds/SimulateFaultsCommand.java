@@ -155,7 +155,7 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
   /** Seeds that were run when it is broken off in the middle of a thousand are run again. */
   private int goOnWithRecord() throws InterruptedException, IOException {
     String commit = SourceCommit.of(OwnProgram.jar());
-    SeedRecord seeds = SeedRecord.read();
+    SeedRecord seeds = SeedRecord.read(SeedRecord.FILE);
     BooleanSupplier over = timeLimit();
     boolean held = true;
     long end = seeds.next() + count;

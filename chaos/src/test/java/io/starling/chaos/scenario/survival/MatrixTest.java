@@ -63,6 +63,12 @@ final class MatrixTest {
   }
 
   @Test
+  void loadsTheRecordedResults() throws IOException {
+    Matrix recorded = Matrix.read(Path.of("..", "docs", "data", "matrix.json"));
+    assertFalse(recorded.cell(KILL).recoveries().isEmpty());
+  }
+
+  @Test
   void takesThoseThatWereRunLeastOften() {
     assertEquals(WANTED, matrix.next(WANTED, 8));
     matrix.put(matrix.cell(IDLE).held(400, "abc"));

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.simulation.seeds.SeedRecord.Range;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,11 @@ class SeedRecordTest {
     assertFalse(text.contains("| a |"), text);
     assertTrue(text.contains("40 seeds per second"), text);
     assertTrue(text.contains("not reached: 2001 was unlucky"), text);
+  }
+
+  @Test
+  void loadsTheRecordedResults() throws IOException {
+    assertTrue(SeedRecord.read(Path.of("..").resolve(SeedRecord.FILE)).next() > 1);
   }
 
   private static Range of(String commit, long first, List<Long> failed) {
