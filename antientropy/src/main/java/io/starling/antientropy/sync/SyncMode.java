@@ -32,11 +32,11 @@ public sealed interface SyncMode {
   }
 
   /**
-   * The target opens an epoch and the source is a member (ARCHITECTURE.md 3.3): key by key the
-   * highest version, but what is of an epoch below the highest base counts only in copies of that
-   * base. A target of a lower base is therefore first made equal, below that epoch, to a copy that
-   * has it; from then on the highest base is its own. The order in which other copies are pulled
-   * makes no difference.
+   * The target opens an epoch and the source is a member
+   * (docs/design/replication.md#epoch-recovery): key by key the highest version, but what is of an
+   * epoch below the highest base counts only in copies of that base. A target of a lower base is
+   * therefore first made equal, below that epoch, to a copy that has it; from then on the highest
+   * base is its own. The order in which other copies are pulled makes no difference.
    *
    * <p>A target whose copy is damaged may hold a half of a batch. If the others suffice without it,
    * what it holds counts for {@link #NOTHING}: it becomes equal to the first source, which is then

@@ -4,7 +4,7 @@ import io.starling.chaos.benchmark.comparison.CompareCommand;
 import io.starling.chaos.benchmark.growth.GrowCommand;
 import io.starling.chaos.evaluation.anomalies.BacktestAnomaliesCommand;
 import io.starling.chaos.evaluation.balance.SimulateBalanceCommand;
-import io.starling.chaos.evaluation.forecasts.BenchForesightCommand;
+import io.starling.chaos.evaluation.forecasts.BenchForecastCommand;
 import io.starling.chaos.evaluation.lapse.TimeLapseCommand;
 import io.starling.chaos.evaluation.policies.SimulatePolicyCommand;
 import io.starling.chaos.scenario.decline.SurviveDeclineCommand;
@@ -33,7 +33,7 @@ public final class ChaosCommands implements CommandContribution {
               new TimeLapseCommand());
       case TEST ->
           List.of(
-              new BenchForesightCommand(),
+              new BenchForecastCommand(),
               new CompareCommand(),
               new GrowCommand(),
               new OverloadCommand(),

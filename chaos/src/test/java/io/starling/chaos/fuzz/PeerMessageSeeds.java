@@ -54,7 +54,7 @@ import io.starling.node.lease.LeaseMessage.ListUnknown;
 import io.starling.node.lease.LeaseMessage.SegmentEpoch;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.ReplicaMessage;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply.Word;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.replication.protocol.Shortage;
@@ -174,13 +174,13 @@ public final class PeerMessageSeeds {
             new ReplicaMessage.LearnerReport(5, 3, 1, ReplicaMessage.LearnerReport.State.STAGED),
             new ReplicaMessage.VersionsWanted(
                 5, 3, List.of(new Question(-9, List.of(Key.of("key"), Key.of("gone"))))),
-            new ReplicaMessage.VersionsTold(
+            new ReplicaMessage.VersionsReply(
                 5,
                 3,
                 1_700_000_000_000L,
                 List.of(new Word(-9, List.of(VERSION, Version.ZERO)), new Word(8, List.of()))),
             new ReplicaMessage.EntryWanted(5, 3, Key.of("key")),
-            new ReplicaMessage.EntryTold(5, 3, value.key(), value.entry()),
+            new ReplicaMessage.EntryReply(5, 3, value.key(), value.entry()),
             new ReplicaMessage.ConfigurationWanted(5, 3))
         .forEach(this::replicaMessage);
   }
@@ -316,11 +316,11 @@ public final class PeerMessageSeeds {
     KnownEvent event = new KnownEvent("sale", 1_700_000_000_000L, 1_700_003_600_000L, 2.5);
     List.of(
             new EventMessage.EventsKnown(7),
-            new EventMessage.EventsTold(List.of(new PlannedEvent(event, 3, 99, false, 5))))
+            new EventMessage.EventsReply(List.of(new PlannedEvent(event, 3, 99, false, 5))))
         .forEach(message -> add(PeerDecoder.EVENT, EventCodec.encode(message)));
     List.of(
             new HistoryMessage.HistoryWanted(5, 1_700_000_000_000L, 48),
-            new HistoryMessage.HistoryTold(5, new byte[] {1, 2, 3}))
+            new HistoryMessage.HistoryReply(5, new byte[] {1, 2, 3}))
         .forEach(message -> add(PeerDecoder.HISTORY, HistoryMessageCodec.encode(message)));
     Member member = new Member(A, 9, new PeerAddress("host", 7946), 6379, 7379, 9379, "zone");
     add(PeerDecoder.MEMBER, RecodedMember.sample(member));

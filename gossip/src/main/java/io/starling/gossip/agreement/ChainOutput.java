@@ -15,7 +15,7 @@ public interface ChainOutput {
 
   /**
    * Whether the lease that this member has granted allows a promise to {@code proposer} now
-   * (ARCHITECTURE.md 3.5).
+   * (docs/design/replication.md#leases).
    */
   boolean leaseAllowsPromise(NodeId proposer, long nowNanos);
 

@@ -14,7 +14,7 @@ import io.starling.node.admin.EventsReport.EventReport;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.events.EventExchange;
-import io.starling.node.events.EventMessage.EventsTold;
+import io.starling.node.events.EventMessage.EventsReply;
 import io.starling.node.events.EventRegistry;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
@@ -69,7 +69,7 @@ public final class EventService implements Announcements {
             (to, message) ->
                 PeerMessages.send(transport, to, PeerKind.EVENTS, EventCodec.encode(message)));
     byte[] record = metadata.get(RECORD);
-    if (record != null && EventCodec.decode(record) instanceof EventsTold kept) {
+    if (record != null && EventCodec.decode(record) instanceof EventsReply kept) {
       boolean unused = registry.merge(kept.events(), System.currentTimeMillis());
     }
     PeerMessages.listen(transport, PeerKind.EVENTS, control, this::receive);
@@ -101,7 +101,7 @@ public final class EventService implements Announcements {
   }
 
   private void keep() {
-    long unused = metadata.put(RECORD, EventCodec.encode(new EventsTold(registry.all())));
+    long unused = metadata.put(RECORD, EventCodec.encode(new EventsReply(registry.all())));
     CountDownLatch latch = new CountDownLatch(1);
     synced = latch;
     diskThread.whenMetadataSynced(ImmediateEventExecutor.INSTANCE, () -> {}, latch::countDown);

@@ -3,7 +3,7 @@ package io.starling.node.controlloop;
 import io.starling.node.control.LoadMonitor;
 import io.starling.node.control.migration.MigrationPriority;
 import io.starling.node.control.migration.MovePace;
-import io.starling.node.control.migration.MovePace.Felt;
+import io.starling.node.control.migration.MovePace.Sample;
 import io.starling.node.load.LatencyWindow;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
@@ -45,8 +45,8 @@ final class MigrationThrottle {
     }
     double slow = latency.p99Millis();
     double p99 = latency.count() >= COUNT_MIN ? slow : 0;
-    Felt felt = new Felt(load.commandsPerSecond(), p99, slow, lag, priority);
-    double rate = pace.next(felt, System.nanoTime());
+    Sample sample = new Sample(load.commandsPerSecond(), p99, slow, lag, priority);
+    double rate = pace.next(sample, System.nanoTime());
     if (rate != appliedRate) {
       appliedRate = rate;
       double share = rate / loops.all().size();

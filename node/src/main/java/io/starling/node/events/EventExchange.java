@@ -1,7 +1,7 @@
 package io.starling.node.events;
 
 import io.starling.node.events.EventMessage.EventsKnown;
-import io.starling.node.events.EventMessage.EventsTold;
+import io.starling.node.events.EventMessage.EventsReply;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 
@@ -35,12 +35,12 @@ public final class EventExchange {
     return switch (message) {
       case EventsKnown known -> {
         if (known.digest() != book.digest()) {
-          output.send(from, new EventsTold(book.all()));
+          output.send(from, new EventsReply(book.all()));
         }
         yield false;
       }
       // Never answered: two nodes that disagree would talk for ever. Their next ticks compare.
-      case EventsTold told -> book.merge(told.events(), nowMillis);
+      case EventsReply told -> book.merge(told.events(), nowMillis);
     };
   }
 }

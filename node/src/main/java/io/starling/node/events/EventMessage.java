@@ -8,8 +8,8 @@ public sealed interface EventMessage {
   record EventsKnown(long digest) implements EventMessage {}
 
   /** That is all I know. */
-  record EventsTold(List<PlannedEvent> events) implements EventMessage {
-    public EventsTold {
+  record EventsReply(List<PlannedEvent> events) implements EventMessage {
+    public EventsReply {
       events = List.copyOf(events);
     }
   }

@@ -1,7 +1,7 @@
 package io.starling.node.history;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.history.HistoryMessage.HistoryTold;
+import io.starling.node.history.HistoryMessage.HistoryReply;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
 import io.starling.storage.id.NodeId;
 import java.util.Collection;
@@ -179,10 +179,10 @@ public final class HistoryExchange {
       case HistoryWanted wanted -> {
         byte[] known = answer(wanted);
         if (known.length > 0) {
-          output.send(from, new HistoryTold(wanted.segment(), known));
+          output.send(from, new HistoryReply(wanted.segment(), known));
         }
       }
-      case HistoryTold told -> {
+      case HistoryReply told -> {
         Part part = parts.get(told.segment());
         if (part != null) {
           book.merge(new HistoryPart(told.segment(), told.history()), nowMillis);

@@ -17,5 +17,5 @@ public sealed interface HistoryMessage {
    *
    * @param history as {@link io.starling.forecast.history.HistoryCodec} writes it
    */
-  record HistoryTold(int segment, byte[] history) implements HistoryMessage {}
+  record HistoryReply(int segment, byte[] history) implements HistoryMessage {}
 }

@@ -1,6 +1,6 @@
 /**
- * Leases (ARCHITECTURE.md 3.5): members lend the primary of a segment the right to serve for a
- * short time, and meanwhile promise nothing to anybody else.
+ * Leases (docs/design/replication.md#leases): members lend the primary of a segment the right to
+ * serve for a short time, and meanwhile promise nothing to anybody else.
  *
  * <p>The two sides measure the same span on their own clocks: the primary from when it sent its
  * request, shortened by the bound on clock rate, the member from when the request came in. So the

@@ -13,9 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a serving primary carries out a command (ARCHITECTURE.md 3.4): it evaluates it on its own
- * copy, makes what it changes one write, and holds the reply back until every entry that the
- * command read or wrote is committed.
+ * How a serving primary carries out a command (docs/design/replication.md#writes): it evaluates it
+ * on its own copy, makes what it changes one write, and holds the reply back until every entry that
+ * the command read or wrote is committed.
  */
 final class CommandExecution {
   /** A batch that is synchronised is collected in memory until all of it has come. */

@@ -5,8 +5,8 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.ReadReceiver;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply.Word;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import io.starling.node.routing.SegmentRequest;
@@ -22,8 +22,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads that a holder of a copy answers itself, on its primary's word (ARCHITECTURE.md
- * 3.5). It asks which versions the keys have, and answers if its own are the same.
+ * Linearizable reads that a holder of a copy answers itself, on its primary's word
+ * (docs/design/replication.md#reads). It asks which versions the keys have, and answers if its own
+ * are the same.
  *
  * <p>Why that is right: the primary tells all versions of a read as they are at one moment, under
  * its leases, and says so once they are committed; that moment is later than the read began. No two
@@ -137,7 +138,7 @@ final class ConfirmedReads {
   }
 
   /** The primary has given its word. */
-  void told(VersionsTold answer) {
+  void told(VersionsReply answer) {
     for (Word word : answer.words()) {
       Waiting asked = waiting.remove(word.id());
       if (asked != null) {

@@ -5,7 +5,7 @@ import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.MoveProgress.Newcomer;
 import io.starling.node.replication.protocol.ReplicaEvent;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.segment.DamagedEntryException;
@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * What a node does about damage in its own copy of a segment (ARCHITECTURE.md 3.7): nothing wrong
- * is ever answered or shown to others, and the copy counts in no majority until it was made equal
- * again.
+ * What a node does about damage in its own copy of a segment (docs/design/anti-entropy.md): nothing
+ * wrong is ever answered or shown to others, and the copy counts in no majority until it was made
+ * equal again.
  *
  * <pre>
  * sound   -> damaged: a read, a scan or a scrub found something that is not as it was written
@@ -208,7 +208,7 @@ final class CopyRepair {
   }
 
   /** Another holder says what it has of a key that this primary asked for. */
-  void told(NodeId by, EntryTold answer) {
+  void told(NodeId by, EntryReply answer) {
     entryRepair.told(by, answer, damagedKeys);
     told = isNeeded();
     tick();

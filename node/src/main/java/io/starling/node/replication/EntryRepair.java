@@ -3,7 +3,7 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
@@ -139,7 +139,7 @@ final class EntryRepair {
   }
 
   /** Takes an answer, late ones too, and takes out what is sound again. */
-  void told(NodeId by, EntryTold answer, Set<Key> damaged) {
+  void told(NodeId by, EntryReply answer, Set<Key> damaged) {
     if (awaited != null && awaited.equals(answer.key()) && by.equals(holders.peekFirst())) {
       awaited = null;
     }

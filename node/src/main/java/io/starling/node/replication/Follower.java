@@ -18,18 +18,18 @@ import io.starling.node.replication.protocol.ReplicaMessage.BarrierReached;
 import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
 import io.starling.node.replication.protocol.ReplicaMessage.Departing;
 import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Release;
 import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.Shortage;
 import io.starling.node.routing.SegmentRequest;
@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It holds what the primary sends, says what it holds, and is made equal. When the lease that it
  * gave has run out and the primary does not renew it, it proposes itself, after a wait that differs
- * from member to member (ARCHITECTURE.md 3.6).
+ * from member to member (docs/design/replication.md#failover).
  */
 final class Follower implements Role {
   /** Writes that wait for the epoch to be on disk; further ones are sent again. */
@@ -128,17 +128,17 @@ final class Follower implements Role {
         }
       }
       case Departing answered -> {}
-      case VersionsTold told when fromPrimary -> told(told);
-      case VersionsTold strayed -> {}
+      case VersionsReply told when fromPrimary -> told(told);
+      case VersionsReply strayed -> {}
       case EntryWanted wanted -> tellEntry(from, wanted.key());
-      case EntryTold strayed -> {}
+      case EntryReply strayed -> {}
       case VersionsWanted wanted -> FollowerReadValidator.refuseAll(replica, context, from, wanted);
       case Append strayed -> {}
       case Gather strayed -> {}
       case Barrier strayed -> {}
       case Stage strayed -> {}
       case PresenceWanted strayed -> {}
-      case PresenceTold strayed -> {}
+      case PresenceReply strayed -> {}
       case Release strayed -> {}
       case LearnerReport strayed -> {}
       case Appended strayed -> {}
@@ -173,7 +173,7 @@ final class Follower implements Role {
     return taking.take(request, receiver);
   }
 
-  private void told(VersionsTold answer) {
+  private void told(VersionsReply answer) {
     ConfirmedReads waiting = reads;
     if (waiting != null) {
       waiting.told(answer);
@@ -233,14 +233,14 @@ final class Follower implements Role {
                 .repair()
                 .soundly(() -> Optional.ofNullable(copy.get(key)))
                 .flatMap(entry -> entry);
-    EntryTold answer =
-        new EntryTold(replica.segment(), configuration.epoch(), key, held.orElse(null));
+    EntryReply answer =
+        new EntryReply(replica.segment(), configuration.epoch(), key, held.orElse(null));
     context.output().send(asker, answer);
   }
 
   private void tellPresence(NodeId primary, PresenceWanted wanted) {
     if (isSound() && replica.copy() != null && !replica.isWedged()) {
-      PresenceTold told = new PresenceTold(wanted.segment(), wanted.epoch(), wanted.number());
+      PresenceReply told = new PresenceReply(wanted.segment(), wanted.epoch(), wanted.number());
       context.output().send(primary, told);
     }
   }

@@ -1,8 +1,8 @@
 package io.starling.node.replication;
 
 import io.starling.node.command.reply.Reply;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply.Word;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import io.starling.storage.entry.EntryHeader;
@@ -79,7 +79,8 @@ final class FollowerReadValidator {
         message.questions().stream().map(question -> Word.refusal(question.id())).toList();
     context
         .output()
-        .send(from, new VersionsTold(message.segment(), replica.configuration().epoch(), 0, words));
+        .send(
+            from, new VersionsReply(message.segment(), replica.configuration().epoch(), 0, words));
   }
 
   private @Nullable Word answerOrAwait(NodeId from, Question question, int round) {
@@ -150,7 +151,7 @@ final class FollowerReadValidator {
         .output()
         .send(
             from,
-            new VersionsTold(
+            new VersionsReply(
                 replica.segment(),
                 replica.configuration().epoch(),
                 context.now().wallMillis(),

@@ -6,7 +6,7 @@ import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.Release;
 import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.node.replication.protocol.TargetConfiguration;
@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an open primary brings about another primary or other members (ARCHITECTURE.md 3.2 and 3.8).
+ * How an open primary brings about another primary or other members (docs/design/migration.md).
  *
  * <pre>
  * IDLE    -> FILLING: the members shall change; the new ones receive everything as learners
@@ -283,7 +283,7 @@ final class Handover {
   }
 
   /** A node says that it holds its copy. */
-  void present(NodeId node, PresenceTold told) {
+  void present(NodeId node, PresenceReply told) {
     readinessCheck.answered(node, told);
     latencyProbe.answered(node, told);
     if (!sealed && latencyProbe.isUnderWay() && !replica.isWedged()) {

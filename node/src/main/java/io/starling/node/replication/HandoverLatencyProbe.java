@@ -1,7 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 
@@ -66,7 +66,7 @@ final class HandoverLatencyProbe {
   }
 
   /** A node says that it holds its copy. */
-  void answered(NodeId from, PresenceTold told) {
+  void answered(NodeId from, PresenceReply told) {
     readinessCheck.answered(from, told);
   }
 

@@ -20,19 +20,19 @@ import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
 import io.starling.node.replication.protocol.ReplicaMessage.Departing;
 import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
 import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Release;
 import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Levels.WriteLevel;
@@ -325,16 +325,16 @@ final class Leader implements Role {
         boolean lacks = report.state() == State.EMPTY || report.state() == State.LOADING;
         lagging.distrustIf(follower.isLearner() && lacks, follower);
       }
-      case PresenceTold told -> {
+      case PresenceReply told -> {
         follower.lossProbe().answered(told, context.nanos());
         handover.present(from, told);
         handover.goOn();
       }
-      case EntryTold told -> replica.repair().told(from, told);
+      case EntryReply told -> replica.repair().told(from, told);
       case EntryWanted strayed -> {}
       case PresenceWanted strayed -> {}
       case VersionsWanted confirmed -> {}
-      case VersionsTold strayed -> {}
+      case VersionsReply strayed -> {}
       case Stage strayed -> {}
       case NowOpen strayed -> {}
       case Departing answered -> {}

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the copies of all recipients equal to the primary's own, one session for each that is
- * behind, as far as the permits of the loop reach (ARCHITECTURE.md 3.7).
+ * behind, as far as the permits of the loop reach (docs/design/anti-entropy.md).
  */
 final class LeaderSync {
   /** Who had no room a moment ago has none now: to begin again would ship the same once more. */

@@ -9,7 +9,7 @@ import io.starling.storage.id.NodeId;
 
 /**
  * The copy of a node that is no member, for the time of one epoch: it waits in the reserve to
- * become one, or has been one and may be wanted back (ARCHITECTURE.md 3.8).
+ * become one, or has been one and may be wanted back (docs/design/migration.md).
  *
  * <pre>
  * EMPTY   -> LOADING: a primary begins to make it equal

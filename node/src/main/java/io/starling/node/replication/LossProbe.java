@@ -1,6 +1,6 @@
 package io.starling.node.replication;
 
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
@@ -37,7 +37,7 @@ final class LossProbe {
   }
 
   /** An answer has come, perhaps to another's question. It may be to the first of repeated ones. */
-  void answered(PresenceTold told, long nowNanos) {
+  void answered(PresenceReply told, long nowNanos) {
     if (asks && told.number() == number) {
       asks = false;
       hasAnswer = true;

@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * How the reads of a segment move over to the newcomer that is to lead it, before it does
- * (ARCHITECTURE.md 3.8): its caches are warm when the writes come, and if it is no good the way
- * back is short.
+ * (docs/design/migration.md): its caches are warm when the writes come, and if it is no good the
+ * way back is short.
  *
  * <pre>
  * step -> next step:  it has lasted its part of the ramp

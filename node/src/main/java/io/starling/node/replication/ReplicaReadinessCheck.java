@@ -1,7 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import io.starling.storage.id.NodeId;
 import java.util.List;
@@ -36,7 +36,7 @@ final class ReplicaReadinessCheck {
     callAtNanos = context.nanos();
   }
 
-  void answered(NodeId from, PresenceTold told) {
+  void answered(NodeId from, PresenceReply told) {
     if (told.number() == number) {
       present.add(from);
     }

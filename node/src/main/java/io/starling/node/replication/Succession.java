@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * when every write of its epoch was committed and the successor held them all. So the copy here is
  * what a merge would come to (I11), and all of it is on a majority, as long as the process lives to
  * which the epoch was handed: of what that held a loss of power may have taken the end. What else
- * an opening sees to (ARCHITECTURE.md 3.3) is seen to like this:
+ * an opening sees to (docs/design/replication.md#epoch-recovery) is seen to like this:
  *
  * <ul>
  *   <li><i>A majority takes no more writes of older epochs:</i> there are none. Nor does anybody

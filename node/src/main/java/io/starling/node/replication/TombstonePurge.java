@@ -10,10 +10,11 @@ import io.starling.storage.entry.Version;
  * answered a barrier, and so has them on disk.
  *
  * <p><b>Without a member.</b> Once a majority has this epoch as its base, every later merge ignores
- * the entries of older epochs in copies of a lower base (ARCHITECTURE.md 3.3). So tombstones of
- * older epochs are no longer needed, and a member that was sent nothing in this epoch needs none at
- * all. When tombstones pile up for a member, the primary therefore renews the epoch, and excludes
- * unreachable members from its writes until they are heard again.
+ * the entries of older epochs in copies of a lower base
+ * (docs/design/replication.md#epoch-recovery). So tombstones of older epochs are no longer needed,
+ * and a member that was sent nothing in this epoch needs none at all. When tombstones pile up for a
+ * member, the primary therefore renews the epoch, and excludes unreachable members from its writes
+ * until they are heard again.
  *
  * <p>This applies only to an epoch that was handed over. One that was opened by a merge may have
  * been merged twice, and the absent member may have got its base from the first attempt.

@@ -3,7 +3,7 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.SegmentCopy;
 
 /**
- * Makes the undoing of a flush all or nothing (ARCHITECTURE.md 3.3).
+ * Makes the undoing of a flush all or nothing (docs/design/replication.md#epoch-recovery).
  *
  * <p>An opening may find that a flush in some copy was never committed. That copy lowers its floor,
  * and lacks what was flushed until all of it has come again: in the next merge it would pass for

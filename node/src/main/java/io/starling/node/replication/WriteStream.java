@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Orders the writes of one primary, with one write in flight (ARCHITECTURE.md 3.4). A write is
- * applied and sent only when the one before it has committed, so whatever survives a failover is a
- * prefix of the primary's history. Changes made meanwhile collect in the {@link WriteQueue} and go
- * out as one write.
+ * Orders the writes of one primary, with one write in flight (docs/design/replication.md#writes). A
+ * write is applied and sent only when the one before it has committed, so whatever survives a
+ * failover is a prefix of the primary's history. Changes made meanwhile collect in the {@link
+ * WriteQueue} and go out as one write.
  *
  * <p>Two kinds of write depend on nothing uncommitted and skip the queue: a purge, and the removal
  * of unrelated keys while the write in flight is {@linkplain #isBlocked blocked}.

@@ -1,7 +1,7 @@
 package io.starling.node.routing;
 
 /**
- * What a client asks of its writes and reads (ARCHITECTURE.md 3.4 and 3.5).
+ * What a client asks of its writes and reads (docs/consistency.md#levels).
  *
  * @param write copies that must hold a write before it is acknowledged
  * @param read which copy may answer
@@ -42,7 +42,7 @@ public record Levels(WriteLevel write, ReadLevel read, FollowerRead followerRead
 
   /**
    * Whether a linearizable read goes to another node than the primary, which answers it from its
-   * own copy on the primary's word (ARCHITECTURE.md 3.5).
+   * own copy on the primary's word (docs/design/replication.md#reads).
    */
   public enum FollowerRead {
     /** The primary may send it on to another node. */

@@ -1,6 +1,6 @@
 package io.starling.node.wire;
 
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
@@ -11,7 +11,7 @@ import java.util.List;
 final class EntryCodec {
   private EntryCodec() {}
 
-  static EntryToldProto toProto(EntryTold message) {
+  static EntryToldProto toProto(EntryReply message) {
     EntryToldProto.Builder proto =
         EntryToldProto.newBuilder().setKey(WriteCodec.toProto(message.key()));
     Entry held = message.held();
@@ -22,15 +22,15 @@ final class EntryCodec {
     return proto.build();
   }
 
-  static EntryTold told(int segment, long epoch, EntryToldProto proto) {
+  static EntryReply told(int segment, long epoch, EntryToldProto proto) {
     Key key = WriteCodec.key(proto.getKey());
     if (!proto.hasHeld()) {
-      return new EntryTold(segment, epoch, key, null);
+      return new EntryReply(segment, epoch, key, null);
     }
     if (WriteCodec.fromProto(proto.getHeld()) instanceof Write.Put(var version, var entries)
         && entries.size() == 1
         && entries.get(0).key().equals(key)) {
-      return new EntryTold(segment, epoch, key, entries.get(0).entry());
+      return new EntryReply(segment, epoch, key, entries.get(0).entry());
     }
     throw new IllegalArgumentException("invalid entry for key " + key);
   }

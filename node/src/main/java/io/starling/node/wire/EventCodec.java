@@ -5,7 +5,7 @@ import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.node.events.EventMessage;
 import io.starling.node.events.EventMessage.EventsKnown;
-import io.starling.node.events.EventMessage.EventsTold;
+import io.starling.node.events.EventMessage.EventsReply;
 import io.starling.node.events.EventRegistry;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
@@ -22,7 +22,7 @@ public final class EventCodec {
     EventMessageProto.Builder proto = EventMessageProto.newBuilder();
     switch (message) {
       case EventsKnown known -> proto.setKnown((int) known.digest());
-      case EventsTold told ->
+      case EventsReply told ->
           proto.setTold(
               EventsProto.newBuilder()
                   .addAllEvents(told.events().stream().map(EventCodec::encode).toList()));
@@ -49,7 +49,7 @@ public final class EventCodec {
           throw new IllegalArgumentException(
               "too many events: " + proto.getTold().getEventsCount());
         }
-        yield new EventsTold(
+        yield new EventsReply(
             proto.getTold().getEventsList().stream().map(EventCodec::decode).toList());
       }
       case BODY_NOT_SET -> throw new IllegalArgumentException("empty event message");

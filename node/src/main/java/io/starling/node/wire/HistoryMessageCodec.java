@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.starling.forecast.history.HistoryCodec;
 import io.starling.node.history.HistoryMessage;
-import io.starling.node.history.HistoryMessage.HistoryTold;
+import io.starling.node.history.HistoryMessage.HistoryReply;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
 
 /** What nodes tell each other of past load. */
@@ -21,7 +21,7 @@ public final class HistoryMessageCodec {
                   .setSegment(wanted.segment())
                   .setSinceMillis(wanted.sinceMillis())
                   .setHoursBefore(wanted.hoursBefore()));
-      case HistoryTold told ->
+      case HistoryReply told ->
           proto.setTold(
               HistoryToldProto.newBuilder()
                   .setSegment(told.segment())
@@ -49,7 +49,7 @@ public final class HistoryMessageCodec {
               since(proto.getWanted()),
               proto.getWanted().getHoursBefore());
       case TOLD ->
-          new HistoryTold(
+          new HistoryReply(
               WriteCodec.segment(proto.getTold().getSegment()),
               bounded(proto.getTold().getHistory()).toByteArray());
       case BODY_NOT_SET -> throw new IllegalArgumentException("empty load history message");

@@ -16,18 +16,18 @@ import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
 import io.starling.node.replication.protocol.ReplicaMessage.Departing;
 import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Release;
 import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.replication.protocol.Shortage;
@@ -51,7 +51,7 @@ public final class ReplicaCodec {
       case Gather m -> proto.setGather(AgreementCodec.toProto(m.configuration()));
       case CopySummary m -> proto.setSummary(summary(m));
       case PresenceWanted m -> proto.setPresenceWanted(m.number());
-      case PresenceTold m -> proto.setPresenceTold(m.number());
+      case PresenceReply m -> proto.setPresenceTold(m.number());
       case Sync m -> proto.setSync(SyncCodec.toBytes(m.step()));
       case Barrier m -> proto.setBarrier(m.sequence());
       case BarrierReached m -> proto.setBarrierReached(m.sequence());
@@ -69,9 +69,9 @@ public final class ReplicaCodec {
           proto.setLearnerReport(
               LearnerReportProto.newBuilder().setTerm(m.term()).setState(toProto(m.state())));
       case VersionsWanted m -> proto.setVersionsWanted(VersionsCodec.toProto(m));
-      case VersionsTold m -> proto.setVersionsTold(VersionsCodec.toProto(m));
+      case VersionsReply m -> proto.setVersionsTold(VersionsCodec.toProto(m));
       case EntryWanted m -> proto.setEntryWanted(WriteCodec.toProto(m.key()));
-      case EntryTold m -> proto.setEntryTold(EntryCodec.toProto(m));
+      case EntryReply m -> proto.setEntryTold(EntryCodec.toProto(m));
       case ConfigurationWanted m ->
           proto.setConfigurationWanted(ConfigurationWantedProto.getDefaultInstance());
     }
@@ -169,7 +169,7 @@ public final class ReplicaCodec {
             m.getFormerBase());
       }
       case PRESENCE_WANTED -> new PresenceWanted(segment, epoch, proto.getPresenceWanted());
-      case PRESENCE_TOLD -> new PresenceTold(segment, epoch, proto.getPresenceTold());
+      case PRESENCE_TOLD -> new PresenceReply(segment, epoch, proto.getPresenceTold());
       case SYNC -> new Sync(segment, epoch, SyncCodec.decode(proto.getSync()));
       case BARRIER -> new Barrier(segment, epoch, proto.getBarrier());
       case BARRIER_REACHED -> new BarrierReached(segment, epoch, proto.getBarrierReached());

@@ -1,7 +1,7 @@
 package io.starling.node.wire;
 
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply.Word;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import java.util.List;
@@ -20,7 +20,7 @@ final class VersionsCodec {
     return proto.build();
   }
 
-  static VersionsToldProto toProto(VersionsTold message) {
+  static VersionsToldProto toProto(VersionsReply message) {
     VersionsToldProto.Builder proto =
         VersionsToldProto.newBuilder().setWallMillis(message.wallMillis());
     for (Word word : message.words()) {
@@ -42,7 +42,7 @@ final class VersionsCodec {
     return new VersionsWanted(segment, epoch, questions);
   }
 
-  static VersionsTold told(int segment, long epoch, VersionsToldProto proto) {
+  static VersionsReply told(int segment, long epoch, VersionsToldProto proto) {
     List<Word> words =
         proto.getWordsList().stream()
             .map(
@@ -51,6 +51,6 @@ final class VersionsCodec {
                         one.getId(),
                         one.getVersionsList().stream().map(WriteCodec::fromProto).toList()))
             .toList();
-    return new VersionsTold(segment, epoch, proto.getWallMillis(), words);
+    return new VersionsReply(segment, epoch, proto.getWallMillis(), words);
   }
 }

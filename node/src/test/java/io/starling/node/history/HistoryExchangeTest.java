@@ -11,7 +11,7 @@ import io.starling.forecast.history.Resolution;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.cli.forecast.LoggedLoad;
-import io.starling.node.history.HistoryMessage.HistoryTold;
+import io.starling.node.history.HistoryMessage.HistoryReply;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
 import io.starling.node.load.DemandCount;
 import io.starling.node.load.KeyShares;
@@ -112,7 +112,7 @@ class HistoryExchangeTest {
     minutes(20);
     assertEquals(4, sent.stream().filter(HistoryWanted.class::isInstance).count());
     for (HistoryMessage message : sent) {
-      if (message instanceof HistoryTold told) {
+      if (message instanceof HistoryReply told) {
         assertTrue(told.history().length < history(A).length / 2, "" + told.history().length);
       }
     }
@@ -179,7 +179,7 @@ class HistoryExchangeTest {
     sent.clear();
     minutes(20);
     for (HistoryMessage message : sent) {
-      if (message instanceof HistoryTold told) {
+      if (message instanceof HistoryReply told) {
         assertTrue(told.history().length < history(A).length / 2, "it is told once");
       }
     }

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.node.replication.protocol.RampSettings;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply.Word;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import io.starling.storage.entry.Key;
@@ -38,7 +38,7 @@ class ConfirmedReadTest {
 
   /** What the primary has told a backup whose mail is held. */
   private List<Word> words() {
-    return ensemble.onTheWay("a>b", VersionsTold.class).stream()
+    return ensemble.onTheWay("a>b", VersionsReply.class).stream()
         .flatMap(told -> told.words().stream())
         .toList();
   }
@@ -48,7 +48,7 @@ class ConfirmedReadTest {
     Question asked = ensemble.onTheWay("b>a", VersionsWanted.class).get(0).questions().get(0);
     Word word = new Word(asked.id(), List.of(versions));
     long wall = ensemble.now().wallMillis();
-    ensemble.forge('a', 'b', new VersionsTold(Ensemble.SEGMENT, epoch(), wall, List.of(word)));
+    ensemble.forge('a', 'b', new VersionsReply(Ensemble.SEGMENT, epoch(), wall, List.of(word)));
   }
 
   @Test
@@ -228,7 +228,7 @@ class ConfirmedReadTest {
     ensemble.hold("a>d");
     ensemble.forge('d', 'a', new VersionsWanted(Ensemble.SEGMENT, epoch, List.of(question)));
     assertEquals(
-        List.of(Word.refusal(7)), ensemble.onTheWay("a>d", VersionsTold.class).get(0).words());
+        List.of(Word.refusal(7)), ensemble.onTheWay("a>d", VersionsReply.class).get(0).words());
   }
 
   @Test
@@ -237,6 +237,6 @@ class ConfirmedReadTest {
     Question question = new Question(7, List.of(Key.of("k")));
     ensemble.forge('b', 'c', new VersionsWanted(Ensemble.SEGMENT, epoch(), List.of(question)));
     assertEquals(
-        List.of(Word.refusal(7)), ensemble.onTheWay("c>b", VersionsTold.class).get(0).words());
+        List.of(Word.refusal(7)), ensemble.onTheWay("c>b", VersionsReply.class).get(0).words());
   }
 }

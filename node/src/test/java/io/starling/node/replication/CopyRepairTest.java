@@ -15,7 +15,7 @@ import io.starling.node.command.reply.Reply.Bulk;
 import io.starling.node.command.reply.Reply.Failure;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.ReplicaEvent.Damaged;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.entry.Key;
 import java.nio.charset.StandardCharsets;
@@ -133,7 +133,7 @@ class CopyRepairTest {
     assertNull(primary.call(0, "GET", "key-7"));
     Key key = Key.of("key-7");
     long epoch = primary.replica(0).configuration().epoch();
-    EntryTold older = new EntryTold(0, epoch, key, backup.copy(0).get(key));
+    EntryReply older = new EntryReply(0, epoch, key, backup.copy(0).get(key));
     primary.replica(0).repair().told(backup.id, older);
     assertTrue(primary.replica(0).repair().isNeeded());
   }

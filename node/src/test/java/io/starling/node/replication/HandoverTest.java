@@ -11,7 +11,7 @@ import io.starling.gossip.agreement.AgreementMessage.Accept;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
 import io.starling.node.replication.protocol.ReplicaSettings;
@@ -56,7 +56,7 @@ class HandoverTest {
   /** Who says that it is there is called again when the seal has come. */
   private void holdAllButPresence(String link) {
     ensemble.hold(
-        link, message -> !(message instanceof PresenceWanted || message instanceof PresenceTold));
+        link, message -> !(message instanceof PresenceWanted || message instanceof PresenceReply));
   }
 
   /** Holds the answers to every call but the first one, and perhaps what tells of writes. */
@@ -65,7 +65,7 @@ class HandoverTest {
     ensemble.hold(
         link,
         message -> {
-          if (message instanceof PresenceTold told) {
+          if (message instanceof PresenceReply told) {
             calls.add(told.number());
             return told.number() != calls.getFirst();
           }
@@ -88,7 +88,7 @@ class HandoverTest {
     ensemble.submit('a', "SET k v");
     aim('a', "abd");
     ensemble.passUntil(() -> !ensemble.replica('a').isServing());
-    ensemble.hold("b>a", PresenceTold.class::isInstance);
+    ensemble.hold("b>a", PresenceReply.class::isInstance);
     ensemble.pass(SEAL_MILLIS / 2);
     List<NodeId> members = ensemble.replica('a').configuration().members();
     assertEquals(Ensemble.members("abc"), members, "b may have lost everything since");
@@ -98,7 +98,7 @@ class HandoverTest {
 
   @Test
   void sealsNothingWhileThoseConcernedAnswerLate() {
-    ensemble.hold("b>a", PresenceTold.class::isInstance);
+    ensemble.hold("b>a", PresenceReply.class::isInstance);
     aim('b', "abc");
     for (int i = 0; i < 100; i++) {
       ensemble.pass(20);
@@ -111,7 +111,7 @@ class HandoverTest {
 
   @Test
   void sealsInTheEndThoughTheyAlwaysAnswerLate() {
-    ensemble.hold("b>a", PresenceTold.class::isInstance);
+    ensemble.hold("b>a", PresenceReply.class::isInstance);
     aim('b', "abc");
     ensemble.pass(5 * ensemble.settings().lease().length().toMillis());
     assertTrue(ensemble.replica('a').isServing());

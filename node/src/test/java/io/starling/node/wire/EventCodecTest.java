@@ -6,7 +6,7 @@ import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.node.events.EventMessage;
 import io.starling.node.events.EventMessage.EventsKnown;
-import io.starling.node.events.EventMessage.EventsTold;
+import io.starling.node.events.EventMessage.EventsReply;
 import io.starling.node.events.PlannedEvent;
 import io.starling.node.events.Repetition;
 import java.nio.ByteBuffer;
@@ -22,7 +22,7 @@ class EventCodecTest {
   private static EventMessage told(String name, long from, int slot, boolean removed) {
     KnownEvent learned = new KnownEvent(name, from, from + 1, KnownEvent.UNKNOWN);
     KnownEvent known = new KnownEvent(name, from, from + 2, 2.5);
-    return new EventsTold(
+    return new EventsReply(
         List.of(
             new PlannedEvent(learned, slot, slot, removed, from),
             new PlannedEvent(known, 0, slot, !removed, from),

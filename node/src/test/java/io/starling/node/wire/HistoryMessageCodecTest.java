@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.node.history.HistoryMessage;
-import io.starling.node.history.HistoryMessage.HistoryTold;
+import io.starling.node.history.HistoryMessage.HistoryReply;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
 import java.nio.ByteBuffer;
 import net.jqwik.api.ForAll;
@@ -23,8 +23,8 @@ class HistoryMessageCodecTest {
 
   @Property
   void readsWhatWasTold(@ForAll @IntRange(max = 16_383) int segment, @ForAll byte[] history) {
-    byte[] bytes = HistoryMessageCodec.encode(new HistoryTold(segment, history));
-    HistoryTold told = (HistoryTold) HistoryMessageCodec.decode(bytes);
+    byte[] bytes = HistoryMessageCodec.encode(new HistoryReply(segment, history));
+    HistoryReply told = (HistoryReply) HistoryMessageCodec.decode(bytes);
     assertEquals(segment, told.segment());
     assertArrayEquals(history, told.history());
   }
@@ -36,7 +36,7 @@ class HistoryMessageCodecTest {
 
   @Property(tries = 1_000)
   void refusesDamageInOneWayOnly(@ForAll byte[] history, @ForAll long seed) {
-    byte[] bytes = HistoryMessageCodec.encode(new HistoryTold(7, history));
+    byte[] bytes = HistoryMessageCodec.encode(new HistoryReply(7, history));
     Hostile.decodeOrRefuse(Hostile.damaged(bytes, seed), HistoryMessageCodecTest::decode);
   }
 

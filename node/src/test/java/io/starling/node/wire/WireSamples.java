@@ -36,7 +36,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
 import io.starling.node.replication.protocol.ReplicaMessage.Departing;
 import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryTold;
+import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
@@ -44,8 +44,8 @@ import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
 import io.starling.node.replication.protocol.ReplicaMessage.Release;
 import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsTold.Word;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
+import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply.Word;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted.Question;
 import io.starling.node.replication.protocol.SegmentRecord;
@@ -116,12 +116,12 @@ final class WireSamples {
             .as(VersionsWanted::new),
         Combinators.combine(
                 segments(), epochs(), Arbitraries.longs(), words().list().ofMinSize(1).ofMaxSize(5))
-            .as(VersionsTold::new),
+            .as(VersionsReply::new),
         Combinators.combine(segments(), epochs(), bytes().map(Key::of)).as(EntryWanted::new),
         Combinators.combine(segments(), epochs(), bytes().map(Key::of))
-            .as((segment, epoch, key) -> new EntryTold(segment, epoch, key, null)),
+            .as((segment, epoch, key) -> new EntryReply(segment, epoch, key, null)),
         Combinators.combine(segments(), epochs(), versions().flatMap(WireSamples::entry))
-            .as((segment, epoch, it) -> new EntryTold(segment, epoch, it.key(), it.entry())),
+            .as((segment, epoch, it) -> new EntryReply(segment, epoch, it.key(), it.entry())),
         Combinators.combine(segments(), epochs()).as(ConfigurationWanted::new));
   }
 

@@ -37,7 +37,7 @@ public sealed interface Write {
 
   /**
    * Tombstones at or below {@code through} are dropped: every copy holds them, synced to disk
-   * (ARCHITECTURE.md 3.9).
+   * (docs/design/replication.md#tombstones).
    */
   record Purge(Version version, Version through) implements Write {}
 

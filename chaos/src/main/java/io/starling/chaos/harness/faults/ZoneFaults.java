@@ -15,9 +15,9 @@ import java.util.function.BiPredicate;
  * What stands in one zone, and fails together. As each segment has most of its copies elsewhere,
  * that explains no longer waiting than a fail-over, however long the zone is gone.
  *
- * <p>What the rules promise (ARCHITECTURE.md 3.8): when the grace time is over the other zones have
- * as many copies as there were; a zone that is back is filled at once, which brings copies into all
- * zones but for a few, and those are parted one by one.
+ * <p>What the rules promise (docs/design/control.md): when the grace time is over the other zones
+ * have as many copies as there were; a zone that is back is filled at once, which brings copies
+ * into all zones but for a few, and those are parted one by one.
  */
 final class ZoneFaults {
   /** A node that was filled, or has refused a segment, is left alone for five minutes. */

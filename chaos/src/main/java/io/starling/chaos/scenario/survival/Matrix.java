@@ -149,8 +149,8 @@ final class Matrix {
   }
 
   /**
-   * For a README: a row for each fault, a column for each state, a dash where they cannot meet, and
-   * what did not hold.
+   * For the results page: a row for each fault, a column for each state, a dash where they cannot
+   * meet, and what did not hold.
    */
   String text() {
     List<State> states = List.of(State.values());

@@ -1,6 +1,6 @@
 package io.starling.chaos.simulation.check;
 
-/** The invariants of ARCHITECTURE.md 4 that a run is judged by. */
+/** The invariants of docs/design/invariants.md that a run is judged by. */
 public enum Invariant {
   I1("at most one configuration is decided per segment and epoch"),
   I2("at most one node executes a segment's commands at any time"),

@@ -7,7 +7,7 @@ import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceTold;
+import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Stage;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
@@ -70,7 +70,7 @@ final class BrokenStreams implements Sabotage {
       super.send(to, new LearnerReport(segment, report.epoch(), report.term(), State.STAGED));
       PresenceWanted call = calls.remove(segment);
       if (call != null) {
-        super.send(to, new PresenceTold(segment, call.epoch(), call.number()));
+        super.send(to, new PresenceReply(segment, call.epoch(), call.number()));
       }
     }
 

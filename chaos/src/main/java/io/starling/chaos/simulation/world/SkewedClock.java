@@ -8,8 +8,8 @@ import io.starling.node.replication.protocol.Now;
  */
 public final class SkewedClock {
   /**
-   * How far a monotonic clock may run apart from true time, in parts of a million (ARCHITECTURE.md
-   * 3.5).
+   * How far a monotonic clock may run apart from true time, in parts of a million
+   * (docs/design/replication.md#leases).
    */
   public static final int DRIFT_MAX_PPM = 10_000;
 

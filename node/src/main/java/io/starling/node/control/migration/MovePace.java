@@ -77,7 +77,7 @@ public final class MovePace {
    * @param lagMillis by how much a turn of a loop came too late, at most
    * @param priority of the copies that are on their way to it or from it
    */
-  public record Felt(
+  public record Sample(
       double commandsPerSecond,
       double p99Millis,
       double slowMillis,
@@ -106,23 +106,23 @@ public final class MovePace {
   }
 
   /** Bytes a second that may be shipped until the next call; four times a second. */
-  public double next(Felt felt, long nowNanos) {
+  public double next(Sample sample, long nowNanos) {
     double seconds = Math.max(0, (nowNanos - lastNanos) / 1e9);
     lastNanos = nowNanos;
-    if (felt.ships()) {
+    if (sample.ships()) {
       shippedAtNanos = nowNanos;
-      disturbedAtNanos = felt.hasClients() ? nowNanos : disturbedAtNanos;
+      disturbedAtNanos = sample.hasClients() ? nowNanos : disturbedAtNanos;
     }
-    limited = felt.hasClients() || nowNanos - disturbedAtNanos < ABSENT.toNanos();
+    limited = sample.hasClients() || nowNanos - disturbedAtNanos < ABSENT.toNanos();
     if (!limited) {
       begin();
       return cap;
     }
     boolean learned = !lagBefore.isEmpty();
-    if (felt.ships() && learned) {
-      adapt(felt, seconds, nowNanos);
+    if (sample.ships() && learned) {
+      adapt(sample, seconds, nowNanos);
     } else if (nowNanos - shippedAtNanos >= CALM.toNanos() || !learned) {
-      learn(felt);
+      learn(sample);
       begin();
     }
     return rate;
@@ -134,22 +134,22 @@ public final class MovePace {
     begun = false;
   }
 
-  private void learn(Felt felt) {
-    if (felt.p99Millis() > 0) {
-      p99Before.add(felt.p99Millis());
+  private void learn(Sample sample) {
+    if (sample.p99Millis() > 0) {
+      p99Before.add(sample.p99Millis());
     }
-    lagBefore.add(felt.lagMillis());
+    lagBefore.add(sample.lagMillis());
   }
 
-  private void adapt(Felt felt, double seconds, long nowNanos) {
+  private void adapt(Sample sample, double seconds, long nowNanos) {
     if (!begun) {
       begun = true;
       begunAtNanos = nowNanos;
       aboveFloorAtNanos = nowNanos;
-      rate = scale(felt.priority(), nowNanos) * START;
+      rate = scale(sample.priority(), nowNanos) * START;
     }
-    double scale = scale(felt.priority(), nowNanos);
-    boolean worse = isWorse(felt, /* gently= */ scale < 1);
+    double scale = scale(sample.priority(), nowNanos);
+    boolean worse = isWorse(sample, /* gently= */ scale < 1);
     if (!worse) {
       rate += (wasWorse ? scale * INCREASE_PER_SECOND : rate) * seconds;
     } else if (nowNanos - decreasedAtNanos >= EFFECT.toNanos()) {
@@ -161,7 +161,7 @@ public final class MovePace {
     if (rate > scale * FLOOR || !worse) {
       aboveFloorAtNanos = nowNanos;
     } else if (nowNanos - aboveFloorAtNanos >= HOPELESS.toNanos()) {
-      learn(felt);
+      learn(sample);
     }
   }
 
@@ -173,10 +173,10 @@ public final class MovePace {
         : 1;
   }
 
-  private boolean isWorse(Felt felt, boolean gently) {
+  private boolean isWorse(Sample sample, boolean gently) {
     double p99 = gently ? p99Before.median() : p99Before.usual();
-    return felt.p99Millis() > WORSE * p99 + WORSE_MILLIS
-        || felt.lagMillis() > lagBefore.usual() + LAG_WORSE_MILLIS;
+    return sample.p99Millis() > WORSE * p99 + WORSE_MILLIS
+        || sample.lagMillis() > lagBefore.usual() + LAG_WORSE_MILLIS;
   }
 
   /** Whether clients hold moves back now. */

@@ -6,9 +6,10 @@ import io.starling.storage.entry.Version;
  * What a node durably knows of its own copy of a segment.
  *
  * @param base the last epoch in which the copy was made equal to an opened primary; 0 if never
- *     (ARCHITECTURE.md 3.3)
+ *     (docs/design/replication.md#epoch-recovery)
  * @param suspect whether data that this node acknowledged may be missing: the copy then counts in
- *     no majority until it was made equal to an open primary (ARCHITECTURE.md 3.10)
+ *     no majority until it was made equal to an open primary
+ *     (docs/design/storage-format.md#suspect-copies)
  * @param floor of the copy: everything at or below it is gone
  * @param staged the epoch as whose member the copy is about to be proposed, and the term in which
  *     its primary wants it
@@ -27,7 +28,7 @@ public record CopyMarks(
     boolean lost,
     long formerBase) {
   /**
-   * That a copy outside of the configuration may become part of it (ARCHITECTURE.md 3.8).
+   * That a copy outside of the configuration may become part of it (docs/design/migration.md).
    *
    * @param epoch that would make it a member; 0: none
    * @param term of the primary of the epoch before

@@ -71,7 +71,7 @@ public sealed interface ReplicaMessage {
   record PresenceWanted(int segment, long epoch, long number) implements ReplicaMessage {}
 
   /** Answer to {@link PresenceWanted}, of whoever does. */
-  record PresenceTold(int segment, long epoch, long number) implements ReplicaMessage {}
+  record PresenceReply(int segment, long epoch, long number) implements ReplicaMessage {}
 
   /** A step of a synchronisation between two copies. */
   record Sync(int segment, long epoch, SyncMessage step) implements ReplicaMessage {}
@@ -176,9 +176,9 @@ public sealed interface ReplicaMessage {
    *
    * @param wallMillis the primary's wall clock at the moment that the versions are of
    */
-  record VersionsTold(int segment, long epoch, long wallMillis, List<Word> words)
+  record VersionsReply(int segment, long epoch, long wallMillis, List<Word> words)
       implements ReplicaMessage {
-    public VersionsTold {
+    public VersionsReply {
       words = List.copyOf(words);
       if (words.isEmpty() || words.size() > VersionsWanted.READS_MAX) {
         throw new IllegalArgumentException("confirmation count out of range: " + words.size());
@@ -213,7 +213,7 @@ public sealed interface ReplicaMessage {
    *
    * @param held null if it holds none that is sound
    */
-  record EntryTold(int segment, long epoch, Key key, @Nullable Entry held)
+  record EntryReply(int segment, long epoch, Key key, @Nullable Entry held)
       implements ReplicaMessage {}
 
   /** The receiver of a message does not know the sender's epoch yet: send the configuration. */

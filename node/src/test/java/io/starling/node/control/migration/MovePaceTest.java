@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.node.control.migration.MovePace.Felt;
+import io.starling.node.control.migration.MovePace.Sample;
 import org.junit.jupiter.api.Test;
 
 class MovePaceTest {
@@ -18,7 +18,7 @@ class MovePaceTest {
   private double step(double commands, double p99, double lag, boolean ships) {
     now += STEP;
     return pace.next(
-        new Felt(commands, p99, p99, lag, ships ? priority : MigrationPriority.NONE), now);
+        new Sample(commands, p99, p99, lag, ships ? priority : MigrationPriority.NONE), now);
   }
 
   private double steps(int count, double p99, boolean ships) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
           + " of one core and includes up to 2 %% for neural network training. NEURAL counts"
           + " the forecasts that use the network."
     })
-public final class BenchForesightCommand implements Callable<Integer> {
+public final class BenchForecastCommand implements Callable<Integer> {
   private static final ForecasterSettings BLIND =
       new ForecasterSettings(Duration.ZERO, Duration.ofMinutes(15));
   private static final ForecasterSettings USUAL =
@@ -58,7 +58,7 @@ public final class BenchForesightCommand implements Callable<Integer> {
 
   private void measure(String what, ForecasterSettings settings, TextTable table) {
     long heapBefore = heapBytes();
-    WatchingNode node = new WatchingNode(segments, settings, BenchForesightCommand::processorNanos);
+    WatchingNode node = new WatchingNode(segments, settings, BenchForecastCommand::processorNanos);
     String first = share(node, FIRST_SECONDS);
     String then = share(node, SECONDS);
     String heap = Quantity.bytes(heapBytes() - heapBefore);
