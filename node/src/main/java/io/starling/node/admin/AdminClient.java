@@ -85,7 +85,8 @@ public final class AdminClient {
     return body(connection);
   }
 
-  private String get(String path) throws IOException {
+  /** Returns the body of a successful GET. */
+  public String get(String path) throws IOException {
     HttpURLConnection connection = open(path);
     return connection.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND
         ? body(connection)
