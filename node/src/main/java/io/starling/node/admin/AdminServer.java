@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,7 @@ public final class AdminServer implements AutoCloseable {
       AdminGate gate, Workers workers, HttpServerRequest request, HttpServerResponse response) {
     AdminResponse tooLarge = AdminLimits.refusalOfBody(request.requestHeaders());
     if (tooLarge != null) {
-      return send(response.keepAlive(false), tooLarge);
+      return send(request, response.keepAlive(false), tooLarge);
     }
     return request
         .receive()
@@ -143,7 +144,7 @@ public final class AdminServer implements AutoCloseable {
         .asString()
         .defaultIfEmpty("")
         .flatMap(body -> answer(gate, workers, toAdminRequest(request, body)))
-        .flatMap(answer -> send(response, answer));
+        .flatMap(answer -> send(request, response, answer));
   }
 
   private static Mono<AdminResponse> answer(AdminGate gate, Workers workers, AdminRequest request) {
@@ -183,15 +184,17 @@ public final class AdminServer implements AutoCloseable {
         && address.getAddress().isLoopbackAddress();
   }
 
-  private static Mono<Void> send(HttpServerResponse response, AdminResponse answer) {
+  private static Mono<Void> send(
+      HttpServerRequest request, HttpServerResponse response, AdminResponse answer) {
     response
         .status(HttpResponseStatus.valueOf(answer.status()))
         .header(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
         .header(HttpHeaderNames.CACHE_CONTROL, "no-store")
         .header("X-Content-Type-Options", "nosniff");
-    if (answer.allow() != null) {
-      response.header(HttpHeaderNames.ALLOW, answer.allow());
+    answer.headers().forEach(response::header);
+    if (answer.matches(request.requestHeaders().get(HttpHeaderNames.IF_NONE_MATCH))) {
+      return response.status(HttpResponseStatus.NOT_MODIFIED).send();
     }
-    return response.sendString(Mono.just(answer.body())).then();
+    return response.sendString(Mono.just(answer.body()), StandardCharsets.UTF_8).then();
   }
 }
