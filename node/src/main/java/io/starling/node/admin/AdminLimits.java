@@ -14,6 +14,9 @@ final class AdminLimits {
   /** Threads that ask the node, and as many that tell it something, which may take longer. */
   static final int WORKERS = 2;
 
+  /** Threads for requests that wait for other nodes. */
+  static final int CLUSTER_WORKERS = 8;
+
   /** Requests that wait for such a thread; one more is answered 503. */
   static final int WAITING_MAX = 64;
 

@@ -64,7 +64,11 @@ public final class AdminServer implements AutoCloseable {
       @Nullable String secret,
       @Nullable String legacySecret) {
     LoopResources loops = LoopResources.create("admin", 1, true);
-    Workers workers = new Workers(threads("admin-reader"), threads("admin-worker"));
+    Workers workers =
+        new Workers(
+            threads("admin-reader", AdminLimits.WORKERS),
+            threads("admin-worker", AdminLimits.WORKERS),
+            threads("admin-cluster", AdminLimits.CLUSTER_WORKERS));
     AdminGate gate = new AdminGate(new RequestGuard(names, secret, legacySecret));
     try {
       DisposableServer server =
@@ -90,20 +94,23 @@ public final class AdminServer implements AutoCloseable {
         new IOException(cause.getMessage(), taken));
   }
 
-  private static Scheduler threads(String name) {
-    return Schedulers.newBoundedElastic(
-        AdminLimits.WORKERS, AdminLimits.WAITING_MAX, name, 60, true);
+  private static Scheduler threads(String name, int count) {
+    return Schedulers.newBoundedElastic(count, AdminLimits.WAITING_MAX, name, 60, true);
   }
 
-  /** Who looks must not wait for those who do something, which may take long. */
-  private record Workers(Scheduler reading, Scheduler changing) {
+  /** Separate pools, so that probes and metrics wait neither for actions nor for other nodes. */
+  private record Workers(Scheduler reading, Scheduler changing, Scheduler cluster) {
     Scheduler of(AdminRequest request) {
+      if (request.path().startsWith("/api/cluster/")) {
+        return cluster;
+      }
       return request.reads() ? reading : changing;
     }
 
     void dispose() {
       reading.dispose();
       changing.dispose();
+      cluster.dispose();
     }
   }
 
@@ -126,7 +133,10 @@ public final class AdminServer implements AutoCloseable {
   @Override
   public void close() {
     server.disposeNow(CLOSE_TIME_MAX);
-    Mono.when(workers.reading().disposeGracefully(), workers.changing().disposeGracefully())
+    Mono.when(
+            workers.reading().disposeGracefully(),
+            workers.changing().disposeGracefully(),
+            workers.cluster().disposeGracefully())
         .timeout(CLOSE_TIME_MAX, Mono.fromRunnable(workers::dispose))
         .block();
     loops.disposeLater(Duration.ZERO, CLOSE_TIME_MAX).block();
