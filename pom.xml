@@ -56,7 +56,10 @@
     <reactor-netty.version>1.3.7</reactor-netty.version>
     <!-- The parent pom of 2.7.10 is missing on Maven Central. -->
     <scalecube.version>2.7.7</scalecube.version>
+    <selenium.version>4.38.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <!-- Also in ConsoleAssets and node/package.json. -->
+    <uplot.version>1.6.30</uplot.version>
 
     <!-- Later releases depend on org.safere, which is missing on Maven Central. -->
     <errorprone.version>2.50.0</errorprone.version>
@@ -270,6 +273,21 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-chrome-driver</artifactId>
+        <version>${selenium.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-support</artifactId>
+        <version>${selenium.version}</version>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>

@@ -3,9 +3,12 @@ package io.starling.node.admin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of the admin port that needs no running node: access checks and liveness. Thread-safe.
+ * The part of the admin port that needs no running node: access checks, liveness and the console's
+ * files. Thread-safe.
  */
 final class AdminGate {
+  private static final ConsoleAssets CONSOLE = new ConsoleAssets();
+
   private final RequestGuard guard;
   private volatile String phase = "initializing";
   private volatile @Nullable AdminSite site;
@@ -24,7 +27,11 @@ final class AdminGate {
 
   /** Whether the response never blocks. */
   static boolean answersAtOnce(AdminRequest request) {
-    return request.path().equals("/healthz");
+    return fixedResponse(request.path()) != null;
+  }
+
+  private static @Nullable AdminResponse fixedResponse(String path) {
+    return path.equals("/healthz") ? AdminResponse.text(200, "alive") : CONSOLE.find(path);
   }
 
   AdminResponse answer(AdminRequest request) {
@@ -32,8 +39,9 @@ final class AdminGate {
   }
 
   private AdminResponse route(AdminRequest request) {
-    if (answersAtOnce(request)) {
-      return request.reads() ? AdminResponse.text(200, "alive") : AdminSite.wrongVerb();
+    AdminResponse fixed = fixedResponse(request.path());
+    if (fixed != null) {
+      return request.reads() ? fixed : AdminSite.wrongVerb();
     }
     AdminSite open = site;
     return open == null

@@ -1,0 +1,106 @@
+/** @file The start page. */
+import * as api from "../data/api.js";
+import { FAST_MILLIS, SLOW_MILLIS } from "../data/poller.js";
+import { h, update } from "../ui/dom.js";
+import { number, shortId } from "../ui/format.js";
+import { badge, card, hint, link, pending, stat } from "../ui/parts.js";
+import { createDecisionTable } from "../widgets/decision-table.js";
+import { createLoadChart } from "../widgets/load-chart.js";
+import { createHealthTable, nodeRows } from "../widgets/node-table.js";
+import { SegmentMap } from "../widgets/segment-map.js";
+
+const DECISIONS_SHOWN = 4;
+
+/** @param {Api.Overview["totals"]} totals */
+function replication({ withoutPrimary, underReplicated }) {
+  if (withoutPrimary) return badge(`${number(withoutPrimary)} unavailable`, "bad");
+  return underReplicated
+    ? badge(`${number(underReplicated)} under-replicated`, "warn")
+    : "Fully replicated";
+}
+
+/** @param {Api.Overview} cluster */
+function statsOf(cluster) {
+  const rows = nodeRows(cluster);
+  const up = rows.flatMap(({ member }) => (member ? [member.status] : []));
+  /** @param {(node: Api.NodeStatus) => number} figure */
+  const sum = (figure) => up.reduce((total, node) => total + figure(node), 0);
+  const healthy = up.filter((node) => node.health === "ALIVE").length;
+  const down = rows.length - up.length;
+  const paused = up.some((node) => node.load.moveTotals.paused);
+  const p99 = Math.max(0, ...up.map((node) => node.load.p99Millis));
+  return [
+    stat(
+      "Healthy nodes",
+      `${healthy} of ${rows.length}`,
+      down ? badge(`${down} down`, "bad") : "None down",
+    ),
+    stat(
+      "Available segments",
+      `${number(cluster.totals.open)} of ${number(cluster.totals.segments)}`,
+      replication(cluster.totals),
+    ),
+    stat(
+      "Commands per second",
+      number(sum((node) => node.operationsPerSecond)),
+      `Highest p99 latency: ${number(p99)} ms`,
+    ),
+    stat(
+      "Moves in progress",
+      number(sum((node) => node.load.moveTotals.underWay)),
+      paused ? badge("Balancing is paused", "warn") : "Automatic balancing is on",
+    ),
+  ];
+}
+
+/** @type {import("../main.js").View} */
+export const overviewView = {
+  path: "overview",
+  title: "Overview",
+  summary:
+    "Keys are grouped into segments, which move between nodes to follow the measured and the forecast load.",
+  render(poller) {
+    const readiness = h("p", { class: "notice warn", hidden: true });
+    const stats = h("div", { class: "stats" }, pending());
+    const chart = createLoadChart(poller, 230);
+    const map = new SegmentMap(
+      poller.signal,
+      110,
+      (segment) => (location.hash = `/segments?segment=${segment}`),
+    );
+    const nodes = createHealthTable(poller);
+    const decisions = createDecisionTable("No decisions yet.");
+    const identity = hint("");
+
+    poller.poll(api.overview, FAST_MILLIS, (cluster) => {
+      readiness.hidden = cluster.ready;
+      update(readiness, `This node is not ready: ${cluster.obstacles.join("; ")}.`);
+      update(stats, ...statsOf(cluster));
+      update(
+        identity,
+        `Cluster ${shortId(cluster.clusterId)}, as seen by node ${shortId(cluster.nodeId)} · Starling ${cluster.version}`,
+      );
+      nodes.show(nodeRows(cluster));
+      map.showMoves(cluster.moves);
+    });
+    poller.poll(api.segments, SLOW_MILLIS, (data) => map.show(data));
+    poller.poll(api.decisions, SLOW_MILLIS, (data) =>
+      decisions.show(data.decisions.filter((each) => each.reason).slice(0, DECISIONS_SHOWN)),
+    );
+    chart.follow({ step: "second" });
+
+    return [
+      readiness,
+      stats,
+      h(
+        "div",
+        { class: "halves" },
+        card("Commands per second", link("history", "History and forecast"), chart.element),
+        card("Segments by primary node", link("segments", "Full map"), map.element),
+      ),
+      card("Nodes", link("nodes", "Node details"), nodes.element),
+      card("Latest decisions", link("decisions", "All decisions"), decisions.element),
+      identity,
+    ];
+  },
+};

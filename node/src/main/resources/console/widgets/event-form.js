@@ -1,0 +1,71 @@
+/** @file The inputs that describe a new event. */
+import { SLOTS } from "../data/slots.js";
+import { h } from "../ui/dom.js";
+import { field, options } from "../ui/parts.js";
+
+/** @type {Record<string, string>} */
+export const REPEATS = { none: "Never", daily: "Daily", weekly: "Weekly", yearly: "Yearly" };
+
+/** @type {(name: string, minutesAhead: number) => HTMLInputElement} */
+function timeInput(name, minutesAhead) {
+  const at = new Date(Date.now() + minutesAhead * 60_000);
+  const value = new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+  return h("input", {
+    type: "datetime-local",
+    name,
+    value,
+    max: "9999-12-31T23:59",
+    required: true,
+  });
+}
+
+/** @type {(name: string, value: number) => HTMLInputElement} */
+function slotInput(name, value) {
+  return h("input", { type: "number", name, value, min: 0, max: SLOTS - 1, required: true });
+}
+
+export function createEventForm() {
+  const name = h("input", { name: "name", required: true, autocomplete: "off" });
+  const from = timeInput("from", 30);
+  const to = timeInput("to", 90);
+  const factor = h("input", { type: "number", name: "factor", min: 0, step: "any", value: 2 });
+  const repeat = h("select", { name: "repeat" }, ...options(REPEATS));
+  const firstSlot = slotInput("first-slot", 0);
+  const lastSlot = slotInput("last-slot", SLOTS - 1);
+  const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+  function fields() {
+    if (to.value <= from.value) throw new Error("The event must end after it starts.");
+    if (lastSlot.valueAsNumber < firstSlot.valueAsNumber)
+      throw new Error("The last slot must not be below the first.");
+    return {
+      name: name.value,
+      from: Date.parse(from.value),
+      to: Date.parse(to.value),
+      ...(factor.value ? { factor: factor.valueAsNumber } : {}),
+      repeat: repeat.value,
+      "first-slot": firstSlot.valueAsNumber,
+      "last-slot": lastSlot.valueAsNumber,
+    };
+  }
+
+  const content = [
+    h("p", {}, "Forecasts will include the event, so segments may move before it starts."),
+    field("Name", name),
+    h(
+      "div",
+      { class: "field-grid" },
+      field(`Starts (${zone})`, from),
+      field(`Ends (${zone})`, to),
+      field(
+        "Load factor",
+        factor,
+        "2 doubles the load. If empty, it is learned from events of the same name.",
+      ),
+      field("Repeats", repeat),
+      field("First hash slot", firstSlot),
+      field("Last hash slot", lastSlot),
+    ),
+  ];
+  return { content, fields };
+}

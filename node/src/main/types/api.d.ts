@@ -1,0 +1,155 @@
+/** The parts of the admin API's responses that the console reads. See docs/admin-api.md. */
+declare namespace Api {
+  interface Envelope<T> {
+    ageMillis: number;
+    missing: Missing[];
+    data: T;
+  }
+
+  interface Missing {
+    node: string;
+    reason: string;
+  }
+
+  interface Overview {
+    version: string;
+    clusterId: string;
+    nodeId: string;
+    ready: boolean;
+    obstacles: string[];
+    threshold: number;
+    totals: { segments: number; open: number; withoutPrimary: number; underReplicated: number };
+    nodes: Member[];
+    away: Away[];
+    moves: Move[];
+    scale?: Scale | null;
+  }
+
+  interface Member {
+    status: NodeStatus;
+    failureRisk?: number | null;
+    ageMillis?: number | null;
+  }
+
+  interface NodeStatus {
+    id: string;
+    host: string;
+    port: number;
+    zone: string;
+    health: string;
+    primaries: number;
+    copies: number;
+    keys: number;
+    memoryBytes: number;
+    operationsPerSecond: number;
+    load: {
+      resources: { resource: string; utilisation: number }[];
+      p99Millis: number;
+      moveTotals: MoveTotals;
+    };
+  }
+
+  interface MoveTotals {
+    underWay: number;
+    onProbation: number;
+    done: number;
+    undone: number;
+    paused: boolean;
+  }
+
+  interface Away {
+    id: string;
+    address: string;
+    awaySeconds: number;
+    copies: number;
+  }
+
+  interface Move {
+    segment: number;
+    from: string;
+    to: string;
+    cause: string;
+    phase: string;
+    bytesDone: number;
+    bytesTotal: number;
+    bytesPerSecond: number;
+    secondsLeft?: number | null;
+    attempts: number;
+    lastError: string;
+  }
+
+  interface Scale {
+    nodes: number;
+    wanted: number;
+    needs: Need[];
+  }
+
+  interface Need {
+    seconds: number;
+    expected: number;
+    enough: number;
+    scarcest: string;
+  }
+
+  /** Arrays are indexed by segment, and -1 means unknown. Nodes are indexes into `nodes`. */
+  interface Segments {
+    count: number;
+    nodes: string[];
+    primary: number[];
+    members: number[][];
+    load: number[];
+    bytes: number[];
+    /** The numbers of the segments that no primary serves. */
+    closed: number[];
+  }
+
+  interface Timeline {
+    startMillis: number;
+    stepSeconds: number;
+  }
+
+  interface History extends Timeline {
+    unit: string;
+    values: (number | null)[];
+    forecast?: Forecast | null;
+    note: string;
+    events: { fromMillis: number; toMillis: number }[];
+  }
+
+  interface Forecast extends Timeline {
+    level: number;
+    expected: number[];
+    low: number[];
+    high: number[];
+  }
+
+  interface HotKey {
+    key: string;
+    segment: number;
+    readsPerSecond: number;
+    writesPerSecond: number;
+    usualPerSecond: number;
+    share: number;
+  }
+
+  interface Decision {
+    atMillis: number;
+    node: string;
+    segment: number;
+    kind: string;
+    what: string;
+    reason: string;
+    terms: string;
+  }
+
+  interface PlannedEvent {
+    name: string;
+    fromMillis: number;
+    toMillis: number;
+    factor: number;
+    seen: number;
+    repeat: string;
+    firstSlot: number;
+    lastSlot: number;
+  }
+}
