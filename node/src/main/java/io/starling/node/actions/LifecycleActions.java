@@ -51,7 +51,7 @@ public final class LifecycleActions {
   /** The actions, by name. */
   public SortedMap<String, AdminAction> byName() {
     TreeMap<String, AdminAction> actions = new TreeMap<>();
-    actions.put("drain", turn.of(this::drain));
+    actions.put("drain", overrides.durably(turn.of(this::drain)));
     actions.put("forget", turn.of(this::forget));
     return actions;
   }

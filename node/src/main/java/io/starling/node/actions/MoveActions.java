@@ -51,8 +51,8 @@ public final class MoveActions {
     actions.put("explain", turn.of(this::explain));
     actions.put("plan", turn.of(parameters -> plan()));
     actions.put("decisions", turn.of(parameters -> decisions()));
-    actions.put("pause-moves", turn.of(parameters -> pause(true)));
-    actions.put("resume-moves", turn.of(parameters -> pause(false)));
+    actions.put("pause-moves", orders.durably(turn.of(parameters -> pause(true))));
+    actions.put("resume-moves", orders.durably(turn.of(parameters -> pause(false))));
     return actions;
   }
 
@@ -170,6 +170,7 @@ public final class MoveActions {
       text.append(Instant.ofEpochMilli(entry.atMillis()))
           .append(entry.segment() < 0 ? " " : " segment " + entry.segment() + ": ")
           .append(entry.what())
+          .append(entry.reason().sentence().isEmpty() ? "" : "\n    " + entry.reason().sentence())
           .append(entry.terms().isEmpty() ? "" : "\n    " + entry.terms())
           .append('\n');
     }

@@ -1,6 +1,8 @@
 package io.starling.node.controlloop;
 
 import io.starling.node.control.balance.DecisionLog.Entry;
+import io.starling.node.control.balance.Reason;
+import io.starling.node.control.balance.Reason.Kind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +22,9 @@ final class DecisionFile {
   private static final String TAB = "\t";
   private static final int PARTS = 4;
 
+  /** With the kind and sentence of a reason, which earlier releases read as part of the terms. */
+  private static final int PARTS_WITH_REASON = 6;
+
   private final Path path;
 
   DecisionFile(Path path) {
@@ -37,11 +42,15 @@ final class DecisionFile {
   }
 
   private static void read(String line, List<Entry> entries) {
-    String[] parts = line.split(TAB, PARTS);
-    if (parts.length == PARTS) {
+    String[] parts = line.split(TAB, PARTS_WITH_REASON);
+    if (parts.length >= PARTS) {
       try {
         long at = Instant.parse(parts[0]).toEpochMilli();
-        entries.add(new Entry(at, Integer.parseInt(parts[1]), parts[2], parts[3]));
+        Reason reason =
+            parts.length == PARTS_WITH_REASON
+                ? new Reason(Kind.ofLabel(parts[4]), parts[5])
+                : Reason.NONE;
+        entries.add(new Entry(at, Integer.parseInt(parts[1]), parts[2], parts[3], reason));
       } catch (DateTimeException | NumberFormatException damaged) {
         // The end of a line that was written when the machine stopped.
       }
@@ -64,7 +73,12 @@ final class DecisionFile {
     StringBuilder text = new StringBuilder();
     for (Entry entry : entries) {
       text.append(Instant.ofEpochMilli(entry.atMillis())).append(TAB).append(entry.segment());
-      text.append(TAB).append(entry.what()).append(TAB).append(entry.terms()).append('\n');
+      text.append(TAB).append(entry.what()).append(TAB).append(entry.terms());
+      if (!entry.reason().equals(Reason.NONE)) {
+        text.append(TAB).append(entry.reason().kind().label());
+        text.append(TAB).append(entry.reason().sentence());
+      }
+      text.append('\n');
     }
     return text.toString();
   }

@@ -30,15 +30,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /** Stores announced events in the metadata and gossips them to the other nodes. */
 public final class EventService implements Announcements {
   private static final String RECORD = "events";
   private static final int RUNS_TO_COMPARE = 5;
-  private static final long SYNC_SECONDS_MAX = 3;
 
   private final NodeId self;
   private final SegmentLayout layout;
@@ -47,10 +44,8 @@ public final class EventService implements Announcements {
   private final EventRegistry registry = new EventRegistry();
   private final EventExchange exchange;
   private final ExecutorService control;
+  private final SyncBarrier barrier = new SyncBarrier();
   private int runs;
-
-  /** Opens when the latest change is on disk. Read by the admin thread. */
-  private volatile CountDownLatch synced = new CountDownLatch(0);
 
   public EventService(
       NodeId self,
@@ -102,24 +97,8 @@ public final class EventService implements Announcements {
 
   private void keep() {
     long unused = metadata.put(RECORD, EventCodec.encode(new EventsReply(registry.all())));
-    CountDownLatch latch = new CountDownLatch(1);
-    synced = latch;
-    diskThread.whenMetadataSynced(ImmediateEventExecutor.INSTANCE, () -> {}, latch::countDown);
-  }
 
-  /** Reports success only once the change is on disk. Waits in the admin thread. */
-  private AdminAction durably(AdminAction change) {
-    return parameters -> {
-      Outcome outcome = change.perform(parameters);
-      try {
-        return outcome instanceof Done && !synced.await(SYNC_SECONDS_MAX, TimeUnit.SECONDS)
-            ? new Refused("the change is in effect but not on disk yet; a crash may undo it")
-            : outcome;
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return new Refused("the node is stopping; the change may not be on disk");
-      }
-    };
+    diskThread.whenMetadataSynced(ImmediateEventExecutor.INSTANCE, () -> {}, barrier.begin());
   }
 
   /** Compares with another node now and then; once a second. */
@@ -134,8 +113,8 @@ public final class EventService implements Announcements {
     ControlTurn turn = new ControlTurn(control);
     TreeMap<String, AdminAction> actions = new TreeMap<>();
     actions.put("events", turn.of(parameters -> new Done(report().toJson())));
-    actions.put("event-add", durably(turn.of(this::add)));
-    actions.put("event-remove", durably(turn.of(this::remove)));
+    actions.put("event-add", barrier.durably(turn.of(this::add)));
+    actions.put("event-remove", barrier.durably(turn.of(this::remove)));
     return actions;
   }
 

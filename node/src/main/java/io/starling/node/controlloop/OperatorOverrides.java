@@ -2,6 +2,7 @@ package io.starling.node.controlloop;
 
 import io.netty.util.concurrent.EventExecutor;
 import io.starling.gossip.status.NodeLifecycle;
+import io.starling.node.admin.AdminAction;
 import io.starling.node.loop.DiskThread;
 import io.starling.storage.metadata.MetadataStore;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ public final class OperatorOverrides {
   private final MetadataStore metadata;
   private final DiskThread disk;
   private final EventExecutor loop;
+  private final SyncBarrier barrier = new SyncBarrier();
 
   /**
    * @param loop that says so when something is noted
@@ -55,17 +57,26 @@ public final class OperatorOverrides {
     note(MOVES, pause ? PAUSED : ALLOWED);
   }
 
+  /** Wraps an action that changes an override, so that it succeeds only once that is on disk. */
+  public AdminAction durably(AdminAction change) {
+    return barrier.durably(change);
+  }
+
   private String text(String record) {
     byte[] known = metadata.get(record);
     return known == null ? "" : new String(known, StandardCharsets.US_ASCII);
   }
 
   private void note(String record, String text) {
+    Runnable synced = barrier.begin();
     disk.whenMetadataSynced(
         loop,
         () -> {
           long unused = metadata.put(record, text.getBytes(StandardCharsets.US_ASCII));
         },
-        () -> LOG.info("Saved operator override {}={}", record, text));
+        () -> {
+          synced.run();
+          LOG.info("Saved operator override {}={}", record, text);
+        });
   }
 }

@@ -3,6 +3,8 @@ package io.starling.node.controlloop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.node.control.balance.DecisionLog.Entry;
+import io.starling.node.control.balance.Reason;
+import io.starling.node.control.balance.Reason.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,5 +36,15 @@ class DecisionFileTest {
     new DecisionFile(path).append(List.of(PAUSED));
     Files.writeString(path, "2026-12-1", StandardOpenOption.APPEND);
     assertEquals(List.of(PAUSED), new DecisionFile(path).load());
+  }
+
+  @Test
+  void storesTheReasonAfterTheColumnsThatEarlierReleasesRead() throws IOException {
+    Path path = directory.resolve("decisions");
+    Entry entry = new Entry(0, 7, "moves", "gain 1", new Reason(Kind.LOAD, "CPU is at 90%."));
+    new DecisionFile(path).append(List.of(entry));
+    assertEquals(
+        "1970-01-01T00:00:00Z\t7\tmoves\tgain 1\tload\tCPU is at 90%.\n", Files.readString(path));
+    assertEquals(List.of(entry), new DecisionFile(path).load());
   }
 }

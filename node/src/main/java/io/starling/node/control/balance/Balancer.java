@@ -10,9 +10,11 @@ import io.starling.forecast.shed.Placement;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.ResourceVector;
 import io.starling.forecast.shed.SegmentView;
+import io.starling.forecast.shed.Trigger;
 import io.starling.forecast.shed.View;
 import io.starling.forecast.whatif.Timing;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.balance.Reason.Kind;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.node.control.migration.MigrationMessage.ShedWanted;
@@ -44,6 +46,7 @@ public final class Balancer {
 
   private final NodeId self;
   private final Policy policy;
+  private final List<Duration> horizons;
   private final SpreadDecisions spreading;
   private final PacedRule rule;
   private final Output output;
@@ -74,6 +77,7 @@ public final class Balancer {
       NodeId self, SpreadSettings spread, Policy policy, List<Duration> foreseen, Output output) {
     this.self = self;
     this.policy = policy;
+    this.horizons = List.copyOf(foreseen);
     this.rule = new PacedRule(policy, foreseen);
     this.output = output;
     this.memory = new SegmentMemory(policy.freeze().toMillis());
@@ -83,6 +87,11 @@ public final class Balancer {
   /** The last decisions. */
   public DecisionLog log() {
     return log;
+  }
+
+  /** The time since a new status of a node was seen, to within a second. Thread-safe. */
+  public Optional<Duration> statusAge(NodeId node, long nowNanos) {
+    return ages.age(node, nowNanos);
   }
 
   /** What became of its moves. */
@@ -100,7 +109,7 @@ public final class Balancer {
       if (pause) {
         pending.keepOrders();
       }
-      log.note(-1, pause ? "moves are paused" : "moves are resumed", nowMillis);
+      log.decided(-1, pause ? "moves are paused" : "moves are resumed", Reason.OPERATOR, nowMillis);
     }
   }
 
@@ -140,13 +149,17 @@ public final class Balancer {
     Decision<NodeId> decision = plan(view);
     long since = decision.over() ? Math.min(past.overSinceMillis(), nowMillis) : Past.NOT_OVER;
     past = new Past(since, past.windowSegments(), past.windowBytes(), past.latencyRise());
-    if (decision.early() && !decision.moves().isEmpty()) {
+    if (decision.moves().isEmpty()) {
+      return;
+    }
+    Reason reason = Reason.of(self, Trigger.of(policy, view, decision), horizons);
+    if (decision.early()) {
       log.note(-1, "moves segments ahead of forecast load", nowMillis);
     }
     for (Explanation<NodeId> taken : decision.explanations()) {
       pending
           .free(taken.move().segment(), around, structural)
-          .ifPresent(known -> begin(taken, view, known, nowNanos, nowMillis));
+          .ifPresent(known -> begin(taken, reason, view, known, nowNanos, nowMillis));
     }
   }
 
@@ -174,8 +187,11 @@ public final class Balancer {
     }
     Configuration now = verdict.now();
     memory.hurt(now.segment(), verdict.decision().target(), nowMillis);
-    log.note(
-        now.segment(), "move degraded service, requesting rollback: " + verdict.why(), nowMillis);
+    log.decided(
+        now.segment(),
+        "move degraded service, requesting rollback",
+        new Reason(Kind.ROLLBACK, "Service got worse after the move: " + verdict.why() + "."),
+        nowMillis);
     if (now.primary().equals(self)) {
       takeBack(new TakeBack(now.segment(), now.epoch()), around, nowNanos, nowMillis);
     } else {
@@ -198,7 +214,13 @@ public final class Balancer {
         .ifPresent(
             to -> {
               PendingDecision undone = pending.add(known, to, MoveKind.UNDO, around, nowNanos);
-              log.note(segment, "rollback: " + undone.text(), nowMillis);
+              log.decided(
+                  segment,
+                  "rollback: " + undone.text(),
+                  new Reason(
+                      Kind.ROLLBACK,
+                      "The node that made the last move measured worse service after it."),
+                  nowMillis);
             });
   }
 
@@ -258,6 +280,7 @@ public final class Balancer {
 
   private void begin(
       Explanation<NodeId> taken,
+      Reason reason,
       View<NodeId> view,
       Configuration known,
       long nowNanos,
@@ -283,7 +306,8 @@ public final class Balancer {
             past.windowSegments() + 1,
             past.windowBytes() + (move instanceof MoveCopy ? segment.bytes() : 0),
             past.latencyRise());
-    log.add(new DecisionLog.Entry(nowMillis, move.segment(), decision.text(), Terms.of(taken)));
+    log.add(
+        new DecisionLog.Entry(nowMillis, move.segment(), decision.text(), Terms.of(taken), reason));
     if (decision.wanted() == null) {
       ask(decision);
     }
@@ -348,7 +372,8 @@ public final class Balancer {
     PendingDecision decision =
         PendingDecision.of(self, known, to, MoveKind.MANUAL, bytes, nowNanos);
     pending.put(decision);
-    log.note(known.segment(), "operator request: " + decision.text(), nowMillis);
+    log.decided(
+        known.segment(), "operator request: " + decision.text(), Reason.OPERATOR, nowMillis);
   }
 
   /**

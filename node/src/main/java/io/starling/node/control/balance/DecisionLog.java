@@ -20,7 +20,17 @@ public final class DecisionLog {
    * @param what in a sentence
    * @param terms of the rule that spoke for it; empty if no rule was asked
    */
-  public record Entry(long atMillis, int segment, String what, String terms) {}
+  public record Entry(long atMillis, int segment, String what, String terms, Reason reason) {
+    /** An entry without a reason. */
+    public Entry(long atMillis, int segment, String what, String terms) {
+      this(atMillis, segment, what, terms, Reason.NONE);
+    }
+  }
+
+  /** Adds a decision that the shed rule did not score. */
+  void decided(int segment, String what, Reason reason, long nowMillis) {
+    add(new Entry(nowMillis, segment, what, "", reason));
+  }
 
   /** Adds an entry without score terms. */
   void note(int segment, String what, long nowMillis) {

@@ -1,9 +1,12 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Placement;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.balance.Reason.Kind;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.storage.id.NodeId;
+import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +68,11 @@ final class SpreadDecisions {
                 .ifPresent(decision -> begun.merge(decision.target(), 1, Integer::sum)));
     begun.forEach(
         (node, count) ->
-            log.note(-1, "moves " + count + " segments to underfilled node " + node, nowMillis));
+            log.decided(
+                -1,
+                "moves " + count + " segments to underfilled node " + node,
+                underfilled(node, around),
+                nowMillis));
   }
 
   /**
@@ -90,7 +97,11 @@ final class SpreadDecisions {
               PendingDecision decision =
                   pending.add(step.from(), step.to(), MoveKind.SPREAD, around, nowNanos);
               separating = step.from().segment();
-              log.note(separating, "has copies that share a zone: " + decision.text(), nowMillis);
+              log.decided(
+                  separating,
+                  "has copies that share a zone: " + decision.text(),
+                  sharedZone(step.from(), around),
+                  nowMillis);
             });
   }
 
@@ -107,5 +118,31 @@ final class SpreadDecisions {
 
   boolean hasTooFewNodes(BalancerInput around) {
     return spreading.hasTooFewNodes(around);
+  }
+
+  private static Reason underfilled(NodeId node, BalancerInput around) {
+    Collection<Configuration> all = around.configurations().values();
+    return new Reason(
+        Kind.BALANCE,
+        "Node %s has less than its share: it holds %s and leads %s of the %s segments."
+            .formatted(
+                node,
+                all.stream().filter(each -> each.hasMember(node)).count(),
+                all.stream().filter(each -> each.primary().equals(node)).count(),
+                all.size()));
+  }
+
+  private static Reason sharedZone(Configuration segment, BalancerInput around) {
+    long used =
+        around.peers().stream()
+            .filter(peer -> segment.hasMember(peer.id()))
+            .map(Peer::zone)
+            .distinct()
+            .count();
+    long zones = around.peers().stream().map(Peer::zone).distinct().count();
+    return new Reason(
+        Kind.REPAIR,
+        "The segment's %s copies are in only %s of %s zones."
+            .formatted(segment.members().size(), used, zones));
   }
 }

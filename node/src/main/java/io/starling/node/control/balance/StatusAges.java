@@ -3,9 +3,11 @@ package io.starling.node.control.balance;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.Stamp;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /** How long ago this node last heard something new of each other. */
@@ -14,7 +16,7 @@ final class StatusAges {
 
   private record Heard(Stamp stamp, long atNanos) {}
 
-  void observe(List<NodeStatus> statuses, long nowNanos) {
+  synchronized void observe(List<NodeStatus> statuses, long nowNanos) {
 
     for (NodeStatus status : statuses) {
       Heard before = heard.get(status.nodeId());
@@ -36,5 +38,11 @@ final class StatusAges {
   boolean isOlder(NodeId node, long nowNanos, long ageNanos) {
     Heard last = heard.get(node);
     return last == null || nowNanos - last.atNanos > ageNanos;
+  }
+
+  /** Unlike the other methods, this may be called from any thread. */
+  synchronized Optional<Duration> age(NodeId node, long nowNanos) {
+    return Optional.ofNullable(heard.get(node))
+        .map(last -> Duration.ofNanos(Math.max(0, nowNanos - last.atNanos)));
   }
 }

@@ -160,6 +160,7 @@ class BalancerDecisionsTest {
                 world.configurations.get(segment).members(), wanted.placement().members()));
     String logged = balancer.log().entries().toString();
     assertTrue(logged.contains("ahead of forecast load"), logged);
+    assertLastReason("is forecast to reach 100% within 60 min, over the 65% threshold.");
   }
 
   @Test
@@ -442,6 +443,21 @@ class BalancerDecisionsTest {
     assertTrue(
         entry.terms().matches("source .*, target .*, gain .*, cost .*, minimum gain .*"),
         entry::terms);
+    assertLastReason("is at 72%, over the 65% threshold.");
+  }
+
+  @Test
+  void anImbalanceBelowTheThresholdIsExplainedByTheAverage() {
+    World world = skewed();
+    world.cores.replaceAll((segment, cores) -> cores / 2);
+    decide(world, 5);
+    assertLastReason("is at 36%, while the average node is 18.7% utilised.");
+  }
+
+  private void assertLastReason(String end) {
+    assertEquals(
+        "CPU load on node " + id(1) + " " + end,
+        balancer.log().entries().getLast().reason().sentence());
   }
 
   @Test

@@ -1,0 +1,60 @@
+package io.starling.forecast.shed;
+
+/**
+ * The condition that made a node shed load, with the figures that {@link ShedRule} saw.
+ *
+ * @param resource the node's most utilised resource at that moment
+ * @param moment 0 for the present, otherwise the forecast horizon, from 1
+ * @param utilisation of that resource at that moment
+ * @param limit the threshold that was exceeded; for an imbalance, the cluster's mean utilisation
+ */
+public record Trigger(
+    Cause cause, Resource resource, int moment, double utilisation, double limit) {
+  /** The conditions under which a node sheds. */
+  public enum Cause {
+    FORECAST,
+    NODE_THRESHOLD,
+    IMBALANCE,
+    SEGMENT_THRESHOLD
+  }
+
+  /** The trigger of a decision that has moves and was made from this view. */
+  public static <N extends Comparable<N>> Trigger of(
+      Policy policy, View<N> view, Decision<N> decision) {
+    View<N> judged = decision.early() ? view : view.ofThePresent();
+    ClusterUtilisation<N> cluster = new ClusterUtilisation<>(judged, policy.balanceOn());
+    NodeView<N> self = cluster.node(cluster.self());
+    if (decision.early()) {
+      return atPeak(Cause.FORECAST, policy.nodeThreshold(), self, policy);
+    }
+    boolean over =
+        new Pressure<>(policy, judged, cluster, new Guards<>(policy, judged, cluster)).isOver();
+    if (!over && policy.segmentThreshold().isPresent()) {
+      return atPeak(Cause.SEGMENT_THRESHOLD, policy.segmentThreshold().getAsDouble(), self, policy);
+    }
+    return cluster.own() > policy.nodeThreshold()
+        ? atPeak(Cause.NODE_THRESHOLD, policy.nodeThreshold(), self, policy)
+        : atPeak(Cause.IMBALANCE, cluster.mean(), self, policy);
+  }
+
+  private static Trigger atPeak(Cause cause, double limit, NodeView<?> node, Policy policy) {
+    Trigger peak = new Trigger(cause, Resource.CPU, 0, 0, limit);
+    for (int moment = 0; moment <= node.load().ahead().moments(); moment++) {
+      for (Resource resource : Resource.values()) {
+        double capacity = node.capacity().get(resource);
+        double used =
+            switch (resource) {
+              case CPU -> node.load().cpuAt(moment);
+              case NETWORK -> node.load().networkAt(moment);
+              case MEMORY, DISK, PRESENCE -> node.load().get(resource);
+            };
+        if (policy.balanceOn().counts(resource)
+            && capacity > 0
+            && used / capacity > peak.utilisation) {
+          peak = new Trigger(cause, resource, moment, used / capacity, limit);
+        }
+      }
+    }
+    return peak;
+  }
+}

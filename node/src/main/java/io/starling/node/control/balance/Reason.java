@@ -1,0 +1,100 @@
+package io.starling.node.control.balance;
+
+import io.starling.forecast.shed.Resource;
+import io.starling.forecast.shed.Trigger;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+
+/** Why a decision was made, in one sentence for operators. It never contains users' text. */
+public record Reason(Kind kind, String sentence) {
+  /** For entries that report an outcome, and those stored by earlier releases. */
+  public static final Reason NONE = new Reason(Kind.NOTE, "");
+
+  static final Reason OPERATOR = new Reason(Kind.OPERATOR, "An operator requested it.");
+
+  /** The categories of reasons. Their labels are stored and are part of the admin API. */
+  public enum Kind {
+    FORECAST,
+    LOAD,
+    BALANCE,
+    REPAIR,
+    DRAIN,
+    EVACUATION,
+    SHUTDOWN,
+    OPERATOR,
+    ROLLBACK,
+    NOTE;
+
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** An unknown label, such as one of a later release, is read as a note. */
+    public static Kind ofLabel(String label) {
+      return Arrays.stream(values())
+          .filter(kind -> kind.label().equals(label))
+          .findFirst()
+          .orElse(NOTE);
+    }
+  }
+
+  /** Describes why a node sheds load, given the forecast horizons that it decides for. */
+  static Reason of(NodeId node, Trigger trigger, List<Duration> horizons) {
+    String subject = name(trigger.resource()) + " on node " + node;
+    String used = percent(trigger.utilisation());
+    String limit = percent(trigger.limit());
+    return switch (trigger.cause()) {
+      case FORECAST ->
+          new Reason(
+              Kind.FORECAST,
+              "%s is forecast to reach %s%s, over the %s threshold."
+                  .formatted(subject, used, within(trigger.moment(), horizons), limit));
+      case NODE_THRESHOLD ->
+          new Reason(
+              Kind.LOAD, "%s is at %s, over the %s threshold.".formatted(subject, used, limit));
+      case SEGMENT_THRESHOLD ->
+          new Reason(
+              Kind.LOAD,
+              "%s is at %s, and one segment exceeds the %s segment threshold."
+                  .formatted(subject, used, limit));
+      case IMBALANCE ->
+          new Reason(
+              Kind.BALANCE,
+              trigger.resource() == Resource.PRESENCE
+                  ? "Counting copies and primary roles, node %s carries %s more than the cluster average."
+                      .formatted(node, percent(trigger.utilisation() / trigger.limit() - 1))
+                  : "%s is at %s, while the average node is %s utilised."
+                      .formatted(subject, used, limit));
+    };
+  }
+
+  private static String within(int moment, List<Duration> horizons) {
+    return moment < 1 || moment > horizons.size()
+        ? ""
+        : " within " + time(horizons.get(moment - 1));
+  }
+
+  private static String name(Resource resource) {
+    return switch (resource) {
+      case CPU -> "CPU load";
+      case MEMORY -> "Memory use";
+      case DISK -> "Disk use";
+      case NETWORK -> "Network load";
+      case PRESENCE -> "The weighted segment count";
+    };
+  }
+
+  static String percent(double fraction) {
+    long tenths = Math.round(1000 * fraction);
+    return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10) + "%";
+  }
+
+  static String time(Duration duration) {
+    return duration.toSeconds() < 120
+        ? duration.toSeconds() + " s"
+        : Math.round(duration.toSeconds() / 60.0) + " min";
+  }
+}
