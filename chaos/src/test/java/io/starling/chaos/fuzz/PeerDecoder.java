@@ -11,6 +11,7 @@ import io.starling.gossip.membership.EnvelopeMessageCodec;
 import io.starling.gossip.membership.RecodedMember;
 import io.starling.gossip.status.StatusCodec;
 import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.wire.CallCodec;
 import io.starling.node.wire.EventCodec;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.HistoryMessageCodec;
@@ -39,7 +40,8 @@ enum PeerDecoder {
   MIGRATION,
   EVENT,
   HISTORY,
-  MEMBER;
+  MEMBER,
+  CALL;
 
   /** What the message in these bytes is written as; null if there is none and it was refused. */
   byte @Nullable [] recoded(byte[] bytes) {
@@ -71,6 +73,7 @@ enum PeerDecoder {
       case MEMBERSHIP -> membership(bytes);
       case EVENT -> EventCodec.encode(EventCodec.decode(bytes));
       case HISTORY -> HistoryMessageCodec.encode(HistoryMessageCodec.decode(bytes));
+      case CALL -> CallCodec.encode(CallCodec.decode(bytes));
       case MEMBER -> RecodedMember.of(bytes);
       case FACTS -> ClusterMetadata.decode(buffer).encode();
     };

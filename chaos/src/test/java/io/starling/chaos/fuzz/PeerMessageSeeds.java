@@ -61,6 +61,8 @@ import io.starling.node.replication.protocol.Shortage;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.rpc.CallMessage;
+import io.starling.node.wire.CallCodec;
 import io.starling.node.wire.EventCodec;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.HistoryMessageCodec;
@@ -83,6 +85,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** One message of every kind that nodes exchange, as inputs to begin with. */
 public final class PeerMessageSeeds {
@@ -108,6 +112,7 @@ public final class PeerMessageSeeds {
     made.frames();
     made.gossip();
     made.outlook();
+    made.calls();
     return made.seeds;
   }
 
@@ -324,5 +329,13 @@ public final class PeerMessageSeeds {
         .forEach(message -> add(PeerDecoder.HISTORY, HistoryMessageCodec.encode(message)));
     Member member = new Member(A, 9, new PeerAddress("host", 7946), 6379, 7379, 9379, "zone");
     add(PeerDecoder.MEMBER, RecodedMember.sample(member));
+  }
+
+  private void calls() {
+    List.of(
+            new CallMessage.Request(
+                -7, 3, 9, "move", new TreeMap<>(Map.of("segment", "5", "to", B.toHex()))),
+            new CallMessage.Response(-7, 3, true, "done"))
+        .forEach(message -> add(PeerDecoder.CALL, CallCodec.encode(message)));
   }
 }

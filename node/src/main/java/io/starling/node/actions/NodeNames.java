@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** What operators call nodes: by id, or by its first digits. */
-final class NodeNames {
+public final class NodeNames {
   /** As many as {@code starling status} shows. */
   static final int LENGTH_MIN = 8;
 
@@ -17,7 +17,7 @@ final class NodeNames {
   }
 
   /** Those who are called so. */
-  static List<NodeId> called(String name, Collection<NodeId> nodes) {
+  public static List<NodeId> called(String name, Collection<NodeId> nodes) {
     return nodes.stream().filter(node -> isCalled(node, name)).distinct().toList();
   }
 }

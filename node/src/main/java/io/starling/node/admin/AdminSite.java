@@ -80,6 +80,9 @@ final class AdminSite {
       return AdminResponse.text(
           404, "not found; try /healthz, /readyz, /metrics, /api/status or /api/scale");
     }
+    if (action instanceof AdminQuery query) {
+      return query.answer(request);
+    }
     return request.method().equals("POST")
         ? perform(action, request.body())
         : AdminResponse.wrongVerb("POST");

@@ -48,6 +48,20 @@ public record LoadReport(
         ahead);
   }
 
+  /** The same with the totals of the moves, but not their list. */
+  public LoadReport withoutMoves() {
+    return new LoadReport(
+        resources,
+        loopLagMillis,
+        p99Millis,
+        reserveBytes,
+        reserveUsedBytes,
+        List.of(),
+        moveTotals,
+        heaviest,
+        ahead);
+  }
+
   /** How much of a resource is in use, as a fraction; 0 if it was not told. */
   public double utilisation(String resource) {
     return resources.stream()

@@ -24,7 +24,7 @@ public final class LoadHistoryStore implements SegmentObserver {
    * Segments with a history, at most; beyond that no further one gets any. They take 90 KiB each in
    * the end, which is 180 MiB for all.
    */
-  static final int SEGMENTS_MAX = 2048;
+  public static final int SEGMENTS_MAX = 2048;
 
   /** What is told of the last hours is only the news. */
   private static final long PAST_MILLIS = 2 * 3_600_000;

@@ -7,6 +7,7 @@ import io.starling.node.actions.LoadActions;
 import io.starling.node.actions.MoveActions;
 import io.starling.node.actions.ScaleAdvice;
 import io.starling.node.actions.VerifyCopies;
+import io.starling.node.actions.cluster.ClusterApi;
 import io.starling.node.admin.AdminAction;
 import io.starling.node.control.Controller;
 import io.starling.node.control.placement.PlacementReconciler;
@@ -41,6 +42,7 @@ final class ControlPlane {
   private final NodeRecovery recovery;
   private final ScaleAdvice scaleAdvice;
   private final ClusterPicture picture;
+  private final ClusterApi clusterApi;
 
   /**
    * @param fatal stops the process, given a reason and its cause
@@ -80,6 +82,7 @@ final class ControlPlane {
             lastSeen,
             controller.migrations()::moves,
             recovery::lostSegments);
+    this.clusterApi = new ClusterApi(member, parts, loop, picture, localActions());
   }
 
   ControlLoop loop() {
@@ -103,6 +106,7 @@ final class ControlPlane {
     parts.membership().addListener(leavers);
     parts.membership().addListener(lastSeen);
     loop.listen();
+    clusterApi.listen();
   }
 
   /**
@@ -142,11 +146,16 @@ final class ControlPlane {
   }
 
   void stop() {
+    clusterApi.stop();
     var unused = loop.thread().shutdownNow();
   }
 
   /** The actions of the admin port, by name. */
   Map<String, AdminAction> actions() {
+    return clusterApi.actions();
+  }
+
+  private Map<String, AdminAction> localActions() {
     TreeMap<String, AdminAction> actions = new TreeMap<>();
     NodeLoops loops = parts.loops();
     int segments = parts.configurations().segmentCount();

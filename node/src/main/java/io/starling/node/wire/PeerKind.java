@@ -35,5 +35,8 @@ public final class PeerKind {
   /** Segments that lost all replicas. */
   public static final int LOST_SEGMENTS = MessageKind.FIRST_FREE + 13;
 
+  /** Admin requests and their responses. */
+  public static final int ADMIN_CALL = MessageKind.FIRST_FREE + 14;
+
   private PeerKind() {}
 }

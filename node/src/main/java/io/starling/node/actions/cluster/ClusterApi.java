@@ -1,0 +1,140 @@
+package io.starling.node.actions.cluster;
+
+import io.starling.gossip.membership.Member;
+import io.starling.node.admin.AdminAction;
+import io.starling.node.admin.AdminAction.Outcome;
+import io.starling.node.admin.AdminAction.Outcome.Done;
+import io.starling.node.admin.AdminQuery;
+import io.starling.node.admin.StatusSource;
+import io.starling.node.control.Controller;
+import io.starling.node.controlloop.ControlLoop;
+import io.starling.node.controlloop.NodeParts;
+import io.starling.node.rpc.PeerAction;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Wires the routes under {@code /api/cluster/} and this node's answers to the calls behind them.
+ */
+public final class ClusterApi {
+  private static final Duration LIFETIME_MIN = Duration.ofMillis(1_500);
+
+  /** Reports cost more with more segments, and are kept longer: 3.5 s with 16384. */
+  private static final Duration LIFETIME_PER_SEGMENT = Duration.ofNanos(125_000);
+
+  /** Less than the admin server allows for a read. */
+  private static final Duration WAIT = Duration.ofMillis(1_800);
+
+  private final Workers workers = new Workers();
+  private final Map<String, AdminAction> local;
+  private final Overview overview;
+  private final SegmentMap segments;
+  private final ClusterDecisions decisions;
+  private final LocalHistory history;
+  private final CallService service;
+  private final ClusterCalls calls;
+  private final Targets targets;
+  private final ReportCache cache;
+
+  /**
+   * @param local this node's own admin actions, by name
+   */
+  public ClusterApi(
+      Member self,
+      NodeParts parts,
+      ControlLoop loop,
+      StatusSource status,
+      Map<String, AdminAction> local) {
+    Controller controller = loop.controller();
+    this.local = Map.copyOf(local);
+    this.overview =
+        new Overview(
+            status,
+            controller,
+            Objects.requireNonNull(local.get("scale")),
+            parts.settings().balance().policy().nodeThreshold());
+    this.segments = new SegmentMap(self.nodeId(), controller);
+    this.decisions = new ClusterDecisions(self.nodeId(), controller.balancer().log());
+    this.history = new LocalHistory(self.nodeId(), controller, loop.thread());
+    this.service = new CallService(self, parts.transport(), workers, this::handler);
+    this.calls =
+        new ClusterCalls(
+            service::call,
+            parts.membership()::members,
+            () -> controller.placement().away().keySet(),
+            workers.reports());
+    this.targets = new Targets(calls, parts.configurations());
+    this.cache =
+        new ReportCache(
+            LIFETIME_MIN.plus(
+                LIFETIME_PER_SEGMENT.multipliedBy(parts.configurations().segmentCount())),
+            WAIT,
+            System::nanoTime);
+  }
+
+  private AdminAction handler(PeerAction action) {
+    return switch (action) {
+      case MOVES -> json(overview::localPart);
+      case SEGMENTS -> json(segments::localPart);
+      case DECISIONS -> json(decisions::localPart);
+      case HISTORY -> history;
+      case HOT_KEYS, MOVE, DRAIN, PAUSE_MOVES, RESUME_MOVES ->
+          Objects.requireNonNull(local.get(action.wireName()));
+    };
+  }
+
+  private static AdminAction json(Supplier<Object> part) {
+    return parameters -> new Done(Json.write(part.get()));
+  }
+
+  /** The local actions and the cluster routes, by their path after {@code /api/}. */
+  public Map<String, AdminAction> actions() {
+    RoutedActions routed = new RoutedActions(calls, targets);
+    Map<String, AdminAction> actions = new TreeMap<>(local);
+    actions.put("cluster/overview", open(parameters -> read("overview", overview::build)));
+    actions.put("cluster/segments", open(parameters -> read("segments", segments::build)));
+    actions.put(
+        "cluster/decisions", open(parameters -> read("decisions", ClusterDecisions::build)));
+    actions.put("cluster/history", open(this::readHistory));
+    actions.put(
+        "cluster/hotkeys",
+        new AdminQuery(
+            /* needsSecret= */ true, parameters -> read("hotkeys", ClusterHotKeys::build)));
+    actions.put("cluster/move", routed::move);
+    actions.put("cluster/drain", routed::drain);
+    actions.put("cluster/pause-moves", parameters -> routed.onAll(PeerAction.PAUSE_MOVES));
+    actions.put("cluster/resume-moves", parameters -> routed.onAll(PeerAction.RESUME_MOVES));
+    return actions;
+  }
+
+  private static AdminQuery open(AdminAction source) {
+    return new AdminQuery(/* needsSecret= */ false, source);
+  }
+
+  private Outcome readHistory(Map<String, String> parameters) {
+    HistoryQuery query = HistoryQuery.parse(parameters, targets);
+    return read(query, query::build);
+  }
+
+  private Outcome read(Object key, Function<ClusterCalls, CompletableFuture<Snapshot>> builder) {
+    return cache.read(
+        key,
+        () ->
+            CompletableFuture.completedFuture(calls).thenComposeAsync(builder, workers.reports()));
+  }
+
+  /** Answers the calls of other nodes from now on. */
+  public void listen() {
+    service.listen();
+  }
+
+  public void stop() {
+    service.stop();
+    workers.stop();
+  }
+}

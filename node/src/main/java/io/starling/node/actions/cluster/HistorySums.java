@@ -1,0 +1,132 @@
+package io.starling.node.actions.cluster;
+
+import io.starling.forecast.Forecast;
+import io.starling.forecast.ForecastSettings;
+import io.starling.forecast.Forecaster;
+import io.starling.forecast.calendar.KnownEvent;
+import io.starling.forecast.history.LoadHistory;
+import io.starling.forecast.history.Resolution;
+import io.starling.forecast.history.SegmentQuantity;
+import io.starling.forecast.interval.ErrorPool;
+import io.starling.forecast.series.LoadSeries;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds up segment histories and forecasts the total. An event may cover only some slots, so there
+ * is one sum and one forecast for each distinct list of events.
+ */
+final class HistorySums {
+  private final HistoryWindow window;
+  private final long endMillis;
+  private final Map<List<KnownEvent>, Sum> sums = new LinkedHashMap<>();
+
+  private static final class Sum {
+    final double[] rates;
+    int incomplete;
+
+    Sum(int steps) {
+      rates = new double[steps];
+      Arrays.fill(rates, LoadSeries.GAP);
+    }
+  }
+
+  HistorySums(HistoryWindow window, long endMillis) {
+    this.window = window;
+    this.endMillis = endMillis;
+  }
+
+  /** Adds one segment, keeping no reference to its history. */
+  void add(LoadHistory<SegmentQuantity> history, List<KnownEvent> events) {
+    int steps = window.stepsKept();
+    Sum sum = sums.computeIfAbsent(events, unused -> new Sum(steps));
+    long firstCell = window.resolution.cellAt(startMillis(steps));
+    boolean begun = false;
+    boolean gap = false;
+    for (int step = 0; step < steps; step++) {
+      double rate = rate(history, firstCell + (long) step * window.cellsPerStep);
+      if (Double.isNaN(rate)) {
+        gap |= begun && step >= steps - window.stepsShown;
+      } else {
+        begun = true;
+        sum.rates[step] = Double.isNaN(sum.rates[step]) ? rate : sum.rates[step] + rate;
+      }
+    }
+    sum.incomplete += gap ? 1 : 0;
+  }
+
+  private double rate(LoadHistory<SegmentQuantity> history, long firstCell) {
+    Resolution resolution = window.resolution;
+    double seconds = 0;
+    double commands = 0;
+    for (long cell = firstCell; cell < firstCell + window.cellsPerStep; cell++) {
+      double observed = history.observedSeconds(resolution, cell);
+      if (observed > 0) {
+        seconds += observed;
+        commands +=
+            history.amount(resolution, SegmentQuantity.READS, cell)
+                + history.amount(resolution, SegmentQuantity.WRITES, cell)
+                + history.amount(resolution, SegmentQuantity.TURNED_AWAY, cell);
+      }
+    }
+    return seconds > 0 ? commands / seconds : LoadSeries.GAP;
+  }
+
+  /** Fits the models, which takes milliseconds for each sum. */
+  LoadCurve forecast() {
+    return sums.entrySet().stream()
+        .map(sum -> curve(sum.getValue(), sum.getKey()))
+        .reduce(LoadCurve.EMPTY, LoadCurve::plus);
+  }
+
+  private LoadCurve curve(Sum sum, List<KnownEvent> events) {
+    double[] known = Arrays.stream(sum.rates).dropWhile(Double::isNaN).toArray();
+    if (known.length == 0) {
+      return LoadCurve.EMPTY;
+    }
+    LoadSeries series =
+        new LoadSeries(startMillis(known.length), window.stepMillis(), known.length);
+    Arrays.stream(known).forEach(series::add);
+    Forecaster forecaster =
+        new Forecaster(series, ForecastSettings.upTo(window.stepsAhead), new ErrorPool());
+    forecaster.expect(events);
+    Forecast forecast = forecaster.forecast(window.stepsAhead, LoadCurve.LEVEL);
+    List<@Nullable Double> shown = new ArrayList<>();
+    for (int step = sum.rates.length - window.stepsShown; step < sum.rates.length; step++) {
+      shown.add(Double.isNaN(sum.rates[step]) ? null : Json.rounded(sum.rates[step]));
+    }
+    return new LoadCurve(
+        shown,
+        ahead(forecast::mean),
+        ahead(forecast::lower),
+        ahead(forecast::upper),
+        visible(events),
+        sum.incomplete);
+  }
+
+  private List<Double> ahead(IntToDoubleFunction value) {
+    return IntStream.rangeClosed(1, window.stepsAhead)
+        .mapToDouble(value)
+        .mapToObj(Json::rounded)
+        .toList();
+  }
+
+  private List<LoadCurve.Period> visible(List<KnownEvent> events) {
+    long from = startMillis(window.stepsShown);
+    long to = endMillis + window.stepsAhead * window.stepMillis();
+    return events.stream()
+        .filter(event -> event.toMillis() > from && event.fromMillis() < to)
+        .map(event -> new LoadCurve.Period(event.fromMillis(), event.toMillis()))
+        .toList();
+  }
+
+  private long startMillis(int stepsBack) {
+    return endMillis - stepsBack * window.stepMillis();
+  }
+}

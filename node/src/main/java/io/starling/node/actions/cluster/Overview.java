@@ -1,0 +1,115 @@
+package io.starling.node.actions.cluster;
+
+import io.starling.node.admin.AdminAction;
+import io.starling.node.admin.AdminAction.Outcome.Done;
+import io.starling.node.admin.AwayReport;
+import io.starling.node.admin.LoadReport;
+import io.starling.node.admin.LoadReport.MoveReport;
+import io.starling.node.admin.NodeReport;
+import io.starling.node.admin.ScaleReport;
+import io.starling.node.admin.SegmentTotals;
+import io.starling.node.admin.StatusReport;
+import io.starling.node.admin.StatusSource;
+import io.starling.node.control.Controller;
+import io.starling.node.rpc.PeerAction;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The nodes, moves and scaling advice. These come from gossip; a node is asked only if it has more
+ * moves than gossip carries.
+ */
+record Overview(StatusSource status, Controller controller, AdminAction scale, double threshold) {
+  /** Per node. Running moves come first, then waiting ones, then those on probation. */
+  private static final int MOVES_MAX = 1000;
+
+  /** The data of {@code /api/cluster/overview}. */
+  public record Report(
+      String version,
+      String clusterId,
+      String nodeId,
+      boolean ready,
+      List<String> obstacles,
+      double threshold,
+      SegmentTotals totals,
+      List<NodeRow> nodes,
+      List<AwayReport> away,
+      List<MoveReport> moves,
+      @Nullable ScaleReport scale) {}
+
+  /** A live node. Risk and age are null until its first status arrives. */
+  public record NodeRow(
+      NodeReport status, @Nullable Double failureRisk, @Nullable Long ageMillis) {}
+
+  /** One node's moves. */
+  public record Part(List<MoveReport> moves) {}
+
+  Part localPart() {
+    StatusReport report = status.report(false);
+    return new Part(
+        report.nodes().stream()
+            .filter(node -> node.id().equals(report.nodeId()))
+            .flatMap(node -> node.load().moves().stream())
+            .limit(MOVES_MAX)
+            .toList());
+  }
+
+  CompletableFuture<Snapshot> build(ClusterCalls calls) {
+    StatusReport report = status.report(false);
+    List<NodeId> truncated =
+        report.nodes().stream()
+            .filter(node -> !node.id().equals(report.nodeId()) && hasMoreMoves(node.load()))
+            .map(node -> NodeId.parse(node.id()))
+            .toList();
+    return calls
+        .gather(truncated, PeerAction.MOVES, Map.of(), Part.class)
+        .thenApply(replies -> Snapshot.of(merge(report, replies.parts()), replies.missing()));
+  }
+
+  private static boolean hasMoreMoves(LoadReport load) {
+    return load.moveTotals().underWay() + load.moveTotals().onProbation() > load.moves().size();
+  }
+
+  private Report merge(StatusReport report, Map<NodeId, Part> parts) {
+    List<MoveReport> moves = new ArrayList<>();
+    for (NodeReport node : report.nodes()) {
+      Part part = parts.getOrDefault(NodeId.parse(node.id()), new Part(node.load().moves()));
+      part.moves().stream().limit(MOVES_MAX).forEach(moves::add);
+    }
+    return new Report(
+        report.version(),
+        report.clusterId(),
+        report.nodeId(),
+        report.ready(),
+        report.obstacles(),
+        threshold,
+        report.totals(),
+        report.nodes().stream().map(this::row).toList(),
+        report.away(),
+        moves,
+        scale.perform(Map.of()) instanceof Done advice
+            ? Json.read(ScaleReport.class, advice.text())
+            : null);
+  }
+
+  private NodeRow row(NodeReport node) {
+    NodeId id = NodeId.parse(node.id());
+    return new NodeRow(
+        node.withLoad(node.load().withoutMoves()),
+        controller.input().statuses().stream()
+            .filter(each -> each.nodeId().equals(id))
+            .map(each -> (double) each.report().health().risk())
+            .findFirst()
+            .orElse(null),
+        controller
+            .balancer()
+            .statusAge(id, System.nanoTime())
+            .map(Duration::toMillis)
+            .orElse(null));
+  }
+}

@@ -1,0 +1,121 @@
+package io.starling.node.actions.cluster;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.node.control.Controller;
+import io.starling.node.control.ControllerInput;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.load.SegmentLoad;
+import io.starling.node.rpc.PeerAction;
+import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The placement and load of every segment. */
+record SegmentMap(NodeId self, Controller controller) {
+  private static final int UNKNOWN = -1;
+
+  /**
+   * The data of {@code /api/cluster/segments}: arrays indexed by segment, with nodes as indexes
+   * into {@code nodes}.
+   */
+  public record Report(
+      int count,
+      List<String> nodes,
+      List<Integer> primary,
+      List<List<Integer>> members,
+      List<Double> load,
+      List<Long> bytes,
+      List<Integer> closed) {}
+
+  /** The segments that one node leads. Load and bytes are parallel to {@code segments}. */
+  public record Part(
+      List<Integer> segments, List<Double> load, List<Long> bytes, List<Integer> closed) {}
+
+  Part localPart() {
+    Map<Integer, Double> rates = new HashMap<>();
+    for (SegmentLoad load : controller.load().load().segments()) {
+      if (load.primary()) {
+        rates.put(load.segment(), Json.rounded(load.recent().demand().commands()));
+      }
+    }
+    Part part =
+        new Part(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    for (SegmentSnapshot snapshot : controller.input().segments()) {
+      if (snapshot.configuration().primary().equals(self)) {
+        int segment = snapshot.configuration().segment();
+        part.segments().add(segment);
+        part.load().add(rates.getOrDefault(segment, (double) UNKNOWN));
+        part.bytes().add(snapshot.bytes());
+        if (!snapshot.serving()) {
+          part.closed().add(segment);
+        }
+      }
+    }
+    return part;
+  }
+
+  CompletableFuture<Snapshot> build(ClusterCalls calls) {
+    ControllerInput input = controller.input();
+    List<NodeId> live = input.members().stream().map(Member::nodeId).toList();
+    return calls
+        .gather(calls.nodes(), PeerAction.SEGMENTS, Map.of(), Part.class)
+        .thenApply(
+            replies ->
+                Snapshot.of(
+                    merge(input.configurations(), live, replies.parts()), replies.missing()));
+  }
+
+  /** During a move two nodes may report a segment; only the primary known here counts. */
+  static Report merge(
+      KnownConfigurations configurations, List<NodeId> live, Map<NodeId, Part> parts) {
+    int count = configurations.segmentCount();
+    Map<NodeId, Integer> indexes = new LinkedHashMap<>();
+    Function<NodeId, Integer> index =
+        node -> indexes.computeIfAbsent(node, unused -> indexes.size());
+    live.forEach(node -> indexes.put(node, indexes.size()));
+    List<Integer> primary = new ArrayList<>(count);
+    List<List<Integer>> members = new ArrayList<>(count);
+    TreeSet<Integer> closed = new TreeSet<>();
+    for (int segment = 0; segment < count; segment++) {
+      Configuration known = configurations.of(segment);
+      primary.add(known == null ? UNKNOWN : index.apply(known.primary()));
+      members.add(known == null ? List.of() : known.members().stream().map(index).toList());
+      if (known == null || primary.getLast() >= live.size()) {
+        closed.add(segment);
+      }
+    }
+    List<Double> load = new ArrayList<>(Collections.nCopies(count, (double) UNKNOWN));
+    List<Long> bytes = new ArrayList<>(Collections.nCopies(count, (long) UNKNOWN));
+    parts.forEach(
+        (node, part) -> {
+          int reporter = index.apply(node);
+          for (int i = 0; i < part.segments().size(); i++) {
+            int segment = part.segments().get(i);
+            if (primary.get(segment) == reporter) {
+              load.set(segment, part.load().get(i));
+              bytes.set(segment, part.bytes().get(i));
+            }
+          }
+          part.closed().stream()
+              .filter(segment -> primary.get(segment) == reporter)
+              .forEach(closed::add);
+        });
+    return new Report(
+        count,
+        indexes.keySet().stream().map(NodeId::toHex).toList(),
+        primary,
+        members,
+        load,
+        bytes,
+        List.copyOf(closed));
+  }
+}
