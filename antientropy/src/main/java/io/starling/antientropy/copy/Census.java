@@ -16,6 +16,11 @@ final class Census {
   private long tombstoneBytes;
   private long expiringCount;
 
+  /** Sums of the upper and lower halves of all expiry times; a single sum could overflow. */
+  private long expiryHighSum;
+
+  private long expiryLowSum;
+
   void replace(Key key, @Nullable EntryHeader old, @Nullable EntryHeader now) {
     if (old != null) {
       count(key, old, -1);
@@ -36,6 +41,8 @@ final class Census {
     keyCount += change;
     if (header.expires()) {
       expiringCount += change;
+      expiryHighSum += change * (header.expireAtMillis() >> Integer.SIZE);
+      expiryLowSum += change * (header.expireAtMillis() & 0xffff_ffffL);
     }
   }
 
@@ -45,6 +52,8 @@ final class Census {
     tombstoneCount = 0;
     tombstoneBytes = 0;
     expiringCount = 0;
+    expiryHighSum = 0;
+    expiryLowSum = 0;
   }
 
   long keyCount() {
@@ -66,6 +75,12 @@ final class Census {
 
   long expiringCount() {
     return expiringCount;
+  }
+
+  long meanExpireAtMillis() {
+    return expiringCount == 0
+        ? 0
+        : Math.round((expiryHighSum * 0x1p32 + expiryLowSum) / expiringCount);
   }
 
   /** Whether a leaf between two ranks, the second excluded, holds a tombstone. */

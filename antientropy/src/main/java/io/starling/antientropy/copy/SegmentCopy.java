@@ -441,6 +441,11 @@ public final class SegmentCopy {
     return entries.census().expiringCount();
   }
 
+  /** The mean expiry time of the keys that have one; 0 if none has. */
+  public long meanExpireAtMillis() {
+    return entries.census().meanExpireAtMillis();
+  }
+
   /**
    * Bytes that count against {@code maxmemory}: tombstones do not, or else an eviction would free
    * next to nothing.

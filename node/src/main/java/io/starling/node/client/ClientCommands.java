@@ -120,14 +120,15 @@ final class ClientCommands {
   private static String line(ClientConnection connection) {
     Session session = connection.session();
     long now = connection.port().nanoTime().getAsLong();
-    return "id=%d addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=N db=0 sub=0 psub=0 ssub=0"
+    return "id=%d addr=%s laddr=%s fd=-1 name=%s age=%d idle=%d flags=%s db=0 sub=0 psub=0 ssub=0"
             .formatted(
                 connection.id(),
                 KillFilter.address(connection.remoteAddress()),
                 KillFilter.address(connection.localAddress()),
                 session.name(),
                 connection.clock().ageSeconds(now),
-                connection.clock().idleSeconds(now))
+                connection.clock().idleSeconds(now),
+                connection.activity().isMonitor() ? "O" : "N")
         + " multi=-1 qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 obl=0 oll=%d omem=0 tot-mem=0"
             .formatted(connection.waitingCount())
         + " events=r cmd=%s user=default redir=-1 resp=%d lib-name=%s lib-ver=%s\n"

@@ -9,8 +9,6 @@ import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.client.reply.ReplyStream;
-import io.starling.node.command.Command;
-import io.starling.node.command.CommandFlag;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -21,7 +19,6 @@ import io.starling.node.resp.RequestLimits;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,6 +45,8 @@ final class ClientConnection implements ReplyStream.Listener {
   private final RequestDecoder decoder = new RequestDecoder();
   private final ReplyStream replies;
   private final Session session;
+  private final ClientActivity activity;
+  private final ConnectionTimeouts timeouts;
   private final ErrorThrottle throttle;
   private final ConnectionClock clock;
   private final ConnectionDrain draining = new ConnectionDrain();
@@ -80,18 +79,21 @@ final class ClientConnection implements ReplyStream.Listener {
     this.context = context;
     this.id = port.directory().nextId();
     this.turns = port.turns().apply(context.channel().eventLoop());
+    this.metrics = port.metrics().of(context.channel().eventLoop());
+    this.session =
+        new Session(id, settings.levels(), !settings.credentials().required(), metrics.coAccess());
+    this.activity = new ClientActivity(port, context.channel(), session);
     this.replies =
         new ReplyStream(
             context,
             this,
             () -> port.settings().get().limits().outputBufferBytes(),
             turns.newWindow(),
-            port.memory().replies());
+            port.memory().replies(),
+            activity.recorder());
     this.throttle = new ErrorThrottle(now);
     this.clock = new ConnectionClock(now);
-    this.metrics = port.metrics().of(context.channel().eventLoop());
-    this.session =
-        new Session(id, settings.levels(), !settings.credentials().required(), metrics.coAccess());
+    this.timeouts = new ConnectionTimeouts(port, context.channel(), clock, replies);
     this.lingeringClose = new LingeringClose(context);
     this.input =
         new ClientInput(
@@ -133,14 +135,15 @@ final class ClientConnection implements ReplyStream.Listener {
   /** Perhaps there is room again for requests; also called in the middle of writing. */
   void resume() {
     // Before more replies fill the room again: a client that reads slowly does read.
-    noteOutput(port.nanoTime().getAsLong());
+    timeouts.noteOutput(port.nanoTime().getAsLong());
     sendSoon();
   }
 
   /** The connection is gone. */
   void release() {
-    ending = true;
+    end();
     replies.release();
+    activity.flush();
     input.release();
     memory.end();
   }
@@ -202,6 +205,7 @@ final class ClientConnection implements ReplyStream.Listener {
         && !throttled
         && !awaitsTurn
         && heldFor == null
+        && !activity.isMidMonitorLine()
         && !input.awaitsPermit()
         && !replies.isFull();
   }
@@ -263,9 +267,7 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   private void onFailure(Reply.Failure failure) {
-    boolean unknown = failure.code() == ErrorCode.UNKNOWN;
-    (unknown ? metrics.unknowns() : metrics.failures()).increment();
-    if (unknown) {
+    if (failure.code() == ErrorCode.UNKNOWN) {
       session.noteUnknown();
     }
     if (failure.code() != ErrorCode.ERR && failure.code() != ErrorCode.NOAUTH) {
@@ -321,11 +323,12 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   private void send() {
+    activity.pushMonitorOutput(replies);
     replies.flush();
     long now = port.nanoTime().getAsLong();
     metrics.outputBytes().add(replies.takeWrittenBytes());
-    replies.count(now, metrics.latency());
-    noteOutput(now);
+    replies.count(now);
+    timeouts.noteOutput(now);
 
     if (!memory.hold(replies.heldBytes() + decoder.heldBytes() + input.size())) {
       abort("total client memory is over the limit and this client's buffers are still growing");
@@ -333,11 +336,6 @@ final class ClientConnection implements ReplyStream.Listener {
     }
     endIfDue();
     regulateReading();
-  }
-
-  private void noteOutput(long now) {
-    boolean unread = !context.channel().isWritable();
-    clock.outputStalled(unread, unread ? replies.takenBytes() : 0, now);
   }
 
   private void endIfDue() {
@@ -383,6 +381,7 @@ final class ClientConnection implements ReplyStream.Listener {
   /** Takes no more requests; the connection is closed when all replies were given. */
   void end() {
     ending = true;
+    activity.stopMonitor();
   }
 
   /** Closes the connection at once. */
@@ -400,14 +399,15 @@ final class ClientConnection implements ReplyStream.Listener {
     context.executor().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  /** This command is evaluated next. */
-  void evaluates(Command command) {
-    session.remember(command);
-    if (command.is(CommandFlag.WRITE)) {
-      metrics.writes().increment();
-    } else if (command.is(CommandFlag.READONLY)) {
-      metrics.reads().increment();
-    }
+  /** Output is scheduled, so that the loop serves its sockets and timers between two steps. */
+  void startMonitor() {
+    activity.startMonitor(
+        () -> schedule(this::sendSoon, Duration.ZERO),
+        () -> kill("MONITOR client is too far behind"));
+  }
+
+  ClientActivity activity() {
+    return activity;
   }
 
   /** Whether the client has sent more than the request being dispatched: it does not wait. */
@@ -470,23 +470,7 @@ final class ClientConnection implements ReplyStream.Listener {
 
   /** Closes the connection if it has been silent, or slow, for too long. */
   void closeIfOverdue(long nowNanos) {
-    if (overdue(nowNanos).isPresent()) {
-      context.executor().execute(() -> overdueNow().ifPresent(this::abort));
-    }
-  }
-
-  private Optional<String> overdueNow() {
-    long now = port.nanoTime().getAsLong();
-    noteOutput(now);
-    return overdue(now);
-  }
-
-  /** A client that waits for a reply is not silent: it is we who are slow. */
-  private Optional<String> overdue(long nowNanos) {
-    Duration idleTimeout =
-        replies.isIdle() && !input.awaitsPermit()
-            ? port.settings().get().limits().idleTimeout()
-            : Duration.ZERO;
-    return clock.overdue(nowNanos, idleTimeout);
+    timeouts.closeIfOverdue(
+        nowNanos, () -> input.awaitsPermit() || activity.isMonitor(), this::abort);
   }
 }

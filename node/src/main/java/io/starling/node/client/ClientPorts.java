@@ -25,6 +25,7 @@ import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.InfoReport;
+import io.starling.node.client.server.KeyspaceCensus;
 import io.starling.node.command.reply.Reply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -82,7 +83,7 @@ public final class ClientPorts implements AutoCloseable {
       RandomGenerator random) {
     this.loops = loops;
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
-    this.statistics = new ClientStatistics(node.metrics());
+    this.statistics = new ClientStatistics(node.metrics(), node.facts());
     InfoReport info = new InfoReport(node.facts(), statistics);
     ScanCoverage scans =
         new ScanCoverage(
@@ -111,7 +112,7 @@ public final class ClientPorts implements AutoCloseable {
         loop, unused -> new TurnBudget(task -> loop.schedule(task, 0, TimeUnit.NANOSECONDS)));
   }
 
-  private static CommandDispatch dispatch(
+  private CommandDispatch dispatch(
       PortMode mode, ServedNode node, InfoReport info, ScanCoverage scans, RandomGenerator random) {
     ClusterView view = node.cluster();
     KeyRouting keys =
@@ -123,7 +124,11 @@ public final class ClientPorts implements AutoCloseable {
     Map<String, ConnectionCommand> commands = new HashMap<>();
     commands.putAll(new GreetingCommands(mode).all());
     commands.putAll(ClientCommands.all());
-    commands.putAll(new ServerCommands(mode, info, node, InstantSource.system()).all());
+    commands.putAll(new DiagnosticCommands(statistics.commands()).all());
+    KeyspaceCensus census =
+        new KeyspaceCensus(
+            node.router(), node.facts(), view.layout().segmentCount(), keys::covers, loops.next());
+    commands.putAll(new ServerCommands(mode, info, census, node, InstantSource.system()).all());
     Map<String, ConnectionCommand> ofCluster =
         new HashMap<>(new ClusterCommands(view, keyspace, node.clusterPort()).all());
     if (mode == PortMode.PLAIN) {

@@ -31,6 +31,9 @@ final class CommandDispatch {
   private static final Reply IN_TRANSACTION =
       Reply.failure(ErrorCode.ERR, "transactions (MULTI) are not supported; command not applied");
 
+  private static final Reply MONITORING =
+      Reply.failure(ErrorCode.ERR, "Replica can't interact with the keyspace");
+
   private final Map<String, ConnectionCommand> connectionCommands;
   private final KeyRouting keys;
   private final WholeKeyspace keyspace;
@@ -66,18 +69,24 @@ final class CommandDispatch {
       }
       command = subcommand;
     }
+    reply.identify(command);
     if (!command.accepts(arguments.size())) {
       reply.receive(CommandErrors.wrongArgumentCount(command));
     } else if (!connection.session().authenticated() && !command.is(CommandFlag.NO_AUTH)) {
       reply.receive(NOT_AUTHENTICATED);
+    } else if (connection.activity().isMonitor()
+        && !(command.scope() instanceof ExecutionScope.ByConnection)) {
+      reply.receive(MONITORING);
     } else {
+      reply.accept(arguments);
       evaluate(command, arguments, connection, reply);
+      connection.activity().publish(command, arguments, reply);
     }
   }
 
   private void evaluate(
       Command command, List<byte[]> arguments, ClientConnection connection, PendingReply reply) {
-    connection.evaluates(command);
+    connection.activity().evaluates(command);
     Session session = connection.session();
     if (command.is(CommandFlag.WRITE)) {
       session.noteWrite();

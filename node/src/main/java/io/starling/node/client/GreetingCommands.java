@@ -72,6 +72,7 @@ final class GreetingCommands {
 
   private static Reply reset(ClientConnection connection, List<byte[]> arguments) {
     connection.session().reset();
+    connection.activity().stopMonitor();
     return RESET;
   }
 

@@ -9,31 +9,46 @@ import io.starling.node.client.server.CommandCatalogue;
 import io.starling.node.client.server.ConfigCommand;
 import io.starling.node.client.server.InfoReport;
 import io.starling.node.client.server.InfoReport.AtPort;
+import io.starling.node.client.server.KeyspaceCensus;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** COMMAND, CONFIG, INFO, TIME and WAIT. */
+/** COMMAND, CONFIG, INFO, ROLE, TIME and WAIT. */
 final class ServerCommands {
   private static final long NANOS_PER_MICRO = 1_000;
 
+  /** Every node accepts writes, and none has a Redis replication stream or offset. */
+  private static final Reply ROLE =
+      new Reply.Array(
+          List.of(Reply.Bulk.of("master"), Reply.number(0), new Reply.Array(List.of())));
+
   private final PortMode mode;
   private final InfoReport info;
+  private final KeyspaceCensus census;
   private final ConfigCommand config;
   private final ClusterView cluster;
   private final InstantSource wallClock;
 
-  ServerCommands(PortMode mode, InfoReport info, ServedNode node, InstantSource wallClock) {
+  ServerCommands(
+      PortMode mode,
+      InfoReport info,
+      KeyspaceCensus census,
+      ServedNode node,
+      InstantSource wallClock) {
     this.mode = mode;
     this.info = info;
+    this.census = census;
     this.config = new ConfigCommand(node.parameters());
     this.cluster = node.cluster();
     this.wallClock = wallClock;
@@ -54,17 +69,30 @@ final class ServerCommands {
             answering((connection, arguments) -> CommandCatalogue.getKeys(arguments))),
         Map.entry("config|get", answering((connection, arguments) -> config.get(arguments))),
         Map.entry("config|set", answering((connection, arguments) -> config.set(arguments))),
-        Map.entry("config|resetstat", answering(ServerCommands::resetStatistics)),
-        Map.entry("info", answering(this::info)),
+        Map.entry(
+            "config|resetstat",
+            ConnectionCommand.inOrder(answering(ServerCommands::resetStatistics))),
+        Map.entry("info", ConnectionCommand.inOrder(this::info)),
+        Map.entry("role", answering((connection, arguments) -> ROLE)),
         Map.entry("time", answering((connection, arguments) -> time())),
         Map.entry("wait", this::waitForCopies));
   }
 
-  private Reply info(ClientConnection connection, List<byte[]> arguments) {
+  private void info(ClientConnection connection, List<byte[]> arguments, ReplyReceiver reply) {
     int maxclients = connection.port().settings().get().limits().maxclients();
     int number =
         connection.localAddress() instanceof InetSocketAddress address ? address.getPort() : 0;
-    return info.answer(new AtPort(mode.redisName(), number, maxclients), arguments);
+    AtPort port =
+        new AtPort(mode.redisName(), number, maxclients, connection.activity().settings());
+    Predicate<String> selected = InfoReport.selection(arguments);
+    if (selected.test("keyspace")) {
+      census.count(
+          keys ->
+              connection.schedule(
+                  () -> reply.receive(info.answer(port, selected, keys)), Duration.ZERO));
+    } else {
+      reply.receive(info.answer(port, selected, null));
+    }
   }
 
   private static Reply resetStatistics(ClientConnection connection, List<byte[]> arguments) {

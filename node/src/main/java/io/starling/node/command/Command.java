@@ -7,6 +7,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param scope who evaluates it
  * @param description for COMMAND DOCS
  * @param subcommands of a container such as CLIENT; else empty
+ * @param id its index in {@link CommandTable#byId}; -1 for an internal command
  */
 public record Command(
     String name,
@@ -27,7 +29,8 @@ public record Command(
     KeyRange keys,
     ExecutionScope scope,
     Description description,
-    List<Command> subcommands) {
+    List<Command> subcommands,
+    int id) {
 
   /**
    * What COMMAND DOCS tells.
@@ -69,12 +72,19 @@ public record Command(
   /** The same command with what is to be told about it. */
   Command since(String version, String summary) {
     Description described = new Description(description.group(), version, summary);
-    return new Command(name, arity, flags, keys, scope, described, subcommands);
+    return new Command(name, arity, flags, keys, scope, described, subcommands, id);
   }
 
   /** The same command as a container. */
   Command with(List<Command> rows) {
-    return new Command(name, arity, flags, keys, scope, description, rows);
+    return new Command(name, arity, flags, keys, scope, description, rows, id);
+  }
+
+  /** The same command with the next id, and its subcommands with the following ones. */
+  Command numbered(IntSupplier ids) {
+    int own = ids.getAsInt();
+    List<Command> rows = subcommands.stream().map(row -> row.numbered(ids)).toList();
+    return new Command(name, arity, flags, keys, scope, description, rows, own);
   }
 
   /** Evaluates the command in a segment; never throws because of the arguments. */

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread rule: immutable, any thread.
  */
 public final class CommandTable {
+  /** The internal command behind INFO keyspace. Release 8ebb6821 answers it with ERR. */
+  public static final String SEGMENT_STATS = "segment.stats";
+
   private static final Set<CommandFlag> READ = flags(READONLY);
   private static final Set<CommandFlag> READ_FAST = flags(READONLY, FAST);
   private static final Set<CommandFlag> EDIT = flags(WRITE);
@@ -151,15 +155,22 @@ public final class CommandTable {
               .since("", "Returns a key near a scan position."),
           internal("segment.count", 1, READ_FAST, WholeSegment::count)
               .since("", "Counts the segment's keys."),
+          internal(SEGMENT_STATS, 1, READ_FAST, WholeSegment::stats)
+              .since("", "Counts the segment's keys and expiries."),
           internal("segment.flush", 1, EDIT, WholeSegment::flush)
               .since("", "Deletes the segment's keys."));
 
   private static final List<Command> FOR_CLIENTS =
-      Stream.of(STRINGS, KEYS, SIZES, WHOLE_CLUSTER, ConnectionCommands.ROWS)
-          .flatMap(List::stream)
+      numbered(Stream.of(STRINGS, KEYS, SIZES, WHOLE_CLUSTER, ConnectionCommands.ROWS));
+
+  private static final List<Command> BY_ID =
+      FOR_CLIENTS.stream()
+          .flatMap(row -> Stream.concat(Stream.of(row), row.subcommands().stream()))
           .toList();
   private static final List<Command> FOR_SEGMENTS =
-      Stream.of(STRINGS, KEYS, SIZES, INTERNAL).flatMap(List::stream).toList();
+      Stream.of(FOR_CLIENTS.subList(0, STRINGS.size() + KEYS.size() + SIZES.size()), INTERNAL)
+          .flatMap(List::stream)
+          .toList();
 
   private static final CommandIndex BY_CLIENT_NAME = new CommandIndex(FOR_CLIENTS);
   private static final CommandIndex BY_SEGMENT_NAME = new CommandIndex(FOR_SEGMENTS);
@@ -169,6 +180,11 @@ public final class CommandTable {
   /** Every command that a client may send, in the order of the tour. */
   public static List<Command> all() {
     return FOR_CLIENTS;
+  }
+
+  /** The same commands and their subcommands, indexed by {@link Command#id}. */
+  public static List<Command> byId() {
+    return BY_ID;
   }
 
   /**
@@ -210,6 +226,11 @@ public final class CommandTable {
       return command.evaluate(bySegment, view, arguments);
     }
     return CommandErrors.unknownCommand(arguments);
+  }
+
+  private static List<Command> numbered(Stream<List<Command>> groups) {
+    AtomicInteger ids = new AtomicInteger();
+    return groups.flatMap(List::stream).map(row -> row.numbered(ids::getAndIncrement)).toList();
   }
 
   private static Command string(
@@ -254,7 +275,7 @@ public final class CommandTable {
       KeyRange keys,
       ExecutionScope scope) {
     Description undescribed = new Description(group, "", "");
-    return new Command(name, arity, flags, keys, scope, undescribed, List.of());
+    return new Command(name, arity, flags, keys, scope, undescribed, List.of(), -1);
   }
 
   private static Set<CommandFlag> flags(CommandFlag first, CommandFlag... rest) {

@@ -28,6 +28,7 @@ final class ConnectionCommands {
   private static final Set<CommandFlag> ALWAYS_QUICK = flags(LOADING, STALE, FAST);
   private static final Set<CommandFlag> ALWAYS_DIRECT = flags(NOSCRIPT, LOADING, STALE);
   private static final Set<CommandFlag> OPERATOR = flags(ADMIN, NOSCRIPT, LOADING, STALE);
+  private static final Set<CommandFlag> ALWAYS_ADMIN = flags(ADMIN, LOADING, STALE);
   private static final Set<CommandFlag> GREETING =
       flags(NOSCRIPT, LOADING, STALE, FAST, NO_AUTH, ALLOW_BUSY);
 
@@ -64,6 +65,23 @@ final class ConnectionCommands {
           server("config|set", -4, OPERATOR, "2.0.0", "Changes settings of this node."),
           server("config|resetstat", 2, OPERATOR, "2.0.0", "Resets the INFO counters."));
 
+  private static final List<Command> OF_SLOWLOG =
+      List.of(
+          server("slowlog|get", -2, ALWAYS_ADMIN, "2.2.12", "Returns the latest slow commands."),
+          server("slowlog|len", 2, ALWAYS_ADMIN, "2.2.12", "Counts the slow log's entries."),
+          server("slowlog|reset", 2, ALWAYS_ADMIN, "2.2.12", "Empties the slow log."),
+          server("slowlog|help", 2, ALWAYS, "6.2.0", "Lists the subcommands."));
+
+  private static final List<Command> OF_LATENCY =
+      List.of(
+          server("latency|latest", 2, OPERATOR, "2.8.13", "Returns each event's latest spike."),
+          server("latency|history", 3, OPERATOR, "2.8.13", "Returns the spikes of an event."),
+          server("latency|reset", -2, OPERATOR, "2.8.13", "Discards recorded spikes."),
+          server("latency|histogram", -2, OPERATOR, "7.0.0", "Returns latencies by command."),
+          server("latency|doctor", 2, OPERATOR, "2.8.13", "Summarises the spikes as text."),
+          server("latency|graph", 3, OPERATOR, "2.8.13", "Draws the spikes of an event."),
+          server("latency|help", 2, ALWAYS, "2.8.13", "Lists the subcommands."));
+
   private static final List<Command> OF_CLUSTER =
       List.of(
           cluster("cluster|info", 2, LOST, "3.0.0", "Reports the cluster state."),
@@ -88,6 +106,10 @@ final class ConnectionCommands {
           server("command", -1, ALWAYS, "2.8.13", "Describes all commands.").with(OF_COMMAND),
           server("info", -1, ALWAYS, "1.0.0", "Returns this node's statistics."),
           server("config", -2, PLAIN, "2.0.0", "Configuration commands.").with(OF_CONFIG),
+          server("slowlog", -2, PLAIN, "2.2.12", "Slow log commands.").with(OF_SLOWLOG),
+          server("latency", -2, PLAIN, "2.8.13", "Latency monitor commands.").with(OF_LATENCY),
+          server("monitor", 1, OPERATOR, "1.0.0", "Streams the commands of this node's clients."),
+          server("role", 1, flags(NOSCRIPT, LOADING, STALE, FAST), "2.8.12", "Returns the role."),
           server("time", 1, ALWAYS_QUICK, "2.6.0", "Returns this node's wall-clock time."),
           generic("wait", 3, WAITING, "3.0.0", "Returns how many replicas hold earlier writes."),
           cluster("cluster", -2, PLAIN, "3.0.0", "Cluster commands.").with(OF_CLUSTER),
@@ -120,7 +142,7 @@ final class ConnectionCommands {
   private static Command row(
       String name, int arity, Set<CommandFlag> flags, Description description) {
     return new Command(
-        name, arity, flags, KeyRange.NONE, new ByConnection(), description, List.of());
+        name, arity, flags, KeyRange.NONE, new ByConnection(), description, List.of(), -1);
   }
 
   private static Set<CommandFlag> flags(CommandFlag first, CommandFlag... rest) {

@@ -52,7 +52,9 @@ final class Ranges {
   static Reply getrange(SegmentView view, List<byte[]> arguments) {
     long start = Integers.parse(arguments.get(2));
     long end = Integers.parse(arguments.get(3));
-    byte[] value = valueOf(view.get(Key.of(arguments.get(1))));
+    Entry entry = view.get(Key.of(arguments.get(1)));
+    view.countLookup(entry != null);
+    byte[] value = valueOf(entry);
     if (start < 0 && end < 0 && start > end) {
       return new Reply.Bulk(EMPTY);
     }

@@ -44,6 +44,15 @@ public interface SegmentView {
   /** Number of keys that clients may see; expired ones that were not yet removed count too. */
   long keyCount();
 
+  /** Number of those keys that have an expiry time. */
+  long expiringCount();
+
+  /** The mean of their expiry times; 0 if there are none. */
+  long meanExpireAtMillis();
+
+  /** Counts a keyspace hit or miss for a command whose reply does not show which it was. */
+  void countLookup(boolean hit);
+
   /**
    * Visits the keys from a cursor on, at least {@code count} of them unless the end comes first.
    * The cursor names a place in the keyspace, not in this copy's store: it stays valid on every

@@ -31,6 +31,7 @@ final class StringReads {
 
   static Reply strlen(SegmentView view, List<byte[]> arguments) {
     EntryHeader header = view.header(Key.of(arguments.get(1)));
+    view.countLookup(header != null);
     return Reply.number(header == null ? 0 : header.valueLength());
   }
 

@@ -29,6 +29,18 @@ final class WholeSegment {
     return Reply.number(view.keyCount());
   }
 
+  /**
+   * {@code segment.stats}: keys, keys with an expiry, and their mean time to live in milliseconds.
+   */
+  static Reply stats(SegmentView view, List<byte[]> arguments) {
+    long ttlMillis = Math.max(0, view.meanExpireAtMillis() - view.nowMillis());
+    return new Reply.Array(
+        List.of(
+            Reply.number(view.keyCount()),
+            Reply.number(view.expiringCount()),
+            Reply.number(ttlMillis)));
+  }
+
   static Reply flush(SegmentView view, List<byte[]> arguments) {
     view.flush();
     return Reply.OK;

@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandTable;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.ReplicaSettings;
@@ -119,7 +120,10 @@ final class CommandExecution {
       return Outcome.DAMAGED;
     }
 
-    replica.demand().served(request.arguments(), reply.get(), mayWrite);
+    if (!view.sawWhole() || !isMonitoring(request)) {
+      replica.demand().served(request.arguments(), reply.get(), mayWrite);
+    }
+    context.keyspace().countLookups(view);
     context.eviction().used(view, context.nanos());
     if (view.changedBytes() > BATCH_BYTES_MAX) {
       receiver.receive(
@@ -143,6 +147,11 @@ final class CommandExecution {
       waiter.answerIfDone();
     }
     return Outcome.TAKEN;
+  }
+
+  /** Polling INFO must not look like load to the balancer and the forecasts. */
+  private static boolean isMonitoring(SegmentRequest request) {
+    return request.command() != null && request.command().name().equals(CommandTable.SEGMENT_STATS);
   }
 
   /**

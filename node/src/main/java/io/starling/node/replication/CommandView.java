@@ -37,6 +37,9 @@ final class CommandView implements SegmentView {
 
   private boolean flushed;
   private boolean sawWhole;
+  private int expiredKeys;
+  private int hits;
+  private int misses;
 
   /**
    * @param mayRemove asked of an entry that has expired; if not, it is just hidden
@@ -96,6 +99,7 @@ final class CommandView implements SegmentView {
       return true;
     }
     if (!header.isTombstone() && mayRemove.getAsBoolean()) {
+      expiredKeys++;
       change(key, Change.REMOVAL);
     }
     return false;
@@ -126,6 +130,27 @@ final class CommandView implements SegmentView {
   }
 
   @Override
+  public long expiringCount() {
+    sawWhole = true;
+    return copy.expiringCount();
+  }
+
+  @Override
+  public long meanExpireAtMillis() {
+    sawWhole = true;
+    return copy.meanExpireAtMillis();
+  }
+
+  @Override
+  public void countLookup(boolean hit) {
+    if (hit) {
+      hits++;
+    } else {
+      misses++;
+    }
+  }
+
+  @Override
   public ScanStep scan(long cursor, int count, Predicate<Key> wanted) {
     sawWhole = true;
     KeyPage page =
@@ -151,6 +176,19 @@ final class CommandView implements SegmentView {
       changes = new LinkedHashMap<>(2);
     }
     changes.put(key, change);
+  }
+
+  int hits() {
+    return hits;
+  }
+
+  int misses() {
+    return misses;
+  }
+
+  /** The number of expired keys that the command found and removes or replaces. */
+  int expiredKeys() {
+    return expiredKeys;
   }
 
   boolean isFlush() {

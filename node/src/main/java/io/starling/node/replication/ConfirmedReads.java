@@ -166,7 +166,7 @@ final class ConfirmedReads {
     }
   }
 
-  private static Optional<Reply> evaluateIfEqual(
+  private Optional<Reply> evaluateIfEqual(
       SegmentCopy copy,
       List<Key> keys,
       SegmentRequest request,
@@ -184,7 +184,11 @@ final class ConfirmedReads {
     CommandView view = CommandView.toRead(copy, wallMillis);
     Reply reply = request.evaluate(view);
     boolean sawMore = view.sawWhole() || !keys.containsAll(view.touched());
-    return sawMore ? Optional.empty() : Optional.of(reply);
+    if (sawMore) {
+      return Optional.empty();
+    }
+    context.keyspace().countLookups(view);
+    return Optional.of(reply);
   }
 
   /** The version of what a client sees; {@link Version#ZERO} if that is nothing. */

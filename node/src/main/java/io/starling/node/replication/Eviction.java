@@ -287,7 +287,7 @@ final class Eviction {
     if (removal.isEmpty()) {
       return true;
     }
-    if (!stream.remove(removal.keys())) {
+    if (!stream.remove(removal.keys(), Removal.Cause.EVICTION)) {
       return false;
     }
     removing.add(owner);

@@ -50,7 +50,7 @@ final class Expiry {
     copy.scanForExpiry(rank, scan);
     Removal expired = scan.expired;
     nextRank = expired.isFull() ? rank : copy.runEnd(rank) % ScanOrder.LEAF_COUNT;
-    if (!expired.isEmpty() && !stream.remove(expired.keys())) {
+    if (!expired.isEmpty() && !stream.remove(expired.keys(), Removal.Cause.EXPIRY)) {
       dueAtNanos = context.nanos() + interval / RETRY_DIVISOR;
     } else if (expired.isFull() || expired.cost() >= scan.cost) {
       dueAtNanos = context.nanos();

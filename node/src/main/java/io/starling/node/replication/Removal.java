@@ -9,6 +9,11 @@ import java.util.List;
 
 /** The expired or evicted keys that one write removes. */
 final class Removal {
+  enum Cause {
+    EXPIRY,
+    EVICTION
+  }
+
   private static final int KEYS_MAX = 1024;
   private static final int KEY_BYTES_MAX = 256 << 10;
 

@@ -181,6 +181,7 @@ public final class Replica {
       Optional<Reply> answer = repair.soundly(() -> request.evaluate(view));
       if (answer.isPresent()) {
         demand.served(request.arguments(), answer.get(), false);
+        context.keyspace().countLookups(view);
         reply.receive(answer.get());
         return new Evaluation.Taken();
       }

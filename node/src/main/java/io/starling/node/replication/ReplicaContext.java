@@ -46,6 +46,7 @@ public final class ReplicaContext {
   private final LoopQuota quota;
   private final AcceptedLosses losses = new AcceptedLosses();
   private final HotKeys hotKeys = new HotKeys();
+  private final KeyspaceCounters keyspace = new KeyspaceCounters();
   private final ReplicationBacklog backlog = new ReplicationBacklog();
   private final Eviction eviction;
   private final CleanupBudget cleanup = new CleanupBudget();
@@ -148,6 +149,10 @@ public final class ReplicaContext {
   /** Which keys of the loop are used most. */
   public HotKeys hotKeys() {
     return hotKeys;
+  }
+
+  public KeyspaceCounters keyspace() {
+    return keyspace;
   }
 
   /** The nodes that an operator has given up. */

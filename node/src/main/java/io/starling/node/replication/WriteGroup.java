@@ -39,6 +39,8 @@ final class WriteGroup {
   private long bytes;
   private long replacedBytes;
   private long evictedBytes;
+  private int expiredKeys;
+  private int evictedKeys;
   private int lingered;
   private int writersAtLastLinger;
 
@@ -150,5 +152,19 @@ final class WriteGroup {
 
   long evictedBytes() {
     return evictedBytes;
+  }
+
+  /** These reach the node's statistics only if the group is applied. */
+  void countRemovals(int expiries, int evictions) {
+    expiredKeys += expiries;
+    evictedKeys += evictions;
+  }
+
+  int expiredKeys() {
+    return expiredKeys;
+  }
+
+  int evictedKeys() {
+    return evictedKeys;
   }
 }

@@ -43,10 +43,13 @@ final class WriteQueue {
     WriteGroup group =
         view.isFlush() ? append(new WriteGroup(true)) : groupFor(view.changes(), replacedBytes);
     group.add(view.changes(), replacedBytes, writer);
+    group.countRemovals(view.expiredKeys(), 0);
   }
 
-  void addEvictions(Map<Key, Change> removals, long freedBytes) {
-    groupFor(removals, 0).addEvictions(removals, freedBytes);
+  void addEvictions(Map<Key, Change> removals, long freedBytes, int expiredKeys) {
+    WriteGroup group = groupFor(removals, 0);
+    group.addEvictions(removals, freedBytes);
+    group.countRemovals(expiredKeys, removals.size() - expiredKeys);
   }
 
   private WriteGroup groupFor(Map<Key, Change> changes, long replacedBytes) {

@@ -104,6 +104,7 @@ final class WriteStream {
     }
     try {
       PendingWrite sent = send(view.toWrite(nextVersion()), 1, view.changedBytes());
+      context.keyspace().countRemovals(view.expiredKeys(), 0);
       awaitLevel(sent, level, waiter);
       countOwnCopy(sent);
     } catch (DamagedEntryException damaged) {
@@ -146,7 +147,7 @@ final class WriteStream {
    *
    * @return false if nothing was removed or queued; the caller tries again later
    */
-  boolean remove(List<Key> keys) {
+  boolean remove(List<Key> keys, Removal.Cause cause) {
     Map<Key, Change> removals = new LinkedHashMap<>();
     for (Key key : keys) {
       if (!isQueued(key)) {
@@ -156,15 +157,20 @@ final class WriteStream {
     if (removals.isEmpty() || queue.groupCount() >= GROUPS_FOR_REMOVALS_MAX) {
       return false;
     }
+    int expired = cause == Removal.Cause.EXPIRY ? removals.size() : 0;
     if (!mustQueue()) {
-      return sendMaintenance(Change.toWrite(removals, nextVersion()));
+      boolean sent = sendMaintenance(Change.toWrite(removals, nextVersion()));
+      if (sent) {
+        context.keyspace().countRemovals(expired, removals.size() - expired);
+      }
+      return sent;
     }
     long freedBytes = 0;
     for (Key key : removals.keySet()) {
       EntryHeader stored = replica.ownCopy().header(key);
       freedBytes += stored == null ? 0 : EntrySize.of(key, stored);
     }
-    queue.addEvictions(removals, freedBytes);
+    queue.addEvictions(removals, freedBytes, expired);
     return true;
   }
 
@@ -228,6 +234,7 @@ final class WriteStream {
       return;
     }
     queue.removeFirst();
+    context.keyspace().countRemovals(group.expiredKeys(), group.evictedKeys());
     for (Waiter reader : group.readers()) {
       sent.awaitCommit(reader);
       reader.committed();

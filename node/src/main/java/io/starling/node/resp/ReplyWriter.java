@@ -11,6 +11,7 @@ public final class ReplyWriter {
   private static final byte[] OK = ascii("+OK\r\n");
   private static final byte[] NIL_RESP2 = ascii("$-1\r\n");
   private static final byte[] NIL_RESP3 = ascii("_\r\n");
+  private static final byte[] TEXT_FORMAT = ascii("txt:");
   private static final int CRLF = '\r' << 8 | '\n';
   private static final int LENGTH_LINE_MAX = 23;
   private static final int SHORT_NUMBER_MAX = 99_999;
@@ -29,6 +30,12 @@ public final class ReplyWriter {
       case Reply.Array array -> writeAll('*', array.items().size(), array.items(), version, out);
       case Reply.Pairs pairs -> writePairs(pairs.keysAndValues(), version, out);
     }
+  }
+
+  /** Appends a verbatim string of RESP3. */
+  public static void writeVerbatim(byte[] text, ByteBuf out) {
+    writeNumber('=', (long) TEXT_FORMAT.length + text.length, out);
+    out.writeBytes(TEXT_FORMAT).writeBytes(text).writeShort(CRLF);
   }
 
   /** About how many bytes {@link #write} will append; at most a few too many for each element. */

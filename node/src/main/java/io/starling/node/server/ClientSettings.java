@@ -36,12 +36,13 @@ final class ClientSettings {
     this.connections =
         new AtomicReference<>(
             ConnectionSettings.of(
-                DescriptorLimit.ofThisProcess().fit(settings.clients()),
-                password == null
-                    ? Credentials.OPEN
-                    : Credentials.ofPassword(password, settings.security().legacyPassword()),
-                /* protectedMode= */ true,
-                settings.cluster().levels()));
+                    DescriptorLimit.ofThisProcess().fit(settings.clients()),
+                    password == null
+                        ? Credentials.OPEN
+                        : Credentials.ofPassword(password, settings.security().legacyPassword()),
+                    /* protectedMode= */ true,
+                    settings.cluster().levels())
+                .withLatency(settings.latency()));
   }
 
   ConnectionSettings connections() {

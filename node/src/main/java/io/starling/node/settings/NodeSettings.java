@@ -16,6 +16,7 @@ public record NodeSettings(
     AuditIntervals audits,
     BalanceSettings balance,
     ClientLimits clients,
+    LatencySettings latency,
     ClusterPortSettings clusterPort,
     ProcessSettings process) {
   public NodeSettings {
@@ -52,6 +53,7 @@ public record NodeSettings(
         audits,
         balance,
         clients,
+        latency,
         clusterPort,
         process);
   }

@@ -46,6 +46,11 @@ final class RedisConf {
           "maxmemory-policy",
           "maxclients",
           "timeout",
+          "slowlog-log-slower-than",
+          "slowlog-max-len",
+          "latency-monitor-threshold",
+          "latency-tracking",
+          "latency-tracking-info-percentiles",
           "client-query-buffer-limit");
   private static final Set<String> COMMON =
       Set.of(

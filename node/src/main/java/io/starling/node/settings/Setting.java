@@ -320,6 +320,27 @@ public enum Setting {
       "5m",
       "How long SCAN on the cluster port includes a segment after its primary role left this node."),
 
+  SLOWLOG_LOG_SLOWER_THAN(
+      Group.CLIENTS,
+      "slowlog-log-slower-than",
+      "MICROS",
+      "10000",
+      "Duration from which SLOWLOG records a command; 0 records all, -1 none."),
+  SLOWLOG_MAX_LEN(Group.CLIENTS, "slowlog-max-len", "COUNT", "128", "Entries kept by SLOWLOG."),
+  LATENCY_MONITOR_THRESHOLD(
+      Group.CLIENTS,
+      "latency-monitor-threshold",
+      "MILLIS",
+      "0",
+      "Duration from which LATENCY records a spike; 0 records none."),
+  LATENCY_TRACKING(
+      Group.CLIENTS, "latency-tracking", "yes|no", "yes", "Keep a latency histogram per command."),
+  LATENCY_TRACKING_INFO_PERCENTILES(
+      Group.CLIENTS,
+      "latency-tracking-info-percentiles",
+      "LIST",
+      "50 99 99.9",
+      "Percentiles in INFO latencystats, separated by spaces."),
   LOOPS(
       Group.PROCESS,
       "loops",

@@ -46,6 +46,7 @@ final class SettingsReader {
           new AuditIntervals(time(Setting.COMPARE_INTERVAL), time(Setting.SCRUB_INTERVAL)),
           balance(),
           clients(),
+          LatencySettings.parse(setting -> sources.value(setting).text()),
           clusterPort(),
           process());
     } catch (InvalidSettingException e) {

@@ -16,6 +16,7 @@ import io.starling.node.load.HotKeys;
 import io.starling.node.load.RoundTrips;
 import io.starling.node.quota.LoopQuota;
 import io.starling.node.replication.CopyComparison;
+import io.starling.node.replication.KeyspaceCounters;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaContext;
 import io.starling.node.replication.protocol.Evaluation;
@@ -370,6 +371,11 @@ public final class Shard {
   /** Which keys of its segments are used most. */
   public HotKeys hotKeys() {
     return context.hotKeys();
+  }
+
+  /** Safe to read from any thread. */
+  public KeyspaceCounters keyspace() {
+    return context.keyspace();
   }
 
   /** How long the other nodes take to answer a heartbeat. */

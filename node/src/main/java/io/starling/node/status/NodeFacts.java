@@ -3,14 +3,19 @@ package io.starling.node.status;
 import io.starling.node.client.server.ServerFacts;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
+import io.starling.node.metrics.LoopCounter;
 import io.starling.node.platform.ProcessorTime;
 import io.starling.node.platform.ResidentMemory;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.quota.NodeQuota;
+import io.starling.node.replication.KeyspaceCounters;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** What this node tells its clients of itself, from snapshots and counters. Safe in any thread. */
 public final class NodeFacts implements ServerFacts {
@@ -72,6 +77,32 @@ public final class NodeFacts implements ServerFacts {
       }
     }
     return new KeyCounts(keys, expiring);
+  }
+
+  @Override
+  public Map<Integer, KeyCounts> keysByLocalCopy() {
+    return loops.all().stream()
+        .flatMap(loop -> loop.snapshot().stream())
+        .filter(SegmentSnapshot::member)
+        .collect(
+            Collectors.toMap(
+                segment -> segment.configuration().segment(),
+                segment -> new KeyCounts(segment.keys(), segment.expiring())));
+  }
+
+  @Override
+  public KeyEvents keyEvents() {
+    return new KeyEvents(
+        sum(KeyspaceCounters::hits),
+        sum(KeyspaceCounters::misses),
+        sum(KeyspaceCounters::expired),
+        sum(KeyspaceCounters::evicted));
+  }
+
+  private long sum(Function<KeyspaceCounters, LoopCounter> counter) {
+    return loops.all().stream()
+        .mapToLong(loop -> counter.apply(loop.shard().keyspace()).count())
+        .sum();
   }
 
   @Override

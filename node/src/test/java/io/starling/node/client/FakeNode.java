@@ -157,6 +157,16 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   }
 
   @Override
+  public Map<Integer, KeyCounts> keysByLocalCopy() {
+    return Map.of(0, keys());
+  }
+
+  @Override
+  public KeyEvents keyEvents() {
+    return new KeyEvents(0, 0, 3, 4);
+  }
+
+  @Override
   public List<Section> sections() {
     return List.of(new Section("Replication", List.of("starling_primaries:16")));
   }

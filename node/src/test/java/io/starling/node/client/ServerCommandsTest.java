@@ -26,6 +26,7 @@ class ServerCommandsTest {
   @Test
   void tellsWhatClientsLookForInInfo() throws IOException {
     try (RawClient client = port.connect(PortMode.CLUSTER)) {
+      client.exchange("SET a 1\r\nSET b 1 PX 700\r\n", "+OK\r\n+OK\r\n");
       client.send("INFO\r\n");
       List<String> lines = client.readBulk().lines().toList();
       for (String wanted :
@@ -44,7 +45,7 @@ class ServerCommandsTest {
               "used_cpu_sys:0.250000",
               "used_cpu_user:2.500000",
               "cluster_enabled:1",
-              "db0:keys=5,expires=1,avg_ttl=0",
+              "db0:keys=2,expires=1,avg_ttl=700",
               "starling_primaries:16")) {
         assertTrue(lines.contains(wanted), wanted + " in " + lines);
       }

@@ -47,7 +47,7 @@ class ThrottledConnectionTest {
             new CommandDispatch(
                 Map.of(), keys, new WholeKeyspace(node, node.layout(), keys, new Random(7))),
             () -> settings,
-            new ClientStatistics(metrics),
+            new ClientStatistics(metrics, node),
             metrics,
             new ClientDirectory(),
             new MemoryBudget(Long.MAX_VALUE),

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A segment in a sorted map, with a clock that a test sets; counts the changes made to it. */
@@ -79,6 +80,26 @@ public final class FakeSegment implements SegmentView {
   public long keyCount() {
     return entries.size();
   }
+
+  @Override
+  public long expiringCount() {
+    return expiryTimes().count();
+  }
+
+  @Override
+  public long meanExpireAtMillis() {
+    return Math.round(expiryTimes().average().orElse(0));
+  }
+
+  private LongStream expiryTimes() {
+    return entries.values().stream()
+        .map(Entry::header)
+        .filter(EntryHeader::expires)
+        .mapToLong(EntryHeader::expireAtMillis);
+  }
+
+  @Override
+  public void countLookup(boolean hit) {}
 
   @Override
   public ScanStep scan(long cursor, int count, Predicate<Key> wanted) {

@@ -107,7 +107,7 @@ class WriteStreamTest {
     submit("SET k fresh");
     assertTrue(
         ensemble.replica('a').leader().orElseThrow().stream()
-            .remove(List.of(Key.of("k"), Key.of("l"))));
+            .remove(List.of(Key.of("k"), Key.of("l")), Removal.Cause.EVICTION));
     ensemble.release("a>c");
     assertEquals("[fresh, nil]", submit("MGET k l").toString());
   }

@@ -1,6 +1,9 @@
 package io.starling.node.client.limits;
 
 import io.starling.node.client.server.Parameter;
+import io.starling.node.settings.InvalidSettingException;
+import io.starling.node.settings.LatencySettings;
+import io.starling.node.settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +23,7 @@ public final class ClientParameters {
   public static List<Parameter> of(AtomicReference<ConnectionSettings> settings) {
     List<Parameter> rows = new ArrayList<>();
     LimitParameter.ALL.forEach(limit -> rows.add(limit.of(settings)));
+    LatencySettings.SETTINGS.forEach(setting -> rows.add(latency(setting, settings)));
     rows.add(Parameter.fixed("appendonly", () -> "yes"));
     rows.add(Parameter.fixed("databases", () -> "1"));
     rows.add(Parameter.fixed("notify-keyspace-events", () -> ""));
@@ -39,6 +43,23 @@ public final class ClientParameters {
             NOT_YES_OR_NO,
             on -> settings.updateAndGet(now -> now.withProtectedMode(on))));
     return rows;
+  }
+
+  private static Parameter latency(Setting setting, AtomicReference<ConnectionSettings> settings) {
+    return new Parameter(
+        setting.settingName(),
+        () -> settings.get().latency().text(setting),
+        text -> {
+          try {
+            String valid = LatencySettings.DEFAULT.with(setting, text).text(setting);
+            return new Parameter.Plan.Accepted(
+                () ->
+                    settings.updateAndGet(
+                        now -> now.withLatency(now.latency().with(setting, valid))));
+          } catch (InvalidSettingException invalid) {
+            return new Parameter.Plan.Rejected(String.valueOf(invalid.getMessage()));
+          }
+        });
   }
 
   private static Optional<Boolean> yesOrNo(String text) {

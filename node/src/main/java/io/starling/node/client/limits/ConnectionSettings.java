@@ -3,6 +3,7 @@ package io.starling.node.client.limits;
 import io.starling.node.resp.RequestLimits;
 import io.starling.node.routing.Levels;
 import io.starling.node.settings.ClientLimits;
+import io.starling.node.settings.LatencySettings;
 import io.starling.storage.entry.Entry;
 
 /**
@@ -18,14 +19,15 @@ public record ConnectionSettings(
     RequestLimits requests,
     Credentials credentials,
     boolean protectedMode,
-    Levels levels) {
+    Levels levels,
+    LatencySettings latency) {
   private static final int ARGUMENT_COUNT_MAX = 1024 * 1024;
 
   /** Settings of which the limits of requests follow from those of clients. */
   public static ConnectionSettings of(
       ClientLimits limits, Credentials credentials, boolean protectedMode, Levels levels) {
     return new ConnectionSettings(
-        limits, requestLimits(limits), credentials, protectedMode, levels);
+        limits, requestLimits(limits), credentials, protectedMode, levels, LatencySettings.DEFAULT);
   }
 
   private static RequestLimits requestLimits(ClientLimits limits) {
@@ -35,10 +37,14 @@ public record ConnectionSettings(
 
   /** The same with other limits. */
   public ConnectionSettings withLimits(ClientLimits changed) {
-    return of(changed, credentials, protectedMode, levels);
+    return of(changed, credentials, protectedMode, levels).withLatency(latency);
   }
 
   ConnectionSettings withProtectedMode(boolean changed) {
-    return new ConnectionSettings(limits, requests, credentials, changed, levels);
+    return new ConnectionSettings(limits, requests, credentials, changed, levels, latency);
+  }
+
+  public ConnectionSettings withLatency(LatencySettings changed) {
+    return new ConnectionSettings(limits, requests, credentials, protectedMode, levels, changed);
   }
 }

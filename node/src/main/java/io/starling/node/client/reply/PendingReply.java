@@ -1,9 +1,12 @@
 package io.starling.node.client.reply;
 
 import io.starling.node.client.limits.TransferQuota.Permit;
+import io.starling.node.client.stats.CommandRecorder;
+import io.starling.node.command.Command;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,9 @@ public final class PendingReply implements ReplyReceiver {
   private @Nullable Reply reply;
   private RespVersion version = RespVersion.RESP2;
   private boolean queued;
+  private boolean verbatim;
+  private @Nullable Command command;
+  private @Nullable List<byte[]> arguments;
 
   /**
    * @param arrivedNanos when the request arrived, on a monotonic clock
@@ -79,8 +85,28 @@ public final class PendingReply implements ReplyReceiver {
     return reply;
   }
 
-  long arrivedNanos() {
-    return arrivedNanos;
+  /** Names the command for the statistics. It counts as rejected unless {@link #accept} follows. */
+  public void identify(Command known) {
+    command = known;
+  }
+
+  /** The command has passed the connection's checks. */
+  public void accept(List<byte[]> request) {
+    arguments = request;
+  }
+
+  void recordIn(CommandRecorder recorder) {
+    recorder.completed(command, arguments, reply, arrivedNanos);
+  }
+
+  /** Answers with a text, which RESP3 sends as a verbatim string. */
+  public void receiveText(String text) {
+    verbatim = true;
+    receive(Reply.Bulk.of(text));
+  }
+
+  boolean isVerbatim() {
+    return verbatim && version == RespVersion.RESP3;
   }
 
   long requestBytes() {

@@ -7,8 +7,9 @@ import io.netty.channel.ChannelPromise;
 import io.starling.node.client.limits.RequestWindows;
 import io.starling.node.client.limits.TransferQuota;
 import io.starling.node.client.limits.TransferQuota.Permit;
+import io.starling.node.client.stats.CommandRecorder;
+import io.starling.node.client.stats.MonitorQueue;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.metrics.LatencyBuckets;
 import io.starling.node.resp.ReplyWriter;
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
@@ -45,7 +46,7 @@ public final class ReplyStream {
   private final LongSupplier bytesMax;
   private final RequestWindows.Window window;
   private final ReplyReservations reservations;
-  private final ReplyTimes times = new ReplyTimes();
+  private final CommandRecorder recorder;
   private final ArrayDeque<PendingReply> waiting = new ArrayDeque<>();
   private @Nullable ByteBuf out;
   private long queuedBytes;
@@ -83,7 +84,9 @@ public final class ReplyStream {
       Listener listener,
       LongSupplier bytesMax,
       RequestWindows.Window window,
-      TransferQuota quota) {
+      TransferQuota quota,
+      CommandRecorder recorder) {
+    this.recorder = recorder;
     this.window = window;
     this.reservations = new ReplyReservations(quota, context.channel()::isWritable);
     this.context = context;
@@ -165,6 +168,7 @@ public final class ReplyStream {
   }
 
   private void write(Reply reply, PendingReply pending) {
+    pending.recordIn(recorder);
     if (released) {
       return;
     }
@@ -173,8 +177,11 @@ public final class ReplyStream {
       return;
     }
     ByteBuf buffer = buffer();
-    ReplyWriter.write(reply, pending.version(), buffer);
-    times.written(pending.arrivedNanos());
+    if (pending.isVerbatim() && reply instanceof Reply.Bulk text) {
+      ReplyWriter.writeVerbatim(text.bytes(), buffer);
+    } else {
+      ReplyWriter.write(reply, pending.version(), buffer);
+    }
     listener.onWritten(reply);
     Permit permit = reservations.written(pending.sequence());
     if (permit != null) {
@@ -213,6 +220,13 @@ public final class ReplyStream {
     }
   }
 
+  /** Writes MONITOR output, unless a reply is due first or the client is not reading. */
+  public void push(MonitorQueue monitor) {
+    if (!released && waiting.isEmpty() && context.channel().isWritable()) {
+      monitor.writeTo(buffer());
+    }
+  }
+
   /** Sends what was written. */
   public void flush() {
     handOver(context.voidPromise());
@@ -223,8 +237,8 @@ public final class ReplyStream {
   }
 
   /** Counts how long the replies took that were flushed since the last call. */
-  public void count(long nowNanos, LatencyBuckets latency) {
-    times.sent(nowNanos, latency);
+  public void count(long nowNanos) {
+    recorder.flush(nowNanos);
     window.adapt(nowNanos);
   }
 
@@ -289,6 +303,7 @@ public final class ReplyStream {
   /** Forgets what was not sent, and what is still to come; the connection is gone. */
   public void release() {
     released = true;
+    waiting.forEach(pending -> pending.recordIn(recorder));
     waiting.clear();
     window.clear();
     reservations.close();

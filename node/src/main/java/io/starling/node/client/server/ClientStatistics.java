@@ -1,5 +1,7 @@
 package io.starling.node.client.server;
 
+import io.starling.node.client.server.ServerFacts.KeyEvents;
+import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.metrics.LoopMetrics;
 import io.starling.node.metrics.NodeMetrics;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -10,12 +12,16 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class ClientStatistics {
   private final NodeMetrics metrics;
+  private final ServerFacts facts;
+  private final CommandStatistics commands = new CommandStatistics();
   private final AtomicInteger connected = new AtomicInteger();
   private final LongAdder accepted = new LongAdder();
   private final LongAdder rejected = new LongAdder();
   private volatile Counts atReset = Counts.NONE;
+  private volatile KeyEvents keyEventsAtReset = new KeyEvents(0, 0, 0, 0);
 
-  public ClientStatistics(NodeMetrics metrics) {
+  public ClientStatistics(NodeMetrics metrics, ServerFacts facts) {
+    this.facts = facts;
     this.metrics = metrics;
     metrics.gauge("clients.connected", connected::get);
     metrics.total("clients.accepted", accepted::sum);
@@ -76,6 +82,27 @@ public final class ClientStatistics {
   /** CONFIG RESETSTAT: {@link #counts} begin again at zero; the metrics only grow. */
   public void reset() {
     atReset = sinceStart();
+    keyEventsAtReset = keyEventsSinceStart();
+    commands.reset();
+  }
+
+  public CommandStatistics commands() {
+    return commands;
+  }
+
+  /** Since the start or the last reset. */
+  KeyEvents keyEvents() {
+    KeyEvents baseline = keyEventsAtReset;
+    return keyEventsSinceStart().minus(baseline);
+  }
+
+  private KeyEvents keyEventsSinceStart() {
+    KeyEvents segments = facts.keyEvents();
+    return new KeyEvents(
+        segments.hits() + commands.hits(),
+        segments.misses() + commands.misses(),
+        segments.expired(),
+        segments.evicted());
   }
 
   private Counts sinceStart() {

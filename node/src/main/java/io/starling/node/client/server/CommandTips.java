@@ -39,7 +39,15 @@ final class CommandTips {
       case "flushall", "flushdb", "ping" -> List.of(TO_ALL_SHARDS, ALL_SUCCEEDED);
       case "wait" -> List.of(TO_ALL_SHARDS, MINIMUM);
       case "info" -> List.of(VARIES, TO_ALL_SHARDS, "response_policy:special");
-      case "config|set" -> List.of(TO_ALL_NODES, ALL_SUCCEEDED);
+      case "slowlog|get" -> List.of(TO_ALL_NODES, VARIES);
+      case "slowlog|len" -> List.of(TO_ALL_NODES, SUM, VARIES);
+      case "latency|latest",
+          "latency|history",
+          "latency|histogram",
+          "latency|doctor",
+          "latency|graph" ->
+          List.of(VARIES, TO_ALL_NODES, "response_policy:special");
+      case "config|set", "slowlog|reset", "latency|reset" -> List.of(TO_ALL_NODES, ALL_SUCCEEDED);
       default -> List.of();
     };
   }

@@ -1,18 +1,22 @@
 package io.starling.node.client.server;
 
-import io.starling.node.client.server.ServerFacts.KeyCounts;
 import io.starling.node.client.server.ServerFacts.MemoryUse;
 import io.starling.node.client.server.ServerFacts.ProcessorUse;
 import io.starling.node.client.server.ServerFacts.Section;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.settings.LatencySettings;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The reply of INFO. Clients look for {@code redis_version}, {@code redis_mode}, {@code loading}
@@ -23,14 +27,19 @@ public final class InfoReport {
   public static final String REDIS_VERSION = "7.0.15";
 
   private static final String UNITS = "BKMGTP";
-  private static final Set<String> EVERYTHING = Set.of("default", "all", "everything");
+  private static final Set<String> NOT_BY_DEFAULT = Set.of("commandstats", "latencystats");
+  private static final int RUN_ID_BYTES = 20;
 
   private final ServerFacts facts;
   private final ClientStatistics clients;
+  private final String runId;
 
   public InfoReport(ServerFacts facts, ClientStatistics clients) {
     this.facts = facts;
     this.clients = clients;
+    byte[] id = new byte[RUN_ID_BYTES];
+    new SecureRandom().nextBytes(id);
+    this.runId = HexFormat.of().formatHex(id);
   }
 
   /**
@@ -40,24 +49,35 @@ public final class InfoReport {
    * @param number of the port
    * @param maxclients the limit in force
    */
-  public record AtPort(String mode, int number, int maxclients) {}
+  public record AtPort(String mode, int number, int maxclients, LatencySettings latency) {}
 
   /**
    * The sections asked for.
    *
    * @param arguments the command; names of sections after its name, none for all
    */
-  public Reply answer(AtPort port, List<byte[]> arguments) {
+  public static Predicate<String> selection(List<byte[]> arguments) {
     Set<String> wanted = new TreeSet<>();
     for (byte[] argument : arguments.subList(1, arguments.size())) {
       wanted.add(new String(argument, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT));
     }
-    boolean all = wanted.isEmpty() || wanted.stream().anyMatch(EVERYTHING::contains);
+    boolean all = wanted.contains("all") || wanted.contains("everything");
+    boolean defaults = wanted.isEmpty() || wanted.contains("default");
+    return name -> all || wanted.contains(name) || (defaults && !NOT_BY_DEFAULT.contains(name));
+  }
+
+  /**
+   * The reply for a {@link #selection}.
+   *
+   * @param keys null unless the keyspace section is selected
+   */
+  public Reply answer(
+      AtPort port, Predicate<String> selected, KeyspaceCensus.@Nullable Totals keys) {
     StringBuilder text = new StringBuilder();
-    sections(port)
+    sections(port, selected, keys)
         .forEach(
             (name, lines) -> {
-              if (all || wanted.contains(name.toLowerCase(Locale.ROOT))) {
+              if (selected.test(name.toLowerCase(Locale.ROOT))) {
                 text.append(text.isEmpty() ? "" : "\r\n").append("# ").append(name).append("\r\n");
                 lines.forEach(line -> text.append(line).append("\r\n"));
               }
@@ -65,7 +85,8 @@ public final class InfoReport {
     return Reply.Bulk.of(text.toString());
   }
 
-  private Map<String, List<String>> sections(AtPort port) {
+  private Map<String, List<String>> sections(
+      AtPort port, Predicate<String> selected, KeyspaceCensus.@Nullable Totals keys) {
     Map<String, List<String>> sections = new LinkedHashMap<>();
     sections.put("Server", server(port));
     sections.put(
@@ -79,8 +100,18 @@ public final class InfoReport {
     sections.put("Stats", statistics());
     sections.put("Replication", lines("role:master", "connected_slaves:0"));
     sections.put("CPU", processor(facts.processor()));
+    if (selected.test("commandstats")) {
+      sections.put("Commandstats", CommandSections.commands(clients.commands()));
+    }
+    sections.put("Errorstats", CommandSections.errors(clients.commands()));
+    if (selected.test("latencystats")) {
+      sections.put("Latencystats", CommandSections.latencies(clients.commands(), port.latency()));
+    }
     sections.put("Cluster", lines("cluster_enabled:" + (port.mode().equals("cluster") ? 1 : 0)));
-    sections.put("Keyspace", keyspace(facts.keys()));
+    if (keys != null) {
+      sections.put("Keyspace", keyspace(keys));
+      sections.put("Starling", lines("keyspace_segments_estimated:" + keys.estimatedSegments()));
+    }
     for (Section section : facts.sections()) {
       sections.computeIfAbsent(section.name(), name -> new ArrayList<>()).addAll(section.lines());
     }
@@ -97,6 +128,7 @@ public final class InfoReport {
         "arch_bits:64",
         "tcp_port:" + port.number(),
         "process_id:" + ProcessHandle.current().pid(),
+        "run_id:" + runId,
         "uptime_in_seconds:" + seconds,
         "uptime_in_days:" + seconds / 86_400);
   }
@@ -143,6 +175,7 @@ public final class InfoReport {
 
   private List<String> statistics() {
     ClientStatistics.Counts counts = clients.counts();
+    ServerFacts.KeyEvents keys = clients.keyEvents();
     return lines(
         "total_connections_received:" + counts.accepted(),
         "total_commands_processed:" + counts.commands(),
@@ -150,13 +183,23 @@ public final class InfoReport {
         "total_net_input_bytes:" + counts.inputBytes(),
         "total_net_output_bytes:" + counts.outputBytes(),
         "rejected_connections:" + counts.rejected(),
+        "expired_keys:" + keys.expired(),
+        "evicted_keys:" + keys.evicted(),
+        "keyspace_hits:" + keys.hits(),
+        "keyspace_misses:" + keys.misses(),
         "total_error_replies:" + counts.errors());
   }
 
-  private static List<String> keyspace(KeyCounts keys) {
-    return keys.count() == 0
+  private static List<String> keyspace(KeyspaceCensus.Totals keys) {
+    return keys.keys() == 0
         ? lines()
-        : lines("db0:keys=" + keys.count() + ",expires=" + keys.expiring() + ",avg_ttl=0");
+        : lines(
+            "db0:keys="
+                + keys.keys()
+                + ",expires="
+                + keys.expiring()
+                + ",avg_ttl="
+                + keys.meanTtlMillis());
   }
 
   private static List<String> lines(String... lines) {

@@ -2,6 +2,7 @@ package io.starling.node.client.server;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What INFO tells about the node. Answered from counters and snapshots, at once and in any thread;
@@ -29,6 +30,12 @@ public interface ServerFacts {
   /** Keys whose primary this node is. */
   KeyCounts keys();
 
+  /** The keys in each segment of which this node is a member. */
+  Map<Integer, KeyCounts> keysByLocalCopy();
+
+  /** What this node's segments have counted since the start. */
+  KeyEvents keyEvents();
+
   /** Sections and lines beyond those that every client expects, such as replication or storage. */
   List<Section> sections();
 
@@ -50,6 +57,17 @@ public interface ServerFacts {
    * @param expiring those with a deadline
    */
   record KeyCounts(long count, long expiring) {}
+
+  /** Numbers of key lookups and of keys that were removed without a command. */
+  record KeyEvents(long hits, long misses, long expired, long evicted) {
+    KeyEvents minus(KeyEvents earlier) {
+      return new KeyEvents(
+          hits - earlier.hits,
+          misses - earlier.misses,
+          expired - earlier.expired,
+          evicted - earlier.evicted);
+    }
+  }
 
   /**
    * Lines of a section of INFO.

@@ -1,0 +1,109 @@
+package io.starling.node.client;
+
+import io.netty.channel.Channel;
+import io.starling.node.client.reply.PendingReply;
+import io.starling.node.client.reply.ReplyStream;
+import io.starling.node.client.stats.CommandRecorder;
+import io.starling.node.client.stats.CommandStatistics;
+import io.starling.node.client.stats.MonitorFeed;
+import io.starling.node.client.stats.MonitorQueue;
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.metrics.LoopMetrics;
+import io.starling.node.settings.LatencySettings;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Connects one client to the node's statistics and MONITOR feed. Used in its event loop. */
+final class ClientActivity implements CommandRecorder.Client {
+  private final ClientPort port;
+  private final Session session;
+  private final String address;
+  private final LoopMetrics metrics;
+  private final MonitorFeed feed;
+  private final CommandRecorder recorder;
+  private @Nullable MonitorQueue monitor;
+
+  ClientActivity(ClientPort port, Channel channel, Session session) {
+    this.port = port;
+    this.session = session;
+    this.address = KillFilter.address(channel.remoteAddress());
+    this.metrics = port.metrics().of(channel.eventLoop());
+    CommandStatistics statistics = port.statistics().commands();
+    this.feed = statistics.monitors();
+    this.recorder = new CommandRecorder(statistics, channel.eventLoop(), metrics, this);
+  }
+
+  @Override
+  public String address() {
+    return address;
+  }
+
+  @Override
+  public String name() {
+    return session.name();
+  }
+
+  @Override
+  public LatencySettings settings() {
+    return port.settings().get().latency();
+  }
+
+  CommandRecorder recorder() {
+    return recorder;
+  }
+
+  /** Records the answered commands now, without waiting for their replies to be sent. */
+  void flush() {
+    recorder.flush(port.nanoTime().getAsLong());
+  }
+
+  /** This command is evaluated next. */
+  void evaluates(Command command) {
+    session.remember(command);
+    if (command.is(CommandFlag.WRITE)) {
+      metrics.writes().increment();
+    } else if (command.is(CommandFlag.READONLY)) {
+      metrics.reads().increment();
+    }
+  }
+
+  /** Shows a dispatched command to the monitors, unless it was redirected or rejected at once. */
+  void publish(Command command, List<byte[]> arguments, PendingReply pending) {
+    if (feed.isActive()
+        && !(pending.reply() instanceof Reply.Failure failure
+            && CommandRecorder.isRejection(failure.code()))) {
+      feed.publish(command, arguments, address);
+    }
+  }
+
+  /** See {@link MonitorQueue#subscribe}. */
+  void startMonitor(Runnable onData, Runnable onOverflow) {
+    if (monitor == null) {
+      monitor = MonitorQueue.subscribe(feed, onData, onOverflow);
+    }
+  }
+
+  void stopMonitor() {
+    if (monitor != null) {
+      monitor.unsubscribe();
+      monitor = null;
+    }
+  }
+
+  /** Other threads may see a stale value. */
+  boolean isMonitor() {
+    return monitor != null;
+  }
+
+  boolean isMidMonitorLine() {
+    return monitor != null && monitor.isMidLine();
+  }
+
+  void pushMonitorOutput(ReplyStream replies) {
+    if (monitor != null) {
+      replies.push(monitor);
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package io.starling.node.client.server;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.starling.node.client.server.ServerFacts.KeyCounts;
+import io.starling.node.command.CommandTable;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts keys for INFO by asking the primary of each segment, as DBSIZE does, but with a deadline.
+ * A segment that does not answer is estimated from the local copy, or else from its last answer.
+ *
+ * <p>One round runs at a time, in one event loop. Callers that arrive meanwhile share the next
+ * round, so they see their own writes and wait for two deadlines at most. A segment has at most one
+ * request outstanding.
+ */
+public final class KeyspaceCensus {
+  private static final long DEADLINE_MILLIS = 250;
+  private static final int WINDOW = 256;
+
+  /** Includes requests of earlier rounds that still wait for an unavailable segment. */
+  private static final int OUTSTANDING_MAX = 4 * WINDOW;
+
+  private static final List<byte[]> STATS = List.of(CommandTable.SEGMENT_STATS.getBytes(US_ASCII));
+  private static final List<byte[]> COUNT = List.of("segment.count".getBytes(US_ASCII));
+
+  private final SegmentRouter router;
+  private final ServerFacts facts;
+  private final IntPredicate covered;
+  private final ScheduledExecutorService loop;
+  private final Answer[] answers;
+  private final BitSet outstanding = new BitSet();
+  private @Nullable CompletableFuture<Totals> next;
+  private boolean running;
+
+  /** A round continues where the previous one stopped, so that no segment starves. */
+  private int cursor;
+
+  /** The result of a round; {@code estimatedSegments} did not answer in time. */
+  public record Totals(long keys, long expiring, long meanTtlMillis, int estimatedSegments) {}
+
+  private record Answer(KeyCounts keys, long meanTtlMillis) {}
+
+  /**
+   * @param covered the segments to count
+   * @param loop an event loop of the node
+   */
+  public KeyspaceCensus(
+      SegmentRouter router,
+      ServerFacts facts,
+      int segmentCount,
+      IntPredicate covered,
+      ScheduledExecutorService loop) {
+    this.router = router;
+    this.facts = facts;
+    this.covered = covered;
+    this.loop = loop;
+    this.answers = new Answer[segmentCount];
+    Arrays.fill(answers, new Answer(new KeyCounts(0, 0), 0));
+  }
+
+  /** Counts from any thread; the receiver is called in the census's loop. */
+  public void count(Consumer<Totals> receiver) {
+    loop.execute(
+        () -> {
+          if (next == null) {
+            next = new CompletableFuture<>();
+          }
+          next.thenAccept(receiver);
+          startIfDue();
+        });
+  }
+
+  private void startIfDue() {
+    if (!running && next != null) {
+      Round round = new Round(next);
+      next = null;
+      running = true;
+      Future<?> deadline = loop.schedule(round::finish, DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
+      round.result.thenRun(() -> deadline.cancel(false));
+      round.askMore();
+    }
+  }
+
+  private final class Round {
+    private final CompletableFuture<Totals> result;
+    private final BitSet wanted = new BitSet();
+    private final BitSet answered = new BitSet();
+    private int unvisited = answers.length;
+    private int waiting;
+    private boolean scheduled;
+
+    Round(CompletableFuture<Totals> result) {
+      this.result = result;
+      IntStream.range(0, answers.length).filter(covered).forEach(wanted::set);
+    }
+
+    private void askMore() {
+      scheduled = false;
+      int room = Math.min(WINDOW - waiting, OUTSTANDING_MAX - outstanding.cardinality());
+      for (; unvisited > 0 && room > 0 && !result.isDone(); unvisited--) {
+        int segment = cursor;
+        cursor = (cursor + 1) % answers.length;
+        if (wanted.get(segment) && !outstanding.get(segment)) {
+          room--;
+          ask(segment);
+        }
+      }
+      if (waiting == 0 && !scheduled) {
+        finish();
+      }
+    }
+
+    private void ask(int segment) {
+      waiting++;
+      outstanding.set(segment);
+      submit(
+          segment,
+          STATS,
+          reply -> {
+            if (reply instanceof Reply.Failure failure && failure.code() == ErrorCode.ERR) {
+              // The primary runs an earlier release.
+              submit(segment, COUNT, count -> receive(segment, count));
+            } else {
+              receive(segment, reply);
+            }
+          });
+    }
+
+    private void submit(int segment, List<byte[]> command, ReplyReceiver receiver) {
+      router.submit(new SegmentRequest(segment, command, Levels.DEFAULT), receiver);
+    }
+
+    private void receive(int segment, Reply reply) {
+      waiting--;
+      outstanding.clear(segment);
+      if (reply instanceof Reply.Array(List<Reply> items)) {
+        answers[segment] =
+            new Answer(new KeyCounts(number(items, 0), number(items, 1)), number(items, 2));
+        answered.set(segment);
+      } else if (reply instanceof Reply.Number(long keys)) {
+        answers[segment] = new Answer(new KeyCounts(keys, 0), 0);
+        answered.set(segment);
+      }
+      if (!scheduled) {
+        scheduled = true;
+        // Unlike an executed task, a scheduled one lets sockets and timers go first.
+        loop.schedule(this::askMore, 0, TimeUnit.NANOSECONDS);
+      }
+    }
+
+    private void finish() {
+      if (!result.isDone()) {
+        running = false;
+        result.complete(totals());
+        startIfDue();
+      }
+    }
+
+    private Totals totals() {
+      int estimated = wanted.cardinality() - answered.cardinality();
+      Map<Integer, KeyCounts> local = estimated == 0 ? Map.of() : facts.keysByLocalCopy();
+      long keys = 0;
+      long expiring = 0;
+      double ttlMillis = 0;
+      for (int segment : wanted.stream().toArray()) {
+        Answer last = answers[segment];
+        KeyCounts counts =
+            answered.get(segment) ? last.keys() : local.getOrDefault(segment, last.keys());
+        keys += counts.count();
+        expiring += counts.expiring();
+        ttlMillis += (double) counts.expiring() * last.meanTtlMillis();
+      }
+      return new Totals(keys, expiring, Math.round(ttlMillis / Math.max(1, expiring)), estimated);
+    }
+  }
+
+  private static long number(List<Reply> items, int index) {
+    return index < items.size() && items.get(index) instanceof Reply.Number(long value) ? value : 0;
+  }
+}

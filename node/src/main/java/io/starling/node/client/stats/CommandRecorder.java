@@ -1,0 +1,169 @@
+package io.starling.node.client.stats;
+
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandTable;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.metrics.LoopMetrics;
+import io.starling.node.settings.LatencySettings;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the commands of one connection, in its event loop.
+ *
+ * <p>A duration runs from the arrival of the request to the sending of its reply. Calls of one
+ * command that arrive and leave together share it, and are recorded as one batch. So a call costs
+ * no clock read or allocation, and a delayed pipeline cannot flood the slow log. There are never
+ * more batches than unsent replies.
+ */
+public final class CommandRecorder {
+  private static final int NOT_EXECUTED = -1;
+  private static final long NANOS_PER_MICRO = 1_000;
+  private static final long MICROS_PER_MILLI = 1_000;
+
+  private final CommandStatistics node;
+  private final LoopStatistics loop;
+  private final LoopMetrics metrics;
+  private final Client client;
+  private Batch[] batches = {new Batch()};
+  private int batchCount;
+  private boolean logsEveryCall;
+
+  /** The connection whose commands are recorded. */
+  public interface Client {
+    String address();
+
+    String name();
+
+    LatencySettings settings();
+  }
+
+  /** Reused after each flush. */
+  private static final class Batch {
+    private int commandId;
+    private long arrivedNanos;
+    private int calls;
+    private List<byte[]> firstArguments = List.of();
+  }
+
+  public CommandRecorder(
+      CommandStatistics node, Executor eventLoop, LoopMetrics metrics, Client client) {
+    this.node = node;
+    this.loop = node.of(eventLoop);
+    this.metrics = metrics;
+    this.client = client;
+  }
+
+  /** Whether an error is what Redis counts as a rejection: the command was never evaluated. */
+  public static boolean isRejection(ErrorCode code) {
+    return switch (code) {
+      case MOVED, ASK, CROSSSLOT, CLUSTERDOWN, OOM, DISKFULL, NOREPLICAS, BUSY -> true;
+      case ERR, WRONGTYPE, NOAUTH, WRONGPASS, NOPROTO, TRYAGAIN, UNKNOWN -> false;
+    };
+  }
+
+  /**
+   * Records a request whose reply was written, or whose connection closed first.
+   *
+   * @param command null if unknown
+   * @param arguments null if the request was refused before evaluation
+   * @param reply null if the connection closed first
+   */
+  public void completed(
+      @Nullable Command command,
+      @Nullable List<byte[]> arguments,
+      @Nullable Reply reply,
+      long arrivedNanos) {
+    if (reply instanceof Reply.Failure failure) {
+      failed(command, arguments, failure.code(), arrivedNanos);
+    } else if (command != null && arguments != null) {
+      if (reply != null) {
+        KeyLookups.count(command.id(), arguments, reply, loop);
+      }
+      add(command.id(), arguments, arrivedNanos);
+    }
+  }
+
+  private void failed(
+      @Nullable Command command,
+      @Nullable List<byte[]> arguments,
+      ErrorCode code,
+      long arrivedNanos) {
+    (code == ErrorCode.UNKNOWN ? metrics.unknowns() : metrics.failures()).increment();
+    loop.errors(code).increment();
+    if (command != null) {
+      loop.of(command.id()).countError(arguments == null || isRejection(code));
+    }
+    if (command == null || arguments == null || isRejection(code)) {
+      add(NOT_EXECUTED, List.of(), arrivedNanos);
+    } else {
+      add(command.id(), arguments, arrivedNanos);
+    }
+  }
+
+  private void add(int commandId, List<byte[]> arguments, long arrivedNanos) {
+    for (int i = batchCount - 1; i >= 0 && !logsEveryCall; i--) {
+      Batch batch = batches[i];
+      if (batch.arrivedNanos != arrivedNanos) {
+        break;
+      }
+      if (batch.commandId == commandId) {
+        batch.calls++;
+        return;
+      }
+    }
+    startBatch(commandId, arguments, arrivedNanos);
+  }
+
+  private void startBatch(int commandId, List<byte[]> arguments, long arrivedNanos) {
+    if (batchCount == batches.length) {
+      batches = Arrays.copyOf(batches, 2 * batchCount);
+      for (int i = batchCount; i < batches.length; i++) {
+        batches[i] = new Batch();
+      }
+    }
+    Batch batch = batches[batchCount++];
+    batch.commandId = commandId;
+    batch.arrivedNanos = arrivedNanos;
+    batch.calls = 1;
+    batch.firstArguments = arguments;
+    logsEveryCall = client.settings().slowMicros() == 0;
+  }
+
+  /** Ends the duration of every request completed since the last call. */
+  public void flush(long nowNanos) {
+    for (int i = 0; i < batchCount; i++) {
+      Batch batch = batches[i];
+      long nanos = nowNanos - batch.arrivedNanos;
+      metrics.latency().record(nanos, batch.calls);
+      if (batch.commandId != NOT_EXECUTED) {
+        record(batch, nanos / NANOS_PER_MICRO);
+      }
+      batch.firstArguments = List.of();
+    }
+    batchCount = 0;
+  }
+
+  private void record(Batch batch, long micros) {
+    LatencySettings settings = client.settings();
+    loop.of(batch.commandId).record(batch.calls, micros, settings.tracking());
+    if (settings.slowMicros() >= 0 && micros >= settings.slowMicros()) {
+      List<byte[]> shown =
+          Redaction.apply(CommandTable.byId().get(batch.commandId), batch.firstArguments);
+      node.slowLog().add(shown, micros, client);
+    }
+    if (settings.spikeMillis() > 0 && micros / MICROS_PER_MILLI >= settings.spikeMillis()) {
+      boolean fast = CommandTable.byId().get(batch.commandId).is(CommandFlag.FAST);
+      node.spikes()
+          .add(
+              fast ? "fast-command" : "command",
+              Instant.now().getEpochSecond(),
+              micros / MICROS_PER_MILLI);
+    }
+  }
+}

@@ -1,0 +1,91 @@
+package io.starling.node.client.stats;
+
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandTable;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.metrics.LoopCounter;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * The command statistics of a node, for any thread. Counters only grow; a reset stores a baseline
+ * that readers subtract.
+ */
+public final class CommandStatistics {
+  private final Map<Executor, LoopStatistics> loops = new ConcurrentHashMap<>();
+  private final LoopStatistics baseline = new LoopStatistics();
+  private final SlowLog slowLog = new SlowLog();
+  private final LatencySpikes spikes = new LatencySpikes();
+  private final MonitorFeed monitors = new MonitorFeed();
+
+  LoopStatistics of(Executor loop) {
+    return loops.computeIfAbsent(loop, unused -> new LoopStatistics());
+  }
+
+  /** The commands used since the last reset, in the order of the command table. */
+  public synchronized Map<Command, CommandCounters> commands() {
+    Map<Command, CommandCounters> used = new LinkedHashMap<>();
+    for (Command command : CommandTable.byId()) {
+      int id = command.id();
+      if (loops.values().stream().allMatch(loop -> loop.of(id).isEmpty())) {
+        continue;
+      }
+      CommandCounters sum = new CommandCounters();
+      loops.values().forEach(loop -> sum.merge(loop.of(id), 1));
+      sum.merge(baseline.of(id), -1);
+      if (!sum.isEmpty()) {
+        used.put(command, sum);
+      }
+    }
+    return used;
+  }
+
+  /** The error replies since the last reset. */
+  public synchronized Map<ErrorCode, Long> errors() {
+    Map<ErrorCode, Long> errors = new TreeMap<>(Comparator.comparing(ErrorCode::name));
+    for (ErrorCode code : ErrorCode.values()) {
+      long count = sum(loop -> loop.errors(code)) - baseline.errors(code).count();
+      if (count > 0) {
+        errors.put(code, count);
+      }
+    }
+    return errors;
+  }
+
+  /** Resets {@link #commands} and {@link #errors}. */
+  public synchronized void reset() {
+    commands().forEach((command, counters) -> baseline.of(command.id()).merge(counters, 1));
+    errors().forEach((code, count) -> baseline.errors(code).add(count));
+  }
+
+  /** Keyspace hits that replies have shown since the start. */
+  public long hits() {
+    return sum(LoopStatistics::hits);
+  }
+
+  /** Keyspace misses that replies have shown since the start. */
+  public long misses() {
+    return sum(LoopStatistics::misses);
+  }
+
+  private long sum(Function<LoopStatistics, LoopCounter> counter) {
+    return loops.values().stream().map(counter).mapToLong(LoopCounter::count).sum();
+  }
+
+  public SlowLog slowLog() {
+    return slowLog;
+  }
+
+  public LatencySpikes spikes() {
+    return spikes;
+  }
+
+  public MonitorFeed monitors() {
+    return monitors;
+  }
+}

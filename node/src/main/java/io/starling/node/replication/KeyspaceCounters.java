@@ -1,0 +1,31 @@
+package io.starling.node.replication;
+
+import io.starling.node.metrics.LoopCounter;
+
+/**
+ * Keyspace events of one event loop, readable from any thread. Only the primary counts a removal,
+ * when it applies it.
+ *
+ * @param hits only of the commands that call {@link CommandView#countLookup}
+ * @param misses of the same commands
+ */
+public record KeyspaceCounters(
+    LoopCounter hits, LoopCounter misses, LoopCounter expired, LoopCounter evicted) {
+  KeyspaceCounters() {
+    this(new LoopCounter(), new LoopCounter(), new LoopCounter(), new LoopCounter());
+  }
+
+  void countLookups(CommandView view) {
+    if (view.hits() + view.misses() > 0) {
+      hits.add(view.hits());
+      misses.add(view.misses());
+    }
+  }
+
+  void countRemovals(int expiredKeys, int evictedKeys) {
+    if (expiredKeys + evictedKeys > 0) {
+      expired.add(expiredKeys);
+      evicted.add(evictedKeys);
+    }
+  }
+}
