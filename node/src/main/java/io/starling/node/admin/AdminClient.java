@@ -6,12 +6,16 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the admin port of a node. Blocks, each question for a few seconds at most. */
@@ -21,9 +25,27 @@ public final class AdminClient {
   private static final int ANSWER_BYTES_MAX = 64 << 20;
 
   private final HostAndPort address;
+  private final @Nullable SSLSocketFactory tls;
 
   public AdminClient(HostAndPort address) {
+    this(address, null);
+  }
+
+  /**
+   * @param tls null for plain HTTP; otherwise the node's certificate must match its address
+   */
+  public AdminClient(HostAndPort address, @Nullable SSLSocketFactory tls) {
     this.address = address;
+    this.tls = tls;
+  }
+
+  /** A client of another node, with the same TLS settings. */
+  public AdminClient at(HostAndPort other) {
+    return new AdminClient(other, tls);
+  }
+
+  public HostAndPort address() {
+    return address;
   }
 
   /** Whether the node says that it serves; false as well if it does not answer. */
@@ -70,8 +92,21 @@ public final class AdminClient {
     return successfulBody(connection);
   }
 
+  private int statusCode(HttpURLConnection connection) throws IOException {
+    try {
+      return connection.getResponseCode();
+    } catch (SocketException e) {
+      // A TLS port closes a plain connection without an answer.
+      if (tls != null || e instanceof ConnectException) {
+        throw e;
+      }
+      throw new IOException(
+          e.getMessage() + "; if the port requires TLS, add --admin-tls or --admin-ca FILE", e);
+    }
+  }
+
   private String successfulBody(HttpURLConnection connection) throws IOException {
-    int code = connection.getResponseCode();
+    int code = statusCode(connection);
     if (code != HttpURLConnection.HTTP_OK) {
       InputStream reason = connection.getErrorStream();
       String said =
@@ -88,7 +123,7 @@ public final class AdminClient {
   /** Returns the body of a successful GET. */
   public String get(String path) throws IOException {
     HttpURLConnection connection = open(path);
-    return connection.getResponseCode() == HttpURLConnection.HTTP_NOT_FOUND
+    return statusCode(connection) == HttpURLConnection.HTTP_NOT_FOUND
         ? body(connection)
         : successfulBody(connection);
   }
@@ -107,8 +142,11 @@ public final class AdminClient {
 
   private HttpURLConnection open(String path) throws IOException {
     try {
-      URI uri = new URI("http://" + address + path);
+      URI uri = new URI((tls == null ? "http://" : "https://") + address + path);
       HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+      if (tls != null) {
+        ((HttpsURLConnection) connection).setSSLSocketFactory(tls);
+      }
       connection.setConnectTimeout(Math.toIntExact(CONNECT_TIME_MAX.toMillis()));
       connection.setReadTimeout(Math.toIntExact(ANSWER_TIME_MAX.toMillis()));
       connection.setInstanceFollowRedirects(false);

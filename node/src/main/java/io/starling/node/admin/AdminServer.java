@@ -2,6 +2,7 @@ package io.starling.node.admin;
 
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -44,7 +45,7 @@ public final class AdminServer implements AutoCloseable {
   /** Listens and serves all routes at once; see {@link #listen} and {@link #serve}. */
   public static AdminServer start(
       InetSocketAddress address, String ownName, @Nullable String secret, AdminPorts ports) {
-    AdminServer server = listen(address, List.of(ownName), secret, null);
+    AdminServer server = listen(address, List.of(ownName), secret, null, null);
     server.serve(ports);
     return server;
   }
@@ -56,13 +57,15 @@ public final class AdminServer implements AutoCloseable {
    * @param names the host names that requests may use
    * @param secret what a change from another machine must show; null: none is let in
    * @param legacySecret also accepted in its place, unless null
+   * @param tls null for plain HTTP
    * @throws UncheckedIOException if the address cannot be had
    */
   public static AdminServer listen(
       InetSocketAddress address,
       List<String> names,
       @Nullable String secret,
-      @Nullable String legacySecret) {
+      @Nullable String legacySecret,
+      @Nullable SslContext tls) {
     LoopResources loops = LoopResources.create("admin", 1, true);
     Workers workers =
         new Workers(
@@ -70,9 +73,13 @@ public final class AdminServer implements AutoCloseable {
             threads("admin-worker", AdminLimits.WORKERS),
             threads("admin-cluster", AdminLimits.CLUSTER_WORKERS));
     AdminGate gate = new AdminGate(new RequestGuard(names, secret, legacySecret));
+    HttpServer http =
+        tls == null
+            ? HttpServer.create()
+            : HttpServer.create().secure(spec -> spec.sslContext(tls));
     try {
       DisposableServer server =
-          AdminLimits.apply(HttpServer.create())
+          AdminLimits.apply(http)
               .bindAddress(() -> address)
               .runOn(loops)
               .handle((request, response) -> handle(gate, workers, request, response))

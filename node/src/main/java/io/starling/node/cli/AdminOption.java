@@ -1,8 +1,10 @@
 package io.starling.node.cli;
 
+import io.starling.node.admin.AdminClient;
 import io.starling.node.settings.HostAndPort;
 import io.starling.node.settings.Setting;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
@@ -18,6 +20,13 @@ public final class AdminOption {
       description = "Admin port of any node of the cluster. Default: ${DEFAULT-VALUE}.")
   private HostAndPort address = HostAndPort.parse(DEFAULT, Address.DEFAULT_PORT);
 
+  @Mixin private final AdminTlsOptions tls = new AdminTlsOptions();
+
+  /** A client of the given node. Reach the other nodes with {@link AdminClient#at}. */
+  public AdminClient client() {
+    return tls.client(address);
+  }
+
   public HostAndPort address() {
     return address;
   }
@@ -28,6 +37,10 @@ public final class AdminOption {
 
     @Override
     public HostAndPort convert(String text) {
+      if (text.contains("://")) {
+        throw new TypeConversionException(
+            "write HOST:PORT without a scheme; for TLS add --admin-tls or --admin-ca FILE");
+      }
       try {
         return HostAndPort.parse(text, DEFAULT_PORT);
       } catch (IllegalArgumentException e) {

@@ -3,8 +3,10 @@ package io.starling.node.server;
 import io.starling.node.admin.AdminServer;
 import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
+import io.starling.node.tls.NodeTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,14 +22,20 @@ final class EarlyAdminPort implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EarlyAdminPort.class);
 
   private final NodeSettings settings;
+  private final NodeTls tls;
   private @Nullable AdminServer server;
   private boolean kept;
 
-  private EarlyAdminPort(NodeSettings settings) {
+  private EarlyAdminPort(NodeSettings settings) throws IOException {
     this.settings = settings;
+    this.tls =
+        new NodeTls(settings.security(), !settings.network().seeds().isEmpty(), Instant.now());
   }
 
-  static EarlyAdminPort open(NodeSettings settings) {
+  /**
+   * @throws IOException if a TLS file is unusable
+   */
+  static EarlyAdminPort open(NodeSettings settings) throws IOException {
     EarlyAdminPort port = new EarlyAdminPort(settings);
     try {
       port.require().starting("recovering the data directory");
@@ -51,9 +59,15 @@ final class EarlyAdminPort implements AutoCloseable {
               new InetSocketAddress(network.bind(), network.adminPort()),
               Stream.concat(Stream.of(network.advertise()), network.adminHosts().stream()).toList(),
               settings.security().secret(),
-              settings.security().legacySecret());
+              settings.security().legacySecret(),
+              tls.forAdmin().orElse(null));
     }
     return server;
+  }
+
+  /** The certificates of all ports, loaded before anything listens. */
+  NodeTls tls() {
+    return tls;
   }
 
   /** The node has started and closes the server itself. */

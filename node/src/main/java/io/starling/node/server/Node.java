@@ -40,7 +40,6 @@ import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -76,7 +75,7 @@ public final class Node implements RunningNode {
 
   private Node(NodeSettings given, EarlyAdminPort adminPort)
       throws StartRefusedException, IOException, InterruptedException {
-    this.tls = new NodeTls(given.security(), !given.network().seeds().isEmpty(), Instant.now());
+    this.tls = adminPort.tls();
     OwnHostName.requireResolvable();
     this.quota =
         new NodeQuota(

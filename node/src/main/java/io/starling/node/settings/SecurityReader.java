@@ -26,6 +26,7 @@ final class SecurityReader {
         password == null ? null : password.text(),
         tls(Setting.TLS_CERT, Setting.TLS_KEY, Setting.TLS_CLIENT_CA),
         tls(Setting.PEER_TLS_CERT, Setting.PEER_TLS_KEY, Setting.PEER_TLS_CA),
+        tls(Setting.ADMIN_TLS_CERT, Setting.ADMIN_TLS_KEY, null),
         secret == null ? null : secret.legacy(),
         password == null ? null : password.legacy());
   }
@@ -89,10 +90,10 @@ final class SecurityReader {
     }
   }
 
-  private @Nullable TlsFiles tls(Setting certificate, Setting key, Setting authorities) {
+  private @Nullable TlsFiles tls(Setting certificate, Setting key, @Nullable Setting authorities) {
     Path certificateFile = file(certificate);
     Path keyFile = file(key);
-    Path authoritiesFile = file(authorities);
+    Path authoritiesFile = authorities == null ? null : file(authorities);
     if (certificateFile == null && keyFile == null && authoritiesFile == null) {
       return null;
     }

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param clientTls TLS of both client ports; null: plain text
  * @param peerTls mutual TLS between nodes, its authorities always given; null: plain text, every
  *     frame authenticated by the secret
+ * @param adminTls TLS of the admin port; null: plain HTTP
  * @param legacySecret also accepted in place of the secret; see {@link Secret#legacy}
  * @param legacyPassword also accepted in place of the password
  */
@@ -19,6 +20,7 @@ public record SecuritySettings(
     @Nullable String password,
     @Nullable TlsFiles clientTls,
     @Nullable TlsFiles peerTls,
+    @Nullable TlsFiles adminTls,
     @Nullable String legacySecret,
     @Nullable String legacyPassword) {
   static final int SECRET_LENGTH_MIN = 16;
@@ -42,13 +44,13 @@ public record SecuritySettings(
     }
   }
 
-  /** Settings without legacy readings. */
+  /** Settings without admin TLS and legacy readings. */
   public SecuritySettings(
       @Nullable String secret,
       @Nullable String password,
       @Nullable TlsFiles clientTls,
       @Nullable TlsFiles peerTls) {
-    this(secret, password, clientTls, peerTls, null, null);
+    this(secret, password, clientTls, peerTls, null, null, null);
   }
 
   /** No secret, no password, no TLS: for a loopback address only. */
@@ -58,8 +60,8 @@ public record SecuritySettings(
 
   @Override
   public String toString() {
-    return "SecuritySettings[secret %s, password %s, clientTls=%s, peerTls=%s]"
-        .formatted(shown(secret), shown(password), clientTls, peerTls);
+    return "SecuritySettings[secret %s, password %s, clientTls=%s, peerTls=%s, adminTls=%s]"
+        .formatted(shown(secret), shown(password), clientTls, peerTls, adminTls);
   }
 
   private static String shown(@Nullable String text) {

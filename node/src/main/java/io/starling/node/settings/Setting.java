@@ -109,6 +109,18 @@ public enum Setting {
       "FILE",
       "",
       "CA certificates (PEM). If set, clients need a certificate signed by one of them."),
+  ADMIN_TLS_CERT(
+      Group.SECURITY,
+      "admin-tls-cert",
+      "FILE",
+      "",
+      "Certificate chain (PEM). If set, the admin port serves only HTTPS."),
+  ADMIN_TLS_KEY(
+      Group.SECURITY,
+      "admin-tls-key",
+      "FILE",
+      "",
+      "Private key (PEM, unencrypted) of admin-tls-cert."),
   PEER_TLS_CERT(
       Group.SECURITY,
       "peer-tls-cert",

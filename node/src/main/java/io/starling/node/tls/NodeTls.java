@@ -31,6 +31,8 @@ public final class NodeTls implements AutoCloseable {
 
   private final @Nullable TlsReloader<SslContext> clients;
   private final @Nullable TlsReloader<PeerTls> peers;
+  private final @Nullable TlsReloader<SslContext> admin;
+  private final SortedMap<String, TlsReloader<?>> byPort = new TreeMap<>();
 
   /**
    * Loads the files.
@@ -48,6 +50,18 @@ public final class NodeTls implements AutoCloseable {
             ? null
             : new TlsReloader<>(
                 peerFiles, new PeerContexts(peerFiles.certificate(), hasSeeds), now);
+    TlsFiles adminFiles = security.adminTls();
+    this.admin =
+        adminFiles == null ? null : new TlsReloader<>(adminFiles, NodeTls::clientContext, now);
+    register("client", clients);
+    register("peer", peers);
+    register("admin", admin);
+  }
+
+  private void register(String port, @Nullable TlsReloader<?> reloader) {
+    if (reloader != null) {
+      byPort.put(port, reloader);
+    }
   }
 
   private static SslContext clientContext(TlsMaterial material) throws IOException {
@@ -90,6 +104,11 @@ public final class NodeTls implements AutoCloseable {
     return Optional.ofNullable(clients).map(loaded -> new CurrentSslContext(loaded::contexts));
   }
 
+  /** The context of the admin port; empty for plain HTTP. */
+  public Optional<SslContext> forAdmin() {
+    return Optional.ofNullable(admin).map(loaded -> new CurrentSslContext(loaded::contexts));
+  }
+
   /** The contexts of the peer port; empty without TLS. */
   public Optional<PeerTls> forPeers() {
     return Optional.ofNullable(peers)
@@ -100,31 +119,22 @@ public final class NodeTls implements AutoCloseable {
                     new CurrentSslContext(() -> loaded.contexts().dialerContext())));
   }
 
-  /** When the loaded certificates expire, in Unix seconds, under "client" and "peer". */
+  /** When the loaded certificates expire, in Unix seconds, by kind of port. */
   public SortedMap<String, Double> expirySeconds() {
     SortedMap<String, Double> expiry = new TreeMap<>();
-    if (clients != null) {
-      expiry.put("client", (double) clients.material().notAfter().getEpochSecond());
-    }
-    if (peers != null) {
-      expiry.put("peer", (double) peers.material().notAfter().getEpochSecond());
-    }
+    byPort.forEach(
+        (port, loaded) -> expiry.put(port, (double) loaded.material().notAfter().getEpochSecond()));
     return expiry;
   }
 
   /** Reads the files again and uses them if they have changed and are usable. */
   public synchronized void reload(Instant now) {
-    if (clients != null) {
-      clients.reload(now);
-    }
-    if (peers != null) {
-      peers.reload(now);
-    }
+    byPort.values().forEach(loaded -> loaded.reload(now));
   }
 
   /** Reloads periodically until closed. */
   public void watch() {
-    if (clients != null || peers != null) {
+    if (!byPort.isEmpty()) {
       var unused =
           watcher.scheduleWithFixedDelay(
               () -> reload(Instant.now()), RELOAD_SECONDS, RELOAD_SECONDS, TimeUnit.SECONDS);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ConsoleAssetsTest {
   private final AdminServer server =
       AdminServer.listen(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(), null, null);
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), List.of(), null, null, null);
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 

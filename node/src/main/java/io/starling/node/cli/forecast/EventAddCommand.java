@@ -1,6 +1,5 @@
 package io.starling.node.cli.forecast;
 
-import io.starling.node.admin.AdminClient;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.SecretOption;
@@ -132,7 +131,7 @@ final class EventAddCommand implements Callable<Integer> {
     parameters.put("first-slot", range[0]);
     parameters.put("last-slot", range[range.length - 1]);
     try {
-      String said = new AdminClient(admin.address()).act("event-add", parameters, secret.text());
+      String said = admin.client().act("event-add", parameters, secret.text());
       spec.commandLine().getOut().println(said);
       return 0;
     } catch (IOException e) {

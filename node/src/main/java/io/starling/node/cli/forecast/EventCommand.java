@@ -1,6 +1,5 @@
 package io.starling.node.cli.forecast;
 
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.EventsReport;
 import io.starling.node.admin.EventsReport.EventReport;
 import io.starling.node.cli.AdminOption;
@@ -51,7 +50,7 @@ public final class EventCommand implements Callable<Integer> {
   public Integer call() throws CommandFailedException {
     EventsReport report;
     try {
-      String said = new AdminClient(admin.address()).act("events", Map.of(), secret.text());
+      String said = admin.client().act("events", Map.of(), secret.text());
       report = EventsReport.read(said);
     } catch (IOException e) {
       throw new CommandFailedException(

@@ -34,7 +34,7 @@ final class EventRemoveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailedException {
     try {
-      AdminClient client = new AdminClient(admin.address());
+      AdminClient client = admin.client();
       spec.commandLine()
           .getOut()
           .println(client.act("event-remove", Map.of("name", name), secret.text()));

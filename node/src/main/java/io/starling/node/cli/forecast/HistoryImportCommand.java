@@ -1,6 +1,5 @@
 package io.starling.node.cli.forecast;
 
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
@@ -93,7 +92,7 @@ final class HistoryImportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException, IOException {
-    StatusReport cluster = OneCluster.seenFrom(admin.address()).status(/* withSegments= */ true);
+    StatusReport cluster = OneCluster.seenFrom(admin.client()).status(/* withSegments= */ true);
     SegmentLayout layout = new SegmentLayout(cluster.totals().segments());
     LoggedLoad load = new LoggedLoad(System.currentTimeMillis());
     PrintWriter out = spec.commandLine().getOut();
@@ -168,7 +167,9 @@ final class HistoryImportCommand implements Callable<Integer> {
         }
         String history = Base64.getEncoder().encodeToString(load.history(segment));
         String unused =
-            new AdminClient(primary)
+            admin
+                .client()
+                .at(primary)
                 .act(
                     "history-import",
                     Map.of("segment", Integer.toString(segment), "history", history),

@@ -1,7 +1,6 @@
 package io.starling.node.cli.forecast;
 
 import io.starling.forecast.history.Resolution;
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.HistoryReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
@@ -44,10 +43,10 @@ public final class HistoryOptions {
     HostAndPort asked = admin.address();
     if (segment != null) {
       parameters.put("segment", segment.toString());
-      asked = OneCluster.seenFrom(asked).primaryOf(segment);
+      asked = OneCluster.seenFrom(admin.client()).primaryOf(segment);
     }
     try {
-      return HistoryReport.read(new AdminClient(asked).act("history", parameters, secret.text()));
+      return HistoryReport.read(admin.client().at(asked).act("history", parameters, secret.text()));
     } catch (IOException e) {
       throw new CommandFailedException(asked + ": " + e.getMessage());
     }

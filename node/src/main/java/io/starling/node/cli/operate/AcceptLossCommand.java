@@ -1,6 +1,5 @@
 package io.starling.node.cli.operate;
 
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
@@ -83,7 +82,7 @@ public final class AcceptLossCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     int refused = 0;
     for (NodeReport each :
-        OneCluster.seenFrom(admin.address()).status(/* withSegments= */ false).nodes()) {
+        OneCluster.seenFrom(admin.client()).status(/* withSegments= */ false).nodes()) {
       refused += tell(each, out) ? 0 : 1;
     }
     out.flush();
@@ -102,7 +101,7 @@ public final class AcceptLossCommand implements Callable<Integer> {
     }
     HostAndPort address = OneCluster.adminOf(told);
     try {
-      String text = new AdminClient(address).act("accept-loss", parameters, secret.text());
+      String text = admin.client().at(address).act("accept-loss", parameters, secret.text());
       out.printf("%s: %s%n", address, text.strip());
       return true;
     } catch (IOException e) {

@@ -21,7 +21,7 @@ public abstract sealed class BroadcastCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailedException {
     boolean all =
-        OneCluster.seenFrom(admin.address())
+        OneCluster.seenFrom(admin.client())
             .tellAll(spec.name(), secret.text(), spec.commandLine().getOut());
     return all ? 0 : 1;
   }

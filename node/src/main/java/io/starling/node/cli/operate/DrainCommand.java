@@ -73,14 +73,14 @@ public final class DrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException, InterruptedException {
-    OneCluster cluster = OneCluster.seenFrom(admin.address());
+    OneCluster cluster = OneCluster.seenFrom(admin.client());
     NodeReport drained = OneCluster.node(cluster.status(/* withSegments= */ false), node);
     Map<String, String> parameters = new TreeMap<>();
     parameters.put("undo", Boolean.toString(undo));
     parameters.put("force", Boolean.toString(force));
     PrintWriter out = spec.commandLine().getOut();
     try {
-      AdminClient client = new AdminClient(OneCluster.adminOf(drained));
+      AdminClient client = admin.client().at(OneCluster.adminOf(drained));
       out.println(client.act("drain", parameters, secret.text()).strip());
       out.flush();
     } catch (IOException e) {

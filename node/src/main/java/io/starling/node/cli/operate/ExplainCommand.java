@@ -1,6 +1,5 @@
 package io.starling.node.cli.operate;
 
-import io.starling.node.admin.AdminClient;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.SecretOption;
@@ -54,7 +53,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException {
-    OneCluster cluster = OneCluster.seenFrom(admin.address());
+    OneCluster cluster = OneCluster.seenFrom(admin.client());
     explain(cluster.primaryOf(segment));
     if (members) {
       for (HostAndPort backup : cluster.backupsOf(segment)) {
@@ -69,7 +68,7 @@ public final class ExplainCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     try {
       Map<String, String> parameters = Map.of("segment", Integer.toString(segment));
-      out.println(new AdminClient(node).act("explain", parameters, secret.text()).strip());
+      out.println(admin.client().at(node).act("explain", parameters, secret.text()).strip());
     } catch (IOException e) {
       throw new CommandFailedException(String.valueOf(e.getMessage()));
     }

@@ -59,7 +59,7 @@ public final class ForgetCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException, InterruptedException {
-    OneCluster cluster = OneCluster.seenFrom(admin.address());
+    OneCluster cluster = OneCluster.seenFrom(admin.client());
     StatusReport status = cluster.status(/* withSegments= */ false);
     PrintWriter out = spec.commandLine().getOut();
     if (OneCluster.named(status.nodes(), each -> each.id(), node).size() == 1) {

@@ -70,9 +70,9 @@ public final class HotKeysCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     List<HotKeysReport> reports = new ArrayList<>();
     boolean all = true;
-    for (NodeReport node : OneCluster.seenFrom(admin.address()).status(false).nodes()) {
+    for (NodeReport node : OneCluster.seenFrom(admin.client()).status(false).nodes()) {
       try {
-        AdminClient client = new AdminClient(OneCluster.adminOf(node));
+        AdminClient client = admin.client().at(OneCluster.adminOf(node));
         reports.add(HotKeysReport.read(client.act("hotkeys", Map.of(), secret.text())));
       } catch (IOException e) {
         err.printf("request to %s failed: %s%n", OneCluster.adminOf(node), e.getMessage());

@@ -55,7 +55,7 @@ public final class MoveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException {
-    AdminClient client = new AdminClient(OneCluster.seenFrom(admin.address()).primaryOf(segment));
+    AdminClient client = admin.client().at(OneCluster.seenFrom(admin.client()).primaryOf(segment));
     Map<String, String> parameters = new TreeMap<>();
     parameters.put("segment", Integer.toString(segment));
     parameters.put("to", to);

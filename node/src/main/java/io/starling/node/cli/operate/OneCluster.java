@@ -18,24 +18,24 @@ import org.jspecify.annotations.Nullable;
 public final class OneCluster {
   private static final int PREFIX_LENGTH_MIN = 8;
 
-  private final HostAndPort from;
+  private final AdminClient from;
 
-  private OneCluster(HostAndPort from) {
+  private OneCluster(AdminClient from) {
     this.from = from;
   }
 
-  public static OneCluster seenFrom(HostAndPort admin) {
+  public static OneCluster seenFrom(AdminClient admin) {
     return new OneCluster(admin);
   }
 
   public StatusReport status(boolean withSegments) throws CommandFailedException {
     try {
-      return new AdminClient(from).status(withSegments);
+      return from.status(withSegments);
     } catch (IOException e) {
       throw new CommandFailedException(
           ("no node answers at %s (%s): check that it is running, or give another with --admin"
                   + " HOST:PORT")
-              .formatted(from, e.getMessage()));
+              .formatted(from.address(), e.getMessage()));
     }
   }
 
@@ -113,7 +113,7 @@ public final class OneCluster {
     boolean all = true;
     for (NodeReport told : status(/* withSegments= */ false).nodes()) {
       try {
-        String said = new AdminClient(adminOf(told)).act(action, parameters, secret);
+        String said = from.at(adminOf(told)).act(action, parameters, secret);
         out.printf("%s:%n%s%n", adminOf(told), said.strip().indent(2).stripTrailing());
       } catch (IOException e) {
         out.printf("%s: failed: %s%n", adminOf(told), e.getMessage());

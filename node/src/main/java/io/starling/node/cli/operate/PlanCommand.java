@@ -1,7 +1,6 @@
 package io.starling.node.cli.operate;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.PlanReport;
 import io.starling.node.admin.StatusReport;
@@ -94,9 +93,9 @@ public final class PlanCommand implements Callable<Integer> {
     List<PlanReport> reports = new ArrayList<>();
     List<String> unreachable = new ArrayList<>();
     String shown = secret.text();
-    for (NodeReport node : OneCluster.seenFrom(admin.address()).status(false).nodes()) {
+    for (NodeReport node : OneCluster.seenFrom(admin.client()).status(false).nodes()) {
       try {
-        String said = new AdminClient(OneCluster.adminOf(node)).act("plan", Map.of(), shown);
+        String said = admin.client().at(OneCluster.adminOf(node)).act("plan", Map.of(), shown);
         reports.add(PlanReport.read(said));
       } catch (IOException e) {
         unreachable.add(
@@ -122,7 +121,7 @@ public final class PlanCommand implements Callable<Integer> {
       unheard = live.unreachable();
       plan = PRETTY.asString(live);
     }
-    StatusReport cluster = OneCluster.seenFrom(admin.address()).status(/* withSegments= */ true);
+    StatusReport cluster = OneCluster.seenFrom(admin.client()).status(/* withSegments= */ true);
     PrintWriter meanwhile = spec.commandLine().getErr();
     unheard.forEach(meanwhile::println);
     Findings findings =

@@ -64,7 +64,7 @@ public final class RecoverCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException, InterruptedException {
-    RemoteSurvivors survivors = new RemoteSurvivors(admin.address(), secret.text());
+    RemoteSurvivors survivors = new RemoteSurvivors(admin.client(), secret.text());
     try {
       RecoveryPlan plan = RecoveryPlan.of(survivors.survey(names), names);
       describe(plan);

@@ -23,11 +23,11 @@ final class RemoteSurvivors implements RecoveryPlan.Survivors {
   /** Keeps a request well below the admin port's body limit. */
   private static final int ORDERS_PER_REQUEST = 256;
 
-  private final HostAndPort entry;
+  private final AdminClient entry;
   private final @Nullable String secret;
   private final TreeMap<NodeId, HostAndPort> addresses = new TreeMap<>();
 
-  RemoteSurvivors(HostAndPort entry, @Nullable String secret) {
+  RemoteSurvivors(AdminClient entry, @Nullable String secret) {
     this.entry = entry;
     this.secret = secret;
   }
@@ -35,7 +35,7 @@ final class RemoteSurvivors implements RecoveryPlan.Survivors {
   /** Surveys the entry node and every node it sees that is neither named as lost nor removed. */
   List<Survey> survey(List<String> lostNames) throws CommandFailedException, IOException {
     List<NodeReport> nodes = OneCluster.seenFrom(entry).status(/* withSegments= */ false).nodes();
-    Survey first = surveyAt(entry);
+    Survey first = surveyAt(entry.address());
     List<Survey> surveys = new ArrayList<>(List.of(first));
     for (NodeReport node : nodes) {
       NodeId id = NodeId.parse(node.id());
@@ -80,7 +80,7 @@ final class RemoteSurvivors implements RecoveryPlan.Survivors {
   private String act(HostAndPort address, String action, Map<String, String> parameters)
       throws IOException {
     try {
-      return new AdminClient(address).act(action, parameters, secret);
+      return entry.at(address).act(action, parameters, secret);
     } catch (IOException e) {
       throw new IOException(action + " failed at " + address + ": " + e.getMessage(), e);
     }

@@ -95,6 +95,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private StatusReport ask() throws CommandFailedException {
     return WholeStatus.of(
-        OneCluster.seenFrom(admin.address()).status(segments), WholeStatus.atAdminPort(segments));
+        OneCluster.seenFrom(admin.client()).status(segments),
+        WholeStatus.atAdminPort(admin.client(), segments));
   }
 }

@@ -22,6 +22,7 @@ final class Verification {
   private static final int SEGMENTS_AT_A_TIME = 64;
   private static final long PAUSE_MILLIS = 200;
 
+  private final AdminClient entry;
   private final List<NodeReport> nodes;
   private final int segmentCount;
   private final @Nullable String secret;
@@ -32,7 +33,9 @@ final class Verification {
   /**
    * @param secret of the cluster; null if all nodes are on this machine
    */
-  Verification(List<NodeReport> nodes, int segmentCount, @Nullable String secret) {
+  Verification(
+      AdminClient entry, List<NodeReport> nodes, int segmentCount, @Nullable String secret) {
+    this.entry = entry;
     this.nodes = List.copyOf(nodes);
     this.segmentCount = segmentCount;
     this.secret = secret;
@@ -78,7 +81,7 @@ final class Verification {
     parameters.put("from", Integer.toString(from));
     parameters.put("count", Integer.toString(SEGMENTS_AT_A_TIME));
     try {
-      String answer = new AdminClient(address).act("verify", parameters, secret);
+      String answer = entry.at(address).act("verify", parameters, secret);
       VerifyReport report = VerifyReport.read(answer);
       TreeSet<Integer> news = new TreeSet<>(report.segments());
       news.retainAll(missing);

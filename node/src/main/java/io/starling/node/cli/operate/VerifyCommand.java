@@ -54,10 +54,11 @@ public final class VerifyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailedException, IOException, InterruptedException {
-    StatusReport cluster = OneCluster.seenFrom(admin.address()).status(/* withSegments= */ false);
+    StatusReport cluster = OneCluster.seenFrom(admin.client()).status(/* withSegments= */ false);
     int segments = cluster.totals().segments();
     PrintWriter err = spec.commandLine().getErr();
-    Verification verification = new Verification(cluster.nodes(), segments, secret.text());
+    Verification verification =
+        new Verification(admin.client(), cluster.nodes(), segments, secret.text());
     verification.run(
         TimeUnit.SECONDS.toMillis(timeoutSeconds),
         done -> {

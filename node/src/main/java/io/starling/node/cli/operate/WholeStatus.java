@@ -25,8 +25,8 @@ final class WholeStatus {
   }
 
   /** Asks at the admin port. */
-  static Question atAdminPort(boolean withSegments) {
-    return node -> new AdminClient(OneCluster.adminOf(node)).status(withSegments);
+  static Question atAdminPort(AdminClient entry, boolean withSegments) {
+    return node -> entry.at(OneCluster.adminOf(node)).status(withSegments);
   }
 
   /** Asks those who have more to tell; what one does not answer stays as it was told. */

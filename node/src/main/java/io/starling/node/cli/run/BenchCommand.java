@@ -1,6 +1,5 @@
 package io.starling.node.cli.run;
 
-import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.NodeHealth;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.bench.Bench;
@@ -9,6 +8,7 @@ import io.starling.node.bench.BenchText;
 import io.starling.node.bench.Load;
 import io.starling.node.bench.Target;
 import io.starling.node.cli.AdminOption;
+import io.starling.node.cli.AdminTlsOptions;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -83,6 +84,8 @@ final class BenchCommand implements Callable<Integer> {
       converter = AdminOption.Address.class,
       description = "Discover all nodes through this admin port, instead of --host and --port.")
   private @Nullable HostAndPort admin;
+
+  @Mixin private final AdminTlsOptions adminTls = new AdminTlsOptions();
 
   @Option(
       names = "--password",
@@ -236,11 +239,10 @@ final class BenchCommand implements Callable<Integer> {
     }
     try {
       List<HostAndPort> nodes =
-          new AdminClient(admin)
-              .status(false).nodes().stream()
-                  .filter(node -> node.health() == NodeHealth.ALIVE)
-                  .map(this::portOf)
-                  .toList();
+          adminTls.client(admin).status(false).nodes().stream()
+              .filter(node -> node.health() == NodeHealth.ALIVE)
+              .map(this::portOf)
+              .toList();
       if (nodes.isEmpty()) {
         throw new CommandFailedException(admin + " reports no live node");
       }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
+import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.FakeNode;
 import io.starling.node.admin.NodeHealth;
 import io.starling.node.admin.NodeReport;
@@ -33,7 +34,9 @@ class VerificationTest {
     server.start();
     try {
       int port = server.getAddress().getPort();
-      Verification verification = new Verification(List.of(nodeAt(port)), 4, "wrong");
+      Verification verification =
+          new Verification(
+              new AdminClient(OneCluster.adminOf(nodeAt(port))), List.of(nodeAt(port)), 4, "wrong");
       CommandFailedException failed =
           assertThrows(
               CommandFailedException.class, () -> verification.run(LONG_MILLIS, done -> {}));
