@@ -1,6 +1,9 @@
-# To be sourced: finds a JDK that can build and run Starling. POSIX sh.
+# shellcheck shell=sh
+# Finds a JDK that can build and run Starling, and chooses its options. The checkout's launcher and the archive's
+# bin/starling both source this file.
 #
-#   require_jdk   sets `jdk` to its folder and `jdk_feature` to its version (25), or says what to install and exits
+#   require_jdk                 sets `jdk` to its folder and `jdk_feature` to its version (25), or says what to install and exits
+#   choose_jvm_options COMMAND  after that, sets `options`, and `runs_nodes` to whether the command starts nodes
 
 java_min=21
 
@@ -25,7 +28,7 @@ read_feature() {
 
 # Sets `jdk` and `jdk_feature`: JAVA_HOME if it will do, otherwise the newest one found.
 find_jdk() {
-  jdk= jdk_feature=0
+  jdk='' jdk_feature=0
   if [ -n "${JAVA_HOME:-}" ]; then
     read_feature "$JAVA_HOME"
     if [ "$feature" -ge "$java_min" ]; then
@@ -62,4 +65,42 @@ require_jdk() {
     say "A runtime (JRE) is not enough: it must contain bin/javac."
     exit 1
   fi
+}
+
+# shellcheck disable=SC2034 # the caller reads runs_nodes
+choose_jvm_options() {
+  # Data lives outside of the heap: a small heap with a small young generation keeps what is resident small. So does
+  # giving memory back that the compiler of the virtual machine took for a moment. Classes have room from the start: it
+  # would be made by full collections, of up to a quarter of a second, while a node begins to serve. The young generation
+  # grows only at a full collection, which a node asks for when large values have piled up in the old one (OldGarbage).
+  options="-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
+    -Xms64m -XX:NewSize=32m -Xmx1g -Xss512k -XX:TrimNativeHeapInterval=2000 -XX:MetaspaceSize=128m -XX:+ExitOnOutOfMemoryError"
+  if [ "$jdk_feature" -ge 25 ]; then options="$options -XX:+UseCompactObjectHeaders"; fi
+  case ${STARLING_JAVA_OPTS:-} in
+    *-XX:+Use*GC*) ;;
+    *) options="$options -XX:+UseSerialGC" ;;
+  esac
+
+  # Heap and code in large pages, where the kernel gives them to those who ask.
+  if grep -qs '\[madvise\]' /sys/kernel/mm/transparent_hugepage/enabled; then
+    options="$options -XX:+UseTransparentHugePages"
+  fi
+
+  # A simulation makes garbage all the time, and has the machine for itself.
+  case ${1:-} in simulate-*) options="$options -Xms600m -Xmn400m -Xmx3g" ;; esac
+  # Each simulated node keeps state about every peer, and there may be 2,000 of them.
+  case ${1:-} in simulate-balance) options="$options -Xmx6g" ;; esac
+
+  runs_nodes=false
+  case ${1:-} in
+    dev | demo | node | chaos | soak | survive* | rolling-restart | grow | compare | time-lapse)
+      # A request passes some dozen methods, and the optimising compiler would compile each again into all that call it:
+      # for minutes after a start, where processors are few. So it calls what is large, or compiled already.
+      options="$options -XX:FreqInlineSize=120 -XX:InlineSmallCode=500"
+      # It goes by what this process does, not by what the rehearsal did (JEP 515): that made starts a tenth shorter, and
+      # pipelined reads a twelfth slower for good.
+      options="$options -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+      runs_nodes=true
+      ;;
+  esac
 }

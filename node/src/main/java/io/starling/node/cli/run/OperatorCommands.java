@@ -30,6 +30,7 @@ public final class OperatorCommands implements CommandContribution {
           List.of(
               new DevCommand(),
               new NodeCommand(NodeProcessLauncher::start),
+              new CompletionCommand(),
               new RehearseCommand(NodeProcessLauncher::start));
       case OPERATE ->
           List.of(
