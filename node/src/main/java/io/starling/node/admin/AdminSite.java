@@ -22,6 +22,7 @@ final class AdminSite {
       case "/readyz" -> reads(request) ? readiness() : wrongVerb();
       case "/metrics" -> reads(request) ? metrics(request.query()) : wrongVerb();
       case "/api/status" -> reads(request) ? status(request.query()) : wrongVerb();
+      case "/api/weight" -> reads(request) ? weight(request.query()) : wrongVerb();
       case "/api/scale" -> reads(request) ? scale() : wrongVerb();
       default -> routeToAction(request);
     };
@@ -66,6 +67,18 @@ final class AdminSite {
       return AdminResponse.text(404, "scaling advice is not available on this node");
     }
     return switch (advice.perform(Map.of())) {
+      case Outcome.Done done -> AdminResponse.json(done.text());
+      case Outcome.Refused refused -> AdminResponse.text(503, refused.text());
+    };
+  }
+
+  private AdminResponse weight(String query) {
+    AdminAction weight = ports.actions().get("weight");
+    if (weight == null) {
+      return AdminResponse.text(404, "this node reports no weight");
+    }
+    boolean balancer = List.of(query.split("&")).contains("balancer=true");
+    return switch (weight.perform(Map.of("balancer", Boolean.toString(balancer)))) {
       case Outcome.Done done -> AdminResponse.json(done.text());
       case Outcome.Refused refused -> AdminResponse.text(503, refused.text());
     };

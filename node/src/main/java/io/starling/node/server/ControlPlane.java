@@ -24,6 +24,7 @@ import io.starling.node.status.MoveGauges;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -42,6 +43,7 @@ final class ControlPlane {
   private final NodeRecovery recovery;
   private final ScaleAdvice scaleAdvice;
   private final ClusterPicture picture;
+  private final WeightService weight;
   private final ClusterApi clusterApi;
 
   /**
@@ -82,6 +84,7 @@ final class ControlPlane {
             lastSeen,
             controller.migrations()::moves,
             recovery::lostSegments);
+    this.weight = new WeightService(parts, controller, picture);
     this.clusterApi = new ClusterApi(member, parts, loop, picture, localActions());
   }
 
@@ -93,11 +96,16 @@ final class ControlPlane {
     return picture;
   }
 
+  WeightService weight() {
+    return weight;
+  }
+
   void registerGauges() {
     NodeMetrics metrics = parts.metrics();
     LoadGauges.register(metrics, controller.load());
     MoveGauges.register(metrics, controller.migrations(), controller.balancer().lessons());
     scaleAdvice.register(metrics);
+    metrics.gauge("lb.weight", weight::percent);
     metrics.gauge("failure.risk", () -> (double) controller.health().risk());
   }
 
@@ -122,6 +130,7 @@ final class ControlPlane {
           // Read first: a node that leaves during the tick is not yet listed as away.
           List<NodeId> left = lastSeen.nodes();
           tick.run();
+          weight.tick();
           lastSeen.forget(
               left.stream().filter(node -> !placement.away().containsKey(node)).toList());
           knownPeers.note(parts.membership().members());
@@ -134,6 +143,7 @@ final class ControlPlane {
    */
   void handOver(long deadlineNanos) {
     picture.stopping();
+    Duration notice = weight.announceStop();
     PlacementReconciler placement = controller.placement();
     new GracefulShutdown(
             self,
@@ -142,10 +152,11 @@ final class ControlPlane {
             parts.membership(),
             parts.configurations(),
             node -> placement.leaveOf(node).isLeaving())
-        .run(deadlineNanos);
+        .run(notice, deadlineNanos);
   }
 
   void stop() {
+    weight.close();
     clusterApi.stop();
     var unused = loop.thread().shutdownNow();
   }
@@ -168,6 +179,7 @@ final class ControlPlane {
             .byName());
     actions.putAll(loop.events().actions());
     actions.put("scale", scaleAdvice);
+    actions.put("weight", weight);
     actions.putAll(new MoveActions(self, controller, overrides, loop.thread()).byName());
     actions.putAll(
         new LifecycleActions(self, replicas, controller, loop.thread(), overrides).byName());

@@ -18,7 +18,7 @@ final class FreePorts {
   private FreePorts() {}
 
   /**
-   * Takes each of the four and gives it back; nobody can connect meanwhile.
+   * Takes each port and gives it back; nobody can connect meanwhile.
    *
    * @throws IOException if one cannot be had; says which setting names it
    */
@@ -27,6 +27,9 @@ final class FreePorts {
     require(network.bind(), network.clusterPort(), Setting.CLUSTER_PORT);
     require(network.bind(), network.peerPort(), Setting.PEER_PORT);
     require(network.bind(), network.adminPort(), Setting.ADMIN_PORT);
+    if (network.agentPort() != 0) {
+      require(network.bind(), network.agentPort(), Setting.AGENT_PORT);
+    }
   }
 
   private static void require(InetAddress bind, int port, Setting setting) throws IOException {

@@ -7,6 +7,7 @@ import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.controlloop.Leavers;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -27,8 +28,17 @@ record GracefulShutdown(
   private static final Logger LOG = LoggerFactory.getLogger(GracefulShutdown.class);
   private static final int LOOK_AGAIN_MILLIS = 20;
 
-  /** Returns when that is done, when there is nobody to take them, or when time is up. */
-  void run(long deadlineNanos) {
+  /**
+   * Returns when that is done, when there is nobody to take them, or when time is up.
+   *
+   * @param notice the least time to take, so that load balancers see the drain while the ports are
+   *     open
+   */
+  void run(Duration notice, long deadlineNanos) {
+    long noticeEndNanos = System.nanoTime() + notice.toNanos();
+    if (notice.isPositive()) {
+      LOG.info("Reporting drain to load balancers for up to {} s", notice.toSeconds());
+    }
     reconciler.leave(NodeLifecycle.STOPS);
     leavers.announce();
     try {
@@ -37,6 +47,8 @@ record GracefulShutdown(
           && configurations.primariesOf(self) > 0) {
         TimeUnit.MILLISECONDS.sleep(LOOK_AGAIN_MILLIS);
       }
+      long now = System.nanoTime();
+      TimeUnit.NANOSECONDS.sleep(Math.min(noticeEndNanos - now, deadlineNanos - now));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

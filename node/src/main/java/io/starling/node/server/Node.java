@@ -234,6 +234,7 @@ public final class Node implements RunningNode {
             });
     plane.start(entry.knownPeers(), this::stopAsRemoved);
     clientSettings.bind(clients, tls.forClients().orElse(null));
+    plane.weight().open();
     LOG.info(
         "Node {} of cluster {} is listening on port {} and cluster port {}",
         disk.nodeId(),

@@ -49,6 +49,7 @@ final class NodeParameters {
         fixed(Setting.CLUSTER_PORT, network.clusterPort()),
         fixed(Setting.PEER_PORT, network.peerPort()),
         fixed(Setting.ADMIN_PORT, network.adminPort()),
+        fixed(Setting.AGENT_PORT, network.agentPort()),
         fixed(Setting.ADVERTISE, network.advertise()),
         fixed(Setting.ADVERTISE_PORT, network.advertisedPorts().port()),
         fixed(Setting.ADVERTISE_CLUSTER_PORT, network.advertisedPorts().clusterPort()),

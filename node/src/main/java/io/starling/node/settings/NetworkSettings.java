@@ -10,11 +10,12 @@ import java.util.regex.Pattern;
 /**
  * Where this node listens and whom it looks for.
  *
- * @param bind the address of all four ports
+ * @param bind the address of all ports
  * @param port for plain Redis clients
  * @param clusterPort for Redis Cluster clients
  * @param peerPort for the other nodes
  * @param adminPort for HTTP
+ * @param agentPort for HAProxy agent checks; 0: disabled
  * @param advertise the host that other nodes and cluster clients are told to use
  * @param advertisedPorts the ports that they are told to use
  * @param adminHosts further host names that the admin API accepts
@@ -28,6 +29,7 @@ public record NetworkSettings(
     int clusterPort,
     int peerPort,
     int adminPort,
+    int agentPort,
     String advertise,
     AdvertisedPorts advertisedPorts,
     List<String> adminHosts,
@@ -41,6 +43,11 @@ public record NetworkSettings(
     seeds = List.copyOf(seeds);
     adminHosts = List.copyOf(adminHosts);
     checkPorts(port, clusterPort, peerPort, adminPort);
+    Range.check(Setting.AGENT_PORT, agentPort, 0, 65_535);
+    if (List.of(port, clusterPort, peerPort, adminPort).contains(agentPort)) {
+      throw new InvalidSettingException(
+          Setting.AGENT_PORT, agentPort + " is already one of this node's ports: choose another");
+    }
     checkPorts(advertisedPorts);
     if (seeds.size() > SEEDS_MAX) {
       throw new InvalidSettingException(

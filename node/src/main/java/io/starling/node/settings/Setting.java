@@ -12,7 +12,7 @@ import java.util.Optional;
 public enum Setting {
   DATA(Group.DATA, "data", "DIR", "", "Data directory. Each node needs its own."),
 
-  BIND(Group.NETWORK, "bind", "ADDRESS", "127.0.0.1", "Address that all four ports listen on."),
+  BIND(Group.NETWORK, "bind", "ADDRESS", "127.0.0.1", "Address that all ports listen on."),
   PORT(
       Group.NETWORK,
       "port",
@@ -27,6 +27,8 @@ public enum Setting {
       "PORT",
       "9379",
       "Port for health, metrics and status over HTTP."),
+  AGENT_PORT(
+      Group.NETWORK, "agent-port", "PORT", "0", "Port for HAProxy agent checks; 0 disables it."),
   ADVERTISE(
       Group.NETWORK,
       "advertise",

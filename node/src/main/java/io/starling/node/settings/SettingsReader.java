@@ -78,6 +78,7 @@ final class SettingsReader {
         count(Setting.CLUSTER_PORT),
         count(Setting.PEER_PORT),
         count(Setting.ADMIN_PORT),
+        count(Setting.AGENT_PORT),
         advertise(bind),
         new AdvertisedPorts(
             countOr(Setting.ADVERTISE_PORT, Setting.PORT),

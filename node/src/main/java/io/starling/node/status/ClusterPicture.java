@@ -203,6 +203,13 @@ public final class ClusterPicture implements StatusSource, Readiness {
             : List.of());
   }
 
+  /** The fraction of all segments that have a primary which this node can reach. */
+  public double reachableFraction() {
+    NavigableSet<NodeId> present = present();
+    long served = segments().stream().filter(segment -> isServed(segment, present)).count();
+    return (double) served / facts.layout().segmentCount();
+  }
+
   /** Counts of segments, as this node sees them. */
   SegmentTotals totals() {
     return totals(segments(), present());

@@ -18,6 +18,7 @@ import io.starling.node.cli.operate.StatusCommand;
 import io.starling.node.cli.operate.VerifyCommand;
 import io.starling.node.cli.series.BacktestCommand;
 import io.starling.node.cli.series.ForecastCommand;
+import io.starling.node.cli.upstream.NginxUpstreamCommand;
 import io.starling.node.server.NodeProcessLauncher;
 import java.util.List;
 
@@ -45,6 +46,7 @@ public final class OperatorCommands implements CommandContribution {
               new DrainCommand(),
               new ForgetCommand(),
               new VerifyCommand(),
+              new NginxUpstreamCommand(),
               new AcceptLossCommand(),
               new RecoverCommand());
       case FORECAST ->
