@@ -565,7 +565,10 @@
               <exclude>io/starling/node/metrics/NodeMetrics*</exclude>
               <!-- Test tools around the simulator. -->
               <exclude>io/starling/chaos/benchmark/**</exclude>
-              <exclude>io/starling/chaos/evaluation/**</exclude>
+              <exclude>io/starling/chaos/evaluation/anomalies/**</exclude>
+              <exclude>io/starling/chaos/evaluation/balance/SimulationOptions*</exclude>
+              <exclude>io/starling/chaos/evaluation/forecasts/**</exclude>
+              <exclude>io/starling/chaos/evaluation/lapse/**</exclude>
               <exclude>io/starling/chaos/harness/**</exclude>
               <exclude>io/starling/chaos/report/**</exclude>
               <exclude>io/starling/chaos/scenario/**</exclude>

@@ -1,5 +1,5 @@
 import com.dynatrace.hash4j.hashing.Hashing;
-import io.starling.storage.segment.ChronicleRuntime;
+import io.starling.storage.chronicle.ChronicleRuntime;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -28,7 +28,7 @@ public final class OwnHostName {
       InetAddress unused = lookup.find();
     } catch (UnknownHostException unresolved) {
       throw new IOException(
-          "this machine cannot find its own address by its host name: give the name one in"
+          "cannot resolve the local host name: add it to"
               + " /etc/hosts, for example with: echo \"127.0.0.1 $(hostname)\" >> /etc/hosts",
           unresolved);
     }

@@ -20,7 +20,7 @@ class OwnHostNameTest {
                       throw new UnknownHostException("box17: Name or service not known");
                     }));
     assertEquals(
-        "this machine cannot find its own address by its host name: give the name one in"
+        "cannot resolve the local host name: add it to"
             + " /etc/hosts, for example with: echo \"127.0.0.1 $(hostname)\" >> /etc/hosts",
         refused.getMessage());
   }

@@ -102,10 +102,8 @@ public final class Controller {
   /**
    * Runs one round. Call it several times a second: load is measured once a second, while repairs
    * and migrations advance on every call.
-   *
-   * @return whether this round measured
    */
-  public boolean tick(Now now) {
+  public void tick(Now now) {
     this.now = now;
     boolean due =
         measuredAt == null
@@ -119,7 +117,6 @@ public final class Controller {
     SortedMap<Integer, MigrationRequest> required = place(segments);
     decided = balance(required, due);
     migrate(decided, segments);
-    return due;
   }
 
   private void measure() {
@@ -235,9 +232,12 @@ public final class Controller {
 
   /** Moves a segment of which this node is the primary, on an operator's order. */
   public void order(Configuration from, Placement<NodeId> to, Now now) {
-    MigrationRequest current = decided.get(from.segment());
-    balancer.order(
-        from, to, current == null ? 0 : current.bytes(), now.monotonicNanos(), now.wallMillis());
+    long bytes =
+        input.segments().stream()
+            .filter(each -> each.configuration().segment() == from.segment())
+            .mapToLong(SegmentSnapshot::bytes)
+            .sum();
+    balancer.order(from, to, bytes, now.monotonicNanos(), now.wallMillis());
   }
 
   /** What the balancer would decide from now; empty until every node's status is known. */

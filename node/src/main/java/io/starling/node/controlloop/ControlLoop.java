@@ -40,6 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class ControlLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
   private static final long TICK_MILLIS = 250;
+  private static final long TICKS_PER_SECOND = 1000 / TICK_MILLIS;
 
   /** Move numbers are the start time shifted by this, so that no restart reuses one. */
   private static final int MOVE_NUMBER_BITS = 20;
@@ -59,6 +60,7 @@ public final class ControlLoop {
   private final DecisionPersistence decisions;
   private final MigrationThrottle throttle;
   private final ProcessorShare training;
+  private long ticks;
   private boolean startScheduled;
   private volatile boolean started;
 
@@ -185,13 +187,14 @@ public final class ControlLoop {
       return;
     }
     Now now = now();
-    boolean measured = controller.tick(now);
+    // Guarded on its own, so that a failing controller does not stop gossip and persistence.
+    guarded(() -> controller.tick(now));
     throttle.run(controller.mover().priority());
     gossip.compare(node.liveNodes());
     moveLog
         .takeDue(controller.migrations().report().underWay() == 0, now.monotonicNanos())
         .forEach(LOG::info);
-    if (measured) {
+    if (ticks++ % TICKS_PER_SECOND == 0) {
       history.run(now.wallMillis());
       decisions.run();
       events.run(node.liveNodes());

@@ -47,7 +47,7 @@ public final class NodeClock {
           ? new NodeClock(() -> bootTimeNanos(libc, timespec.get()))
           : portable();
     } catch (LinkageError noNativeCalls) {
-      LOG.debug("The C library cannot be called", noNativeCalls);
+      LOG.debug("Cannot load the C library", noNativeCalls);
       return portable();
     }
   }

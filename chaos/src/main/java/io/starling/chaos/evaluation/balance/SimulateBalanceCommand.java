@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
       "%nExit codes: 0 all goals met, 1 a goal missed, 2 invalid arguments."
     })
 public final class SimulateBalanceCommand implements Callable<Integer> {
+  private static final int QUICK_NODES_MAX = 200;
 
   @Option(
       names = "--scenario",
@@ -64,6 +65,9 @@ public final class SimulateBalanceCommand implements Callable<Integer> {
     requireRange("--nodes", nodes, 3, 2000);
     requireRange("--segments", segments, 16, 16384);
     requireRange("--minutes", minutes, 4, 1440);
+    if ((nodes > 0 ? nodes : scenario.nodes) > QUICK_NODES_MAX) {
+      simulation.note("This will take minutes to hours: time grows with the square of --nodes.");
+    }
     BalanceReport report =
         new Staging(scenario, nodes, segments, minutes, simulation.seed(), simulation.policy())
             .play();

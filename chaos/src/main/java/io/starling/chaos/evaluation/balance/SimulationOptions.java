@@ -66,4 +66,8 @@ public final class SimulationOptions {
     out.println(json ? JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(report) : text);
     out.flush();
   }
+
+  void note(String text) {
+    spec.commandLine().getErr().println(text);
+  }
 }

@@ -65,7 +65,7 @@ public final class OverloadCommand extends ScenarioCommand {
   @Option(
       names = "--jar",
       paramLabel = "FILE",
-      description = "The program to test. Default: this one.")
+      description = "Starling jar to test. Default: this one.")
   private @Nullable Path jar;
 
   @Option(

@@ -93,7 +93,8 @@ public final class Health {
     return primary != null && primary.isServing() && primary.isFullyInSync()
         ? null
         : new Complaint(
-            latest.segment(), () -> latest + ": the primary does not serve or has members behind");
+            latest.segment(),
+            () -> latest + ": the primary is not serving or has lagging replicas");
   }
 
   private @Nullable Complaint whyNotEqual(Configuration latest) {
@@ -114,7 +115,8 @@ public final class Health {
       }
       Replica replica = cluster.replica(machine.id(), latest.segment());
       if (replica == null || !replica.configuration().equals(latest)) {
-        return new Complaint(latest.segment(), () -> latest + ": not known at " + machine);
+        return new Complaint(
+            latest.segment(), () -> latest + ": configuration not known to  " + machine);
       }
       if (replica.copy() != null && !replica.isMember()) {
         return new Complaint(latest.segment(), () -> latest + ": a copy is left at " + machine);

@@ -125,7 +125,7 @@ final class EventAddCommand implements Callable<Integer> {
     parameters.put("repeat", repetition.name());
     if (!slots.matches("\\d+(-\\d+)?")) {
       throw new ParameterException(
-          spec.commandLine(), "--slots takes one slot, or the first and the last: 0-8191");
+          spec.commandLine(), "--slots must be a slot or a range, such as 0-8191");
     }
     String[] range = (key == null ? slots : slotOf(key)).split("-", 2);
     parameters.put("first-slot", range[0]);

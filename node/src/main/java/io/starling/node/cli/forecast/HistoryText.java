@@ -35,7 +35,7 @@ final class HistoryText {
       List<Double> known = series.values().stream().filter(Objects::nonNull).toList();
       if (!known.isEmpty()) {
         table.row(
-            series.name(),
+            label(series),
             course(series.values(), stepsOfCharacter),
             number(known.stream().mapToDouble(each -> each).average().orElse(0)),
             number(known.stream().mapToDouble(each -> each).max().orElse(0)),
@@ -67,6 +67,17 @@ final class HistoryText {
       course.append(mean < 0 ? GAP : level(mean, most));
     }
     return course.reverse().toString();
+  }
+
+  /** Series names are part of the API and of CSV output, so only their labels can change. */
+  private static String label(Series series) {
+    return switch (series.name()) {
+      case "turned away/s" -> "rejected/s";
+      case "processor cores" -> "CPU cores";
+      case "stolen cores" -> "CPU steal cores";
+      case "collecting ms/s" -> "GC ms/s";
+      default -> series.name();
+    };
   }
 
   private static char level(double value, double most) {

@@ -111,7 +111,7 @@ public final class PlanCommand implements Callable<Integer> {
       throws CommandFailedException, IOException, InterruptedException {
     if (wanted.seeds() < 1) {
       throw new ParameterException(
-          spec.commandLine(), "--seeds: " + wanted.seeds() + " is too few: give 1 or more");
+          spec.commandLine(), "--seeds: " + wanted.seeds() + "  is out of range: give 1 or more");
     }
     List<String> unheard = List.of();
     String plan = wanted.plan().orElse("");

@@ -91,7 +91,7 @@ final class Verification {
     } catch (SecretRefusedException refused) {
       throw new CommandFailedException(address + ": " + refused.getMessage());
     } catch (IOException e) {
-      obstacles.add(address + " does not answer: " + e.getMessage());
+      obstacles.add(address + "  is not responding:  " + e.getMessage());
     }
   }
 
