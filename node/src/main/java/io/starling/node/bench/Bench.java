@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -95,6 +96,40 @@ public final class Bench implements AutoCloseable {
       throw new IOException("not all keys could be written within an hour");
     }
     return drained();
+  }
+
+  /**
+   * Writes each of the given keys once.
+   *
+   * @throws IOException if a write failed or timed out
+   */
+  public void fill(List<byte[]> keys, Duration timeout) throws IOException, InterruptedException {
+    var remaining = keys.iterator();
+    Requests writes = () -> new Request(false, remaining.next());
+    var done =
+        clients.getFirst().run(new Pacing.Count(keys.size()), writes, FILLING_PENDING_MAX, tally);
+    if (!await(List.of(done), timeout)) {
+      throw new IOException("timed out writing the initial keys");
+    }
+    Totals totals = drained();
+    if (totals.failureCount() > 0) {
+      throw new IOException("could not write the initial keys: " + totals.failures());
+    }
+  }
+
+  /**
+   * Sends requests in the background until {@link #close}. The workload replaces the rate, duration
+   * and keys of the load.
+   */
+  public void start(Workload workload) {
+    for (int i = 0; i < clients.size(); i++) {
+      SplittableRandom random = new SplittableRandom(load.seed() + i);
+      Pacing pacing =
+          new Pacing.Variable(System.nanoTime(), () -> workload.ratePerSecond() / load.clients());
+      Requests requests =
+          () -> new Request(random.nextDouble() < load.readRatio(), workload.nextKey(random));
+      var unused = clients.get(i).run(pacing, requests, load.pipeline(), tally);
+    }
   }
 
   /** Puts the load on for a while and forgets what came of it, so that both sides are warm. */

@@ -1,13 +1,7 @@
 package io.starling.node.bench;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.starling.node.settings.HostAndPort;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.time.Duration;
 
 /**
@@ -38,43 +32,13 @@ final class FirstContact {
 
   private static void meet(HostAndPort address, Target target, SlotOwners owners)
       throws IOException {
-    try (Socket socket = new Socket()) {
-      int timeout = Math.toIntExact(TIME_MAX.toMillis());
-      socket.connect(new InetSocketAddress(address.host(), address.port()), timeout);
-      socket.setSoTimeout(timeout);
+    try (RespConnection connection = new RespConnection(address, TIME_MAX)) {
       if (target.password() != null) {
-        ask(socket, "AUTH", target.password());
+        connection.ask("AUTH", target.password());
       }
-      ask(socket, "PING");
+      connection.ask("PING");
       if (target.cluster()) {
-        owners.learn(ask(socket, "CLUSTER", "SLOTS"));
-      }
-    }
-  }
-
-  private static Answer ask(Socket socket, String... words) throws IOException {
-    ByteBuf out = Unpooled.buffer();
-    RequestWriter.writeCommand(out, words);
-    socket.getOutputStream().write(out.array(), 0, out.readableBytes());
-    Answer answer = read(socket.getInputStream());
-    if (answer instanceof Answer.Failure failure) {
-      throw new IOException(words[0] + " failed: " + failure.text());
-    }
-    return answer;
-  }
-
-  private static Answer read(InputStream from) throws IOException {
-    ByteBuf in = Unpooled.buffer();
-    byte[] chunk = new byte[8192];
-    while (true) {
-      int length = from.read(chunk);
-      if (length < 0) {
-        throw new EOFException("the connection was closed");
-      }
-      in.writeBytes(chunk, 0, length);
-      Answer answer = AnswerReader.read(in);
-      if (answer != null) {
-        return answer;
+        owners.learn(connection.ask("CLUSTER", "SLOTS"));
       }
     }
   }

@@ -1,5 +1,7 @@
 package io.starling.node.bench;
 
+import java.util.function.DoubleSupplier;
+
 /** When a client sends. Times are of a monotonic clock, in nanoseconds. */
 sealed interface Pacing {
   /** The time of something that never comes. */
@@ -53,6 +55,40 @@ sealed interface Pacing {
 
     private long intendedNanos(long index) {
       return startNanos + (long) (index * intervalNanos);
+    }
+  }
+
+  /** An endless open loop at a changing rate. Requests more than a second late are skipped. */
+  final class Variable implements Pacing {
+    private static final long BACKLOG_NANOS_MAX = 1_000_000_000;
+
+    private final DoubleSupplier ratePerSecond;
+    private long nextNanos;
+
+    Variable(long startNanos, DoubleSupplier ratePerSecond) {
+      this.nextNanos = startNanos;
+      this.ratePerSecond = ratePerSecond;
+    }
+
+    @Override
+    public long dueNanos(long now) {
+      return Math.max(nextNanos, now - BACKLOG_NANOS_MAX);
+    }
+
+    @Override
+    public long take(long now) {
+      long intended = dueNanos(now);
+      nextNanos = intended + intervalNanos();
+      return intended;
+    }
+
+    @Override
+    public long overdue(long now) {
+      return nextNanos > now ? 0 : 1 + (now - dueNanos(now)) / intervalNanos();
+    }
+
+    private long intervalNanos() {
+      return (long) Math.ceil(1e9 / ratePerSecond.getAsDouble());
     }
   }
 
