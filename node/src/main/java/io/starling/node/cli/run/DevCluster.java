@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -47,11 +48,13 @@ final class DevCluster {
     }
     Process process = starter.start(node);
     running.put(node, process);
-    CompletableFuture<Void> unused = process.onExit().thenRun(() -> noteDeath(node));
+    CompletableFuture<Void> unused = process.onExit().thenRun(() -> noteDeath(node, process));
   }
 
-  private synchronized void noteDeath(DevNode node) {
-    died.add(node);
+  private synchronized void noteDeath(DevNode node, Process process) {
+    if (process.equals(running.get(node))) {
+      died.add(node);
+    }
     notifyAll();
   }
 
@@ -153,6 +156,27 @@ final class DevCluster {
         process.destroyForcibly();
       }
     }
+  }
+
+  /** Sends SIGKILL to a node and waits for its exit, which {@link #watch} will not report. */
+  void kill(DevNode node) throws IOException {
+    Process process;
+    synchronized (this) {
+      process = Objects.requireNonNull(running.remove(node));
+      process.destroyForcibly();
+    }
+    if (!endedBy(process, System.nanoTime() + STOP_TIME_MAX.toNanos())) {
+      throw new IOException(node.title() + " did not exit after SIGKILL");
+    }
+  }
+
+  /** Stops all nodes without a handover, for a cluster whose data will be discarded. */
+  void killAll() {
+    synchronized (this) {
+      stopping = true;
+      running.values().forEach(Process::destroyForcibly);
+    }
+    stop();
   }
 
   private static boolean endedBy(Process process, long deadlineNanos) {

@@ -4,9 +4,6 @@ import io.starling.node.admin.AdminClient;
 import io.starling.node.cli.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -86,6 +83,9 @@ final class DevCommand implements Callable<Integer> {
       description = "Options after -- are passed to every node.")
   private List<String> passedOn = List.of();
 
+  /** For the shutdown hook, which runs after a failure as well as on a signal. */
+  private volatile int exitCode;
+
   @Override
   public Integer call() throws IOException, InterruptedException, CommandFailedException {
     checkRanges();
@@ -94,19 +94,29 @@ final class DevCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     DevCluster cluster = new DevCluster(new JavaChild(plan), out);
     stopOnSignal(cluster);
+    try {
+      run(plan, cluster, out);
+      return 0;
+    } catch (IOException | CommandFailedException | RuntimeException e) {
+      exitCode = 1;
+      throw e;
+    }
+  }
+
+  private void run(DevPlan plan, DevCluster cluster, PrintWriter out)
+      throws IOException, InterruptedException, CommandFailedException {
     cluster.start(plan.nodes());
     Optional<String> failure = cluster.awaitReady(this::isReady, pauseUntil(waitSeconds));
     if (failure.isPresent()) {
       cluster.stop();
       throw new CommandFailedException(failure.get());
     }
-    Files.writeString(plan.mark(), "All nodes have been ready together.\n");
+    plan.markFormed();
     out.print(DevText.of(plan, data, cluster::pid));
     out.flush();
     if (!cluster.watch(restart)) {
       throw new CommandFailedException("all nodes have exited");
     }
-    return 0;
   }
 
   /**
@@ -126,11 +136,12 @@ final class DevCommand implements Callable<Integer> {
     }
   }
 
-  private static void stopOnSignal(DevCluster cluster) {
+  private void stopOnSignal(DevCluster cluster) {
     Runnable stop =
         () -> {
+          int code = exitCode; // Read first: stopping can make the main thread fail.
           cluster.stop();
-          Runtime.getRuntime().halt(0);
+          Runtime.getRuntime().halt(code);
         };
     Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
   }
@@ -148,20 +159,15 @@ final class DevCommand implements Callable<Integer> {
   }
 
   private static void checkPorts(DevPlan plan) throws CommandFailedException {
-    for (DevNode node : plan.nodes()) {
-      for (int port : node.ports()) {
-        try {
-          new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
-        } catch (IOException e) {
-          throw new CommandFailedException(
-              "port %d is in use: is a cluster running already? Stop it, or give another --base-port"
-                  .formatted(port));
-        }
-      }
+    Optional<Integer> port = plan.portInUse();
+    if (port.isPresent()) {
+      throw new CommandFailedException(
+          "port %d is in use: is a cluster running already? Stop it, or give another --base-port"
+              .formatted(port.get()));
     }
   }
 
-  private static DevCluster.Pause pauseUntil(int seconds) {
+  static DevCluster.Pause pauseUntil(int seconds) {
     long deadline = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     return () -> {
       Thread.sleep(LOOK_EVERY);

@@ -1,9 +1,13 @@
 package io.starling.node.cli.run;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,6 +32,34 @@ record DevPlan(List<DevNode> nodes, Path mark, List<String> passedOn) {
   private static DevNode node(int number, int port, Path data) {
     return new DevNode(
         number, port, data.resolve("node-" + number), data.resolve("node-" + number + ".log"));
+  }
+
+  /** The web console of the first node. */
+  String consoleUrl() {
+    boolean tls = passedOn.stream().anyMatch(option -> option.startsWith("--admin-tls-cert"));
+    return (tls ? "https://" : "http://") + nodes.getFirst().admin() + "/";
+  }
+
+  /** The first port of any node that cannot be bound now. */
+  Optional<Integer> portInUse() {
+    return nodes.stream()
+        .flatMap(node -> node.ports().stream())
+        .filter(DevPlan::isInUse)
+        .findFirst();
+  }
+
+  private static boolean isInUse(int port) {
+    try {
+      new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  /** Records that the cluster exists, so that a restarted node gets all others as seeds. */
+  void markFormed() throws IOException {
+    Files.writeString(mark, "All nodes have been ready together.\n");
   }
 
   /** The command line of a node, from the word {@code node} on. */

@@ -26,6 +26,7 @@ final class DevText {
     Ready. Data in %s
 
     %s
+    Open the console:       %s
     Connect to any node:    redis-cli -p %d
     Use a cluster client:   redis-cli -c -p %d
     Show cluster status:    starling status --admin %s
@@ -35,6 +36,7 @@ final class DevText {
         .formatted(
             data.toAbsolutePath().normalize(),
             table,
+            plan.consoleUrl(),
             first.port(),
             first.clusterPort(),
             first.admin(),

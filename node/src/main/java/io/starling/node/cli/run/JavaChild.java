@@ -13,9 +13,20 @@ import java.util.Objects;
 /** Starts nodes as processes of their own, from the program and with the Java that run here. */
 final class JavaChild implements ChildStarter {
   private final DevPlan plan;
+  private final boolean inheritsSettings;
 
   JavaChild(DevPlan plan) {
+    this(plan, true);
+  }
+
+  private JavaChild(DevPlan plan, boolean inheritsSettings) {
     this.plan = plan;
+    this.inheritsSettings = inheritsSettings;
+  }
+
+  /** Nodes that ignore settings in the environment, such as the seeds of a real cluster. */
+  static JavaChild isolated(DevPlan plan) {
+    return new JavaChild(plan, false);
   }
 
   @Override
@@ -24,7 +35,11 @@ final class JavaChild implements ChildStarter {
     List<String> command = new ArrayList<>(java());
     command.addAll(plan.arguments(node));
     command.addAll(List.of("--stop-with", String.valueOf(ProcessHandle.current().pid())));
-    return new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    if (!inheritsSettings) {
+      builder.environment().keySet().removeIf(name -> name.startsWith("STARLING_"));
+    }
+    return builder
         .redirectInput(Redirect.from(Path.of("/dev/null").toFile()))
         .redirectOutput(Redirect.appendTo(node.log().toFile()))
         .redirectErrorStream(true)

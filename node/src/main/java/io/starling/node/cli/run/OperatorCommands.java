@@ -31,6 +31,7 @@ public final class OperatorCommands implements CommandContribution {
           List.of(
               new DevCommand(),
               new NodeCommand(NodeProcessLauncher::start),
+              new DemoCommand(),
               new CompletionCommand(),
               new RehearseCommand(NodeProcessLauncher::start));
       case OPERATE ->

@@ -89,6 +89,15 @@ class DevClusterTest {
   }
 
   @Test
+  void aDeliberateKillIsNotReportedAsADeath() throws IOException, InterruptedException {
+    cluster.start(plan.nodes());
+    cluster.kill(plan.nodes().getLast());
+    assertFalse(processes.getLast().isAlive());
+    cluster.start(List.of(plan.nodes().getLast()));
+    assertEquals(Optional.empty(), cluster.awaitReady(node -> true, () -> true));
+  }
+
+  @Test
   void stoppingAsksEveryNodeToStop() throws IOException, InterruptedException {
     cluster.start(plan.nodes());
     cluster.stop();

@@ -44,6 +44,7 @@ class DevCommandTest {
         node 1  101  6379          7379        9379  /tmp/dev/node-1.log
         node 2  102  6380          7380        9380  /tmp/dev/node-2.log
 
+        Open the console:       http://127.0.0.1:9379/
         Connect to any node:    redis-cli -p 6379
         Use a cluster client:   redis-cli -c -p 7379
         Show cluster status:    starling status --admin 127.0.0.1:9379

@@ -1,0 +1,28 @@
+package io.starling.node.cli.demo;
+
+import io.starling.node.bench.Workload;
+import java.util.SplittableRandom;
+
+/** Plays the marketplace's load in real time. Thread-safe. */
+final class Shoppers implements Workload {
+  private final Marketplace market;
+  private volatile boolean sale;
+
+  Shoppers(Marketplace market) {
+    this.market = market;
+  }
+
+  void setSale(boolean sale) {
+    this.sale = sale;
+  }
+
+  @Override
+  public double ratePerSecond() {
+    return market.rate(System.currentTimeMillis(), sale);
+  }
+
+  @Override
+  public byte[] nextKey(SplittableRandom random) {
+    return market.drawKey(random, sale);
+  }
+}
