@@ -13,6 +13,7 @@ import io.starling.gossip.status.Reserve;
 import io.starling.node.control.balance.Balancer;
 import io.starling.node.control.balance.BalancerInput;
 import io.starling.node.control.balance.Peer;
+import io.starling.node.control.balance.PlacementLog;
 import io.starling.node.control.migration.AdmissionState;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationMessage.Moved;
@@ -58,6 +59,7 @@ public final class Controller {
   private final StatusReporter reporter;
   private final PlacementReconciler placement;
   private final Balancer balancer;
+  private final PlacementLog placementLog;
   private final Mover mover;
   private final ReserveSize reserveSize;
   private final MigrationTracker migrations = new MigrationTracker();
@@ -94,6 +96,14 @@ public final class Controller {
             settings.policy(),
             settings.forecaster().decided(),
             output::send);
+    this.placementLog =
+        new PlacementLog(
+            settings.self(),
+            settings.spread().replicas(),
+            balancer.log(),
+            placement,
+            input.configurations(),
+            input::statuses);
     this.mover =
         new Mover(settings.self(), settings.migration(), firstMoveNumber, new MoverOutput());
     this.reserveSize = new ReserveSize(settings.self(), settings.reserveBytesMin());
@@ -115,6 +125,7 @@ public final class Controller {
     }
     List<SegmentSnapshot> segments = input.segments();
     SortedMap<Integer, MigrationRequest> required = place(segments);
+    placementLog.observe(segments, required, now.wallMillis());
     decided = balance(required, due);
     migrate(decided, segments);
   }
