@@ -22,8 +22,10 @@ final class WeightRule {
   /** Keeps a struggling node ahead of one that reaches no segment. */
   private static final double FACTOR_MIN = 0.05;
 
-  /** Longer than a weight takes to show in the measured load, which damps that feedback loop. */
-  private static final double SMOOTHING_SECONDS = 10;
+  private static final double FALL_SECONDS = 10;
+
+  /** A weight shows late in the measured load. Rising as fast as it falls, it would oscillate. */
+  private static final double RISE_SECONDS = 30;
 
   /** A stalled caller does not catch up in one jump. */
   private static final double STEP_SECONDS_MAX = 2;
@@ -43,8 +45,8 @@ final class WeightRule {
 
   /** Moves a weight towards its target, within the slew limit and never past the target. */
   static double approach(double weight, double target, double seconds) {
-    double rate =
-        Math.clamp((target - weight) / SMOOTHING_SECONDS, -SLEW_PER_SECOND, SLEW_PER_SECOND);
+    double timeConstant = target < weight ? FALL_SECONDS : RISE_SECONDS;
+    double rate = Math.clamp((target - weight) / timeConstant, -SLEW_PER_SECOND, SLEW_PER_SECOND);
     return weight + rate * Math.min(seconds, STEP_SECONDS_MAX);
   }
 
