@@ -17,7 +17,7 @@ export const decisionsView = {
   title: "Decisions",
   summary: "What each node decided about the segments it leads, and why. Newest first.",
   render(poller) {
-    const table = createDecisionTable("No decisions to show.");
+    const table = createDecisionTable();
     const filter = h("input", {
       type: "search",
       name: "filter",
@@ -36,11 +36,9 @@ export const decisionsView = {
 
     function show() {
       const wanted = filter.value.trim().toLowerCase();
-      table.element.classList.toggle("with-terms", details.checked);
       table.show(
-        decisions.filter(
-          (each) => (details.checked || each.reason) && searchText(each).includes(wanted),
-        ),
+        decisions.filter((each) => searchText(each).includes(wanted)),
+        details.checked,
       );
     }
 

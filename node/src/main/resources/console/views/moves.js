@@ -1,11 +1,24 @@
 /** @file Moves with their progress, and the switch for automatic balancing. */
 import * as api from "../data/api.js";
-import { FAST_MILLIS } from "../data/poller.js";
+import { FAST_MILLIS, SLOW_MILLIS } from "../data/poller.js";
 import { h, update } from "../ui/dom.js";
 import { bytes, capitalized, count, duration, number } from "../ui/format.js";
-import { badge, button, card, meter, nodeLink, segmentLink, stat, withHint } from "../ui/parts.js";
+import {
+  badge,
+  button,
+  card,
+  hint,
+  meter,
+  nodeLink,
+  segmentLink,
+  stat,
+  withHint,
+} from "../ui/parts.js";
 import { createTable } from "../ui/table.js";
 import { pauseMoves, resumeMoves } from "../widgets/actions.js";
+import { createDecisionTable } from "../widgets/decision-table.js";
+
+const DECISIONS_SHOWN = 10;
 
 /**
  * In the order in which a move passes through them.
@@ -84,7 +97,7 @@ export const movesView = {
   path: "moves",
   title: "Moves",
   summary:
-    "Segments move while they serve clients. A finished move is on probation, and is rolled back if latency gets worse.",
+    "Segments move while they serve clients. The old copy stays for a probation period, to roll back if latency gets worse.",
   render(poller) {
     const stats = h("div", { class: "stats" });
     const controls = h("div", { class: "row" });
@@ -112,6 +125,16 @@ export const movesView = {
         ),
       );
     });
-    return [stats, card("Current moves", controls, table.element)];
+    const recent = createDecisionTable(DECISIONS_SHOWN);
+    poller.poll(api.decisions, SLOW_MILLIS, ({ decisions }) => recent.show(decisions));
+    return [
+      stats,
+      card("Current moves", controls, table.element),
+      card(
+        "Latest decisions",
+        hint("A move that copies no data often ends too quickly to appear above."),
+        recent.element,
+      ),
+    ];
   },
 };

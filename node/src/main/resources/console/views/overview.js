@@ -62,14 +62,14 @@ export const overviewView = {
   render(poller) {
     const readiness = h("p", { class: "notice warn", hidden: true });
     const stats = h("div", { class: "stats" }, pending());
-    const chart = createLoadChart(poller, 230);
+    const chart = createLoadChart(poller, 256);
     const map = new SegmentMap(
       poller.signal,
       110,
       (segment) => (location.hash = `/segments?segment=${segment}`),
     );
     const nodes = createHealthTable(poller);
-    const decisions = createDecisionTable("No decisions yet.");
+    const decisions = createDecisionTable(DECISIONS_SHOWN);
     const identity = hint("");
 
     poller.poll(api.overview, FAST_MILLIS, (cluster) => {
@@ -84,9 +84,7 @@ export const overviewView = {
       map.showMoves(cluster.moves);
     });
     poller.poll(api.segments, SLOW_MILLIS, (data) => map.show(data));
-    poller.poll(api.decisions, SLOW_MILLIS, (data) =>
-      decisions.show(data.decisions.filter((each) => each.reason).slice(0, DECISIONS_SHOWN)),
-    );
+    poller.poll(api.decisions, SLOW_MILLIS, (data) => decisions.show(data.decisions));
     chart.follow({ step: "second" });
 
     return [

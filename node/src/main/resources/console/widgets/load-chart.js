@@ -87,12 +87,14 @@ function appearance() {
 function shadeEvents(plot, events) {
   const { ctx, bbox } = plot;
   ctx.save();
+  ctx.beginPath();
   ctx.fillStyle = themeValue("event-area");
   for (const event of events) {
     const left = Math.max(bbox.left, plot.valToPos(event.fromMillis, "x", true));
     const right = Math.min(bbox.left + bbox.width, plot.valToPos(event.toMillis, "x", true));
-    if (right > left) ctx.fillRect(left, bbox.top, right - left, bbox.height);
+    if (right > left) ctx.rect(left, bbox.top, right - left, bbox.height);
   }
+  ctx.fill();
   ctx.restore();
 }
 

@@ -4,6 +4,7 @@ import { count, number, shortId } from "../ui/format.js";
 /** @import { MapLayout } from "./map-layout.js" */
 
 const SHADES = 7;
+const LABELLED_SIDE_MIN = 26;
 
 /**
  * The load that gets the strongest colour. At least three times the mean, so that an evenly
@@ -58,11 +59,19 @@ export function paintMap(canvas, layout, data, moving) {
   const { side } = layout;
   context.strokeStyle = themeValue("moving");
   context.lineWidth = 2;
+  context.font = `10px ${themeValue("font")}`;
+  context.textAlign = "center";
+  const [ink, inverseInk] = [themeValue("text"), themeValue("surface")];
   data.load.forEach((load, segment) => {
     const { x, y } = layout.cornerOf(segment);
-    const shade = load < 0 ? unknown : shades[Math.round(Math.sqrt(load / scale) * (SHADES - 1))];
+    const level = Math.round(Math.sqrt(Math.max(0, load) / scale) * (SHADES - 1));
+    const shade = load < 0 ? unknown : shades[level];
     context.fillStyle = closed.has(segment) ? unavailable : shade;
     context.fillRect(x, y, side, side);
     if (moving.has(segment)) context.strokeRect(x + 1, y + 1, side - 2, side - 2);
+    if (side >= LABELLED_SIDE_MIN) {
+      context.fillStyle = level > SHADES / 2 || closed.has(segment) ? inverseInk : ink;
+      context.fillText(String(segment), x + side / 2, y + side / 2 + 4);
+    }
   });
 }

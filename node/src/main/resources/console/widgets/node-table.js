@@ -119,6 +119,7 @@ export function createHealthTable(poller) {
   return tableOf([
     { title: "Health", cell: healthCell },
     utilisation("cpu"),
+    utilisation("network"),
     figure("Commands/s", (node) => number(node.operationsPerSecond)),
     figure("p99 latency", (node) => `${number(node.load.p99Millis)} ms`),
     figure("Primaries", (node) => number(node.primaries), "Segments that this node leads"),
@@ -135,7 +136,7 @@ export function createHealthTable(poller) {
 export function createCapacityTable() {
   return tableOf([
     { title: "Zone", cell: (row) => row.member?.status.zone ?? UNKNOWN },
-    ...["memory", "disk", "network"].map(utilisation),
+    ...["memory", "disk"].map(utilisation),
     figure(
       "Copies",
       (node) => number(node.copies),

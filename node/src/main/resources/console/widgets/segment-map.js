@@ -6,6 +6,8 @@ import { pending } from "../ui/parts.js";
 import { MapLayout } from "./map-layout.js";
 import { fullScale, paintMap } from "./map-paint.js";
 
+const JUST_MOVED_MILLIS = 15_000;
+
 export class SegmentMap {
   #canvas = h("canvas", { tabindex: 0, role: "application" });
   #tooltip = h("div", { class: "tooltip", role: "status" });
@@ -23,6 +25,8 @@ export class SegmentMap {
   #selected;
   /** @type {Set<number>} */
   #moving = new Set();
+  /** @type {Map<number, number>} when a segment was first seen under its new primary */
+  #movedMillis = new Map();
 
   element = h("div", { class: "map" }, pending());
 
@@ -66,6 +70,7 @@ export class SegmentMap {
         this.#legend(),
       );
     }
+    this.#trackPrimaries(this.#data ?? data, data);
     this.#data = data;
     this.#canvas.setAttribute(
       "aria-label",
@@ -88,6 +93,21 @@ export class SegmentMap {
     this.#place(this.#selectionBox, segment);
   }
 
+  /**
+   * A primary role often moves between two polls, and is then never reported as a move.
+   * @type {(before: Api.Segments, after: Api.Segments) => void}
+   */
+  #trackPrimaries(before, after) {
+    const now = Date.now();
+    for (const [segment, millis] of this.#movedMillis) {
+      if (now - millis > JUST_MOVED_MILLIS) this.#movedMillis.delete(segment);
+    }
+    after.primary.forEach((primary, segment) => {
+      if (after.nodes[primary] !== before.nodes[before.primary[segment]])
+        this.#movedMillis.set(segment, now);
+    });
+  }
+
   #legend() {
     return h(
       "div",
@@ -102,7 +122,12 @@ export class SegmentMap {
   #paint() {
     if (!this.#data) return;
     this.#layout = new MapLayout(this.#data, this.element.clientWidth, this.#targetHeight);
-    paintMap(this.#canvas, this.#layout, this.#data, this.#moving);
+    paintMap(
+      this.#canvas,
+      this.#layout,
+      this.#data,
+      new Set([...this.#moving, ...this.#movedMillis.keys()]),
+    );
     this.select(this.#selected);
     this.#point(this.#cursor);
   }
