@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +118,7 @@ final class JsonRows implements RowSource {
 
   private void matrix(List<?> results) throws InputException {
     for (Object result : results) {
-      String name = selector(field(result, "metric"));
+      String name = SeriesName.of(field(result, "metric"));
       for (Object sample : list(result, "values")) {
         if (!(sample instanceof List<?> pair) || pair.size() != 2) {
           throw new InputException(file, name, "a sample is not a pair of time and value");
@@ -127,18 +126,6 @@ final class JsonRows implements RowSource {
         add(name, name, pair.getFirst(), pair.getLast());
       }
     }
-  }
-
-  private static String selector(@Nullable Object metric) {
-    if (!(metric instanceof Map<?, ?> labels) || labels.isEmpty()) {
-      return "value";
-    }
-    return Objects.toString(field(labels, "__name__"), "")
-        + labels.entrySet().stream()
-            .filter(label -> !"__name__".equals(label.getKey()))
-            .map(label -> label.getKey() + "=\"" + label.getValue() + "\"")
-            .sorted()
-            .collect(Collectors.joining(",", "{", "}"));
   }
 
   private void metricData(Object result) throws InputException {

@@ -3,10 +3,15 @@ package io.starling.node.cli.anomalies;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.anomaly.SeriesDetector;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.Span;
 import io.starling.node.cli.TableOptions;
+import io.starling.node.cli.prometheus.PrometheusOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -16,13 +21,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code starling detect}. */
 @Command(
     name = "detect",
-    header = "Detect anomalies in a recorded series.",
+    header = "Detect anomalies in a file or a Prometheus query.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
@@ -36,11 +42,15 @@ import picocli.CommandLine.Spec;
       "%nExamples:",
       "    starling detect cpu.csv",
       "    starling detect metrics.csv.gz --column latency --csv > scores.csv",
-      "%nExit codes: 0 done, whether there were alarms or not, 1 the file cannot be read, 2 usage error."
+      "    starling detect --prometheus http://localhost:9090 --query 'node_load1'",
+      "%nExit codes: 0 done, whether there were alarms or not, 1 the input cannot be read, 2 usage error."
     })
 public final class DetectCommand implements Callable<Integer> {
   /** One sample as it is printed; the names are those of the JSON. */
   record Scored(String time, double value, double score, boolean alarm) {}
+
+  /** A scored sample of a query, which may return several series. */
+  record ScoredInSeries(String time, double value, double score, boolean alarm, String series) {}
 
   /** How scores are printed for programs. */
   static final class Format {
@@ -53,8 +63,17 @@ public final class DetectCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  @Parameters(paramLabel = "FILE", description = "The series.")
-  private Path file = Path.of("");
+  @Parameters(arity = "0..1", paramLabel = "FILE", description = "The series.")
+  private @Nullable Path file;
+
+  @Mixin private PrometheusOptions prometheus = new PrometheusOptions();
+
+  @Option(
+      names = "--step",
+      paramLabel = "SPAN",
+      converter = Span.class,
+      description = "Sample interval of the query. Default: 1m.")
+  private @Nullable Duration step;
 
   @Option(
       names = "--column",
@@ -67,28 +86,63 @@ public final class DetectCommand implements Callable<Integer> {
   @ArgGroup private Format format = new Format();
 
   @Override
-  public Integer call() throws IOException {
-    RecordedSeries series = RecordedSeries.read(file, input.hints(), column);
-    List<Scored> scored = score(series);
+  public Integer call() throws IOException, CommandFailedException {
+    boolean query = prometheus.isSource(file);
+    List<RecordedSeries> all = query ? readQuery() : List.of(readFile());
     PrintWriter out = spec.commandLine().getOut();
     if (format.json) {
-      try (JsonGenerator json = JSON.std.getStreamingFactory().createGenerator(out)) {
-        JSON.std.write(
-            scored,
-            json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).useDefaultPrettyPrinter());
-      }
-      out.println();
+      printJson(all, query, out);
     } else if (format.csv) {
-      out.println("time,value,score,alarm");
-      scored.forEach(
-          each ->
-              out.printf(
-                  Locale.ROOT, "%s,%s,%.4f,%b%n", each.time, each.value, each.score, each.alarm));
+      printCsv(all, query, out);
     } else {
-      out.print(DetectText.of(series.name(), scored));
+      all.forEach(series -> out.print(DetectText.of(series.name(), score(series))));
     }
     out.flush();
     return 0;
+  }
+
+  private List<RecordedSeries> readQuery() throws CommandFailedException {
+    return prometheus
+        .read(step == null ? Duration.ofMinutes(1) : step, input.hints().warnings())
+        .stream()
+        .map(RecordedSeries::of)
+        .toList();
+  }
+
+  private RecordedSeries readFile() throws IOException {
+    if (step != null) {
+      throw new ParameterException(spec.commandLine(), "--step needs --prometheus");
+    }
+    return RecordedSeries.read(prometheus.requireFile(file), input.hints(), column);
+  }
+
+  private static void printJson(List<RecordedSeries> all, boolean named, PrintWriter out)
+      throws IOException {
+    List<Object> rows = new ArrayList<>();
+    for (RecordedSeries series : all) {
+      for (Scored each : score(series)) {
+        rows.add(
+            named
+                ? new ScoredInSeries(each.time, each.value, each.score, each.alarm, series.name())
+                : each);
+      }
+    }
+    try (JsonGenerator json = JSON.std.getStreamingFactory().createGenerator(out)) {
+      JSON.std.write(
+          rows, json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).useDefaultPrettyPrinter());
+    }
+    out.println();
+  }
+
+  private static void printCsv(List<RecordedSeries> all, boolean named, PrintWriter out) {
+    out.println("time,value,score,alarm" + (named ? ",series" : ""));
+    for (RecordedSeries series : all) {
+      String name = named ? ",\"" + series.name().replace("\"", "\"\"") + '"' : "";
+      for (Scored each : score(series)) {
+        out.printf(
+            Locale.ROOT, "%s,%s,%.4f,%b%s%n", each.time, each.value, each.score, each.alarm, name);
+      }
+    }
   }
 
   private static List<Scored> score(RecordedSeries series) {

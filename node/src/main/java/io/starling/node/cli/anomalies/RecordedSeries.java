@@ -1,5 +1,6 @@
 package io.starling.node.cli.anomalies;
 
+import io.starling.node.cli.prometheus.QuerySeries;
 import io.starling.node.input.InputException;
 import io.starling.node.table.CellKind;
 import io.starling.node.table.SeriesReader;
@@ -60,6 +61,21 @@ public record RecordedSeries(String name, List<Sample> samples) {
       }
       return new RecordedSeries(series.name(), samples);
     }
+  }
+
+  /** The samples of a Prometheus series, without its gaps. */
+  static RecordedSeries of(QuerySeries series) {
+    return new RecordedSeries(
+        series.name(),
+        IntStream.range(0, series.values().length)
+            .filter(i -> !Double.isNaN(series.values()[i]))
+            .mapToObj(
+                i ->
+                    new Sample(
+                        series.time(i).toString(),
+                        series.time(i).toEpochMilli(),
+                        series.values()[i]))
+            .toList());
   }
 
   /** The samples in the order of the file. */

@@ -3,6 +3,7 @@ package io.starling.node.cli.series;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.ForecastSettings;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.prometheus.PrometheusOptions;
 import io.starling.node.cli.series.Backtest.Score;
 import io.starling.node.text.TextTable;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,15 +45,19 @@ import picocli.CommandLine.Spec;
       "    starling backtest requests.csv",
       "    starling backtest requests-per-second.txt.gz --step 1s --every 1h --zero-is-gap",
       "    starling backtest page-counts.csv --column requests --key page --segments 64",
+      "    starling backtest --prometheus http://localhost:9090 --query 'sum(rate(requests_total[1h]))'",
       "%nExit codes: 0 scored, 1 the load could not be read or is too short, 2 usage error."
     })
 public final class BacktestCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
+      arity = "0..1",
       paramLabel = "FILE",
       description = "CSV file, optionally gzipped, or a directory of such files.")
-  private Path path = Path.of(".");
+  private @Nullable Path path;
+
+  @Mixin private PrometheusOptions prometheus = new PrometheusOptions();
 
   @Option(
       names = "--horizon",
@@ -80,18 +86,13 @@ public final class BacktestCommand implements Callable<Integer> {
           spec.commandLine(), "--horizon must be 1 to 10000 steps, and --origins at least 1");
     }
     int longest = Collections.max(horizons);
-    List<Load> loads = new ArrayList<>();
-    for (Path file : files()) {
-      loads.addAll(options.read(file));
-    }
-    if (loads.isEmpty()) {
-      throw new CommandFailedException(path + " contains no .csv or .csv.gz file");
-    }
+    List<Load> loads =
+        prometheus.isSource(path) ? options.read(prometheus) : read(prometheus.requireFile(path));
     loads.removeIf(load -> load.samples().length < 2 * longest + 2);
     if (loads.isEmpty()) {
       throw new CommandFailedException(
           "%s: too short to score %d steps ahead: that takes %d samples"
-              .formatted(path, longest, 2 * longest + 2));
+              .formatted(path == null ? "the query result" : path, longest, 2 * longest + 2));
     }
     List<Score> scores = new Backtest(horizons, moments, ForecastSettings.upTo(longest)).of(loads);
     PrintWriter out = spec.commandLine().getOut();
@@ -100,7 +101,18 @@ public final class BacktestCommand implements Callable<Integer> {
     return 0;
   }
 
-  private List<Path> files() throws IOException {
+  private List<Load> read(Path source) throws IOException, CommandFailedException {
+    List<Load> loads = new ArrayList<>();
+    for (Path file : files(source)) {
+      loads.addAll(options.read(file));
+    }
+    if (loads.isEmpty()) {
+      throw new CommandFailedException(source + " contains no .csv or .csv.gz file");
+    }
+    return loads;
+  }
+
+  private static List<Path> files(Path path) throws IOException {
     if (!Files.isDirectory(path)) {
       return List.of(path);
     }

@@ -14,6 +14,7 @@ import io.starling.node.admin.HistoryReport.Event;
 import io.starling.node.chart.SvgChart;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.forecast.HistoryOptions;
+import io.starling.node.cli.prometheus.PrometheusOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
 /** {@code starling forecast}. */
 @Command(
     name = "forecast",
-    header = "Forecast load from a file or from a segment's history.",
+    header = "Forecast load from a file, Prometheus or a segment's history.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     usageHelpWidth = 100,
@@ -57,6 +58,7 @@ import picocli.CommandLine.Spec;
       "    starling forecast requests.csv --every 1h --horizon 48 --plot next.svg",
       "    starling forecast series.csv.gz --horizon 48 --csv > forecasts.csv",
       "    starling forecast --segment 17 --every 1m --horizon 60",
+      "    starling forecast --prometheus http://localhost:9090 --query 'sum(rate(requests_total[1h]))'",
       "%nWith --csv a file of several series gives three rows for each: NAME:mean, NAME:lo, NAME:hi.",
       "Exit codes: 0 success, 1 the load could not be read, 2 usage error."
     })
@@ -69,6 +71,8 @@ public final class ForecastCommand implements Callable<Integer> {
   private @Nullable Path file;
 
   @Mixin private HistoryOptions live = new HistoryOptions();
+
+  @Mixin private PrometheusOptions prometheus = new PrometheusOptions();
 
   @Option(
       names = "--horizon",
@@ -157,8 +161,15 @@ public final class ForecastCommand implements Callable<Integer> {
 
   private List<Load> loads() throws IOException, CommandFailedException {
     Path recorded = file;
+    if (prometheus.isSource(recorded)) {
+      if (live.isSegment()) {
+        throw wrong("--segment cannot be combined with --prometheus");
+      }
+      return options.read(prometheus);
+    }
     if ((recorded == null) != live.isSegment()) {
-      throw wrong("name either a FILE or, with --segment, a segment of a running cluster");
+      throw wrong(
+          "name either a FILE or, with --segment, a segment of a running cluster, or use --prometheus");
     }
     if (recorded != null) {
       return options.read(recorded);

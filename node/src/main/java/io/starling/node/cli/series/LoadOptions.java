@@ -2,10 +2,14 @@ package io.starling.node.cli.series;
 
 import io.starling.forecast.series.LoadSeries;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.Span;
 import io.starling.node.cli.TableOptions;
+import io.starling.node.cli.prometheus.PrometheusOptions;
+import io.starling.node.cli.prometheus.QuerySeries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +43,7 @@ public final class LoadOptions {
       defaultValue = "1h",
       converter = Span.class,
       description =
-          "Sample interval if the file has no times: 30s, 5m, 1h. Default: ${DEFAULT-VALUE}.")
+          "Sample interval of a query, or of a file without times: 30s, 5m, 1h. Default: ${DEFAULT-VALUE}.")
   Duration step = Duration.ofHours(1);
 
   @Option(
@@ -72,6 +76,39 @@ public final class LoadOptions {
     } catch (IllegalArgumentException e) {
       throw new CommandFailedException(file + ": " + e.getMessage());
     }
+    return markGaps(loads);
+  }
+
+  /** One load for each series of a Prometheus query. */
+  List<Load> read(PrometheusOptions prometheus) throws CommandFailedException {
+    List<Load> loads = new ArrayList<>();
+    for (QuerySeries series : prometheus.read(step, format.hints().warnings())) {
+      try {
+        loads.addAll(
+            samplesOf(series).loads(every, step, series.name(), format.hints().warnings()));
+      } catch (IllegalArgumentException e) {
+        throw new CommandFailedException(series.name() + ": " + e.getMessage());
+      }
+    }
+    return markGaps(loads);
+  }
+
+  private static Segments samplesOf(QuerySeries series) {
+    Segments samples = new Segments(1, /* keyed= */ false, /* events= */ false);
+    for (int i = 0; i < series.values().length; i++) {
+      double value = series.values()[i];
+      if (value < 0 || value > Float.MAX_VALUE) {
+        throw new IllegalArgumentException(
+            "%s at %s is %s for a load"
+                .formatted(
+                    value, series.time(i), value < 0 ? "negative, which is invalid" : "too large"));
+      }
+      samples.add(null, series.time(i).toEpochMilli(), value);
+    }
+    return samples;
+  }
+
+  private List<Load> markGaps(List<Load> loads) {
     if (zeroIsGap) {
       for (Load load : loads) {
         Arrays.setAll(

@@ -1,4 +1,4 @@
-package io.starling.node.cli.series;
+package io.starling.node.cli;
 
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -7,8 +7,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads a span of time as people write it: 30s, 5m, 1h, 1d. */
-final class Span implements ITypeConverter<Duration> {
-  private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
+public final class Span implements ITypeConverter<Duration> {
+  private static final Pattern FORM = Pattern.compile("(\\d{1,9})(ms|s|m|h|d|w)");
 
   @Override
   public Duration convert(String text) {
@@ -23,6 +23,7 @@ final class Span implements ITypeConverter<Duration> {
       case "s" -> Duration.ofSeconds(count);
       case "m" -> Duration.ofMinutes(count);
       case "h" -> Duration.ofHours(count);
+      case "w" -> Duration.ofDays(7 * count);
       default -> Duration.ofDays(count);
     };
   }
