@@ -40,7 +40,8 @@ public record ScaleAdvice(
     implements AdminAction {
   /** The same as metrics. */
   public void register(NodeMetrics metrics) {
-    metrics.gauges("nodes.wanted", "seconds", this::wanted);
+    metrics.gauges(
+        "nodes.wanted", "Nodes that the cluster needs, by seconds ahead.", "seconds", this::wanted);
   }
 
   /** How many nodes are enough at each moment, by the seconds until then. */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The host that a client believes to ask must be an address, {@code localhost} or this node's
  *       own name: a page whose name was made to point here (DNS rebinding) says its own name.
- *       Probes and metrics are exempt: monitors use service names, or send no Host header.
+ *       Probes, metrics and service discovery are exempt: monitors use service names, or send no
+ *       Host header.
  *   <li>A request on behalf of a page of another origin is refused.
  *   <li>A change needs the shared secret, unless it comes from this machine; and a content type
  *       that no page can send without asking first.
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestGuard {
   private static final String SCHEME = "Bearer ";
-  private static final List<String> MONITORING_PATHS = List.of("/healthz", "/readyz", "/metrics");
+  private static final List<String> MONITORING_PATHS =
+      List.of("/healthz", "/readyz", "/metrics", "/api/targets");
 
   private final List<String> names;
   private final List<String> secrets;

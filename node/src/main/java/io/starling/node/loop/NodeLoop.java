@@ -69,6 +69,7 @@ public final class NodeLoop {
   private final TransitionLog log = new TransitionLog();
   private final LoopMeter meter;
   private final SealMeter seals;
+  private final SegmentTimer timer;
   private final ReadShares readShares = new ReadShares();
   private volatile Hot hotSegments = Hot.NONE;
   private @Nullable ScheduledFuture<?> ticking;
@@ -107,6 +108,7 @@ public final class NodeLoop {
         new AdmissionQueue(new LoopAdmission(shard, dispatcher, eventLoop, this::admitDelayed));
     this.inbox = new Inbox(eventLoop, context.clock()::now, shard::copy, bugs::met);
     this.seals = new SealMeter(context.metrics().of(eventLoop).seals());
+    this.timer = new SegmentTimer(context.metrics().segments(), context.clock()::monotonicNanos);
     this.meter =
         new LoopMeter(
             place.loop(),
@@ -157,7 +159,11 @@ public final class NodeLoop {
 
   /** Serves a request; the reply comes in this loop. */
   void serve(SegmentRequest request, ReplyReceiver reply) {
-    inbox.add(request, now -> admission.offer(request, reply, now));
+    inbox.add(
+        request,
+        now ->
+            admission.offer(
+                request, timer.observe(request.segment(), reply, now.monotonicNanos()), now));
   }
 
   void receive(NodeId from, AgreementMessage message) {

@@ -1,11 +1,11 @@
 package io.starling.node.metrics;
 
-import com.codahale.metrics.Gauge;
 import com.codahale.metrics.MetricRegistry;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,6 +18,7 @@ public final class NodeMetrics {
   private final MetricRegistry registry = new MetricRegistry();
   private final IdentityHashMap<Executor, LoopMetrics> byLoop = new IdentityHashMap<>();
   private final List<LoopMetrics> loops;
+  private final SegmentMetrics segments = new SegmentMetrics();
 
   /**
    * @param eventLoops of the node, all of them
@@ -25,22 +26,38 @@ public final class NodeMetrics {
   public NodeMetrics(Iterable<? extends Executor> eventLoops) {
     eventLoops.forEach(loop -> byLoop.put(loop, new LoopMetrics()));
     loops = List.copyOf(byLoop.values());
-    registerSum("commands.read", LoopMetrics::reads);
-    registerSum("commands.write", LoopMetrics::writes);
-    registerSum("commands.failed", LoopMetrics::failures);
-    registerSum("commands.unknown", LoopMetrics::unknowns);
-    registerSum("commands.forwarded", LoopMetrics::forwards);
-    registerSum("failovers", LoopMetrics::failovers);
-    registerSum("clients.input.bytes", LoopMetrics::inputBytes);
-    registerSum("clients.output.bytes", LoopMetrics::outputBytes);
-    registry.register(
-        "command.latency", new SummedLatency(loops.stream().map(LoopMetrics::latency).toList()));
-    registry.register("seal", new SummedLatency(loops.stream().map(LoopMetrics::seals).toList()));
+    registerSum(
+        "commands.read", "Read commands received from this node's clients.", LoopMetrics::reads);
+    registerSum(
+        "commands.write", "Write commands received from this node's clients.", LoopMetrics::writes);
+    registerSum(
+        "commands.failed",
+        "Commands answered with an error and not applied.",
+        LoopMetrics::failures);
+    registerSum(
+        "commands.unknown",
+        "Commands whose outcome is unknown to the client.",
+        LoopMetrics::unknowns);
+    registerSum("commands.forwarded", "Requests forwarded to another node.", LoopMetrics::forwards);
+    registerSum(
+        "failovers",
+        "Attempts to take a segment over from an unresponsive primary.",
+        LoopMetrics::failovers);
+    registerSum("clients.input.bytes", "Bytes received from clients.", LoopMetrics::inputBytes);
+    registerSum("clients.output.bytes", "Bytes sent to clients.", LoopMetrics::outputBytes);
+    histogram(
+        "command.latency",
+        "Time from reading a command to sending its reply.",
+        loops.stream().map(LoopMetrics::latency).toList());
+    histogram(
+        "seal",
+        "Time for which a handover left a segment unserved.",
+        loops.stream().map(LoopMetrics::seals).toList());
     ProcessGauges.register(this);
   }
 
-  private void registerSum(String name, Function<LoopMetrics, LoopCounter> which) {
-    total(name, () -> sum(which));
+  private void registerSum(String name, String help, Function<LoopMetrics, LoopCounter> which) {
+    total(name, help, () -> sum(which));
   }
 
   /**
@@ -77,25 +94,60 @@ public final class NodeMetrics {
     return counts;
   }
 
-  /** Registers how long things took; the buckets belong to one thread. */
-  public void times(String name, LatencyBuckets buckets) {
-    registry.register(name, new SummedLatency(List.of(buckets)));
+  /** Latency and errors by segment. */
+  public SegmentMetrics segments() {
+    return segments;
   }
 
-  /** Registers a value that is asked for when it is read; from any thread, so it must not block. */
-  public void gauge(String name, Supplier<? extends Number> value) {
-    registry.register(name, (Gauge<Number>) value::get);
+  /** Registers a latency histogram. */
+  public void times(String name, String help, LatencyBuckets buckets) {
+    histogram(name, help, List.of(buckets));
   }
 
-  /** Like {@link #gauge}, with a value for each of a few things: a bounded number of them. */
+  private void histogram(String name, String help, List<LatencyBuckets> parts) {
+    register(name, Family.Type.HISTOGRAM, help, out -> out.histogram("", new SummedLatency(parts)));
+  }
+
+  /** Registers a latency histogram for each of a bounded number of label values. */
+  public void histograms(
+      String name,
+      String help,
+      String label,
+      Supplier<? extends SortedMap<?, LatencyBuckets>> values) {
+    register(name, Family.Type.HISTOGRAM, help, out -> out.histograms(label, values.get()));
+  }
+
+  /** Registers a gauge. Any thread may call the supplier, which must not block. */
+  public void gauge(String name, String help, Supplier<? extends Number> value) {
+    register(name, Family.Type.GAUGE, help, out -> out.value(value.get()));
+  }
+
+  /** Like {@link #gauge}, for each of a bounded number of label values. */
   public void gauges(
-      String name, String label, Supplier<? extends SortedMap<String, Double>> values) {
-    registry.register(name, new Labelled(label, values));
+      String name,
+      String help,
+      String label,
+      Supplier<? extends SortedMap<?, ? extends Number>> values) {
+    register(name, Family.Type.GAUGE, help, out -> out.values(label, values.get()));
   }
 
-  /** Like {@link #gauge}, for a value that only grows. */
-  public void total(String name, Supplier<? extends Number> value) {
-    registry.register(name, new Total(value));
+  /** Like {@link #gauge}, for a counter. */
+  public void total(String name, String help, Supplier<? extends Number> value) {
+    register(name, Family.Type.COUNTER, help, out -> out.value(value.get()));
+  }
+
+  /** Like {@link #gauges}, for counters. */
+  public void totals(
+      String name,
+      String help,
+      String label,
+      Supplier<? extends SortedMap<?, ? extends Number>> values) {
+    register(name, Family.Type.COUNTER, help, out -> out.values(label, values.get()));
+  }
+
+  private void register(
+      String name, Family.Type type, String help, Consumer<PrometheusText> samples) {
+    registry.register(type.exportedName(name), new Family(type, help, samples));
   }
 
   /** All of it, for the admin server. */

@@ -14,15 +14,34 @@ final class ProcessGauges {
   static void register(NodeMetrics metrics) {
     RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
     MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
-    metrics.gauge("process.uptime.seconds", () -> runtime.getUptime() / 1000.0);
-    metrics.total("process.cpu.seconds", ProcessGauges::processorSeconds);
-    metrics.gauge("process.threads", ManagementFactory.getThreadMXBean()::getThreadCount);
-    metrics.gauge("heap.used.bytes", () -> memory.getHeapMemoryUsage().getUsed());
-    metrics.gauge("heap.committed.bytes", () -> memory.getHeapMemoryUsage().getCommitted());
-    metrics.gauge("heap.max.bytes", () -> memory.getHeapMemoryUsage().getMax());
-    metrics.total("gc.collections", () -> collected(GarbageCollectorMXBean::getCollectionCount));
+    metrics.gauge(
+        "process.uptime.seconds",
+        "Time since the process started.",
+        () -> runtime.getUptime() / 1000.0);
     metrics.total(
-        "gc.seconds", () -> collected(GarbageCollectorMXBean::getCollectionTime) / 1000.0);
+        "process.cpu.seconds", "CPU time of the process.", ProcessGauges::processorSeconds);
+    metrics.gauge(
+        "process.threads",
+        "Live Java threads.",
+        ManagementFactory.getThreadMXBean()::getThreadCount);
+    metrics.gauge(
+        "heap.used.bytes",
+        "Java heap in use. Entries are stored outside the heap.",
+        () -> memory.getHeapMemoryUsage().getUsed());
+    metrics.gauge(
+        "heap.committed.bytes",
+        "Java heap obtained from the operating system.",
+        () -> memory.getHeapMemoryUsage().getCommitted());
+    metrics.gauge(
+        "heap.max.bytes", "Limit of the Java heap.", () -> memory.getHeapMemoryUsage().getMax());
+    metrics.total(
+        "gc.collections",
+        "Garbage collections.",
+        () -> collected(GarbageCollectorMXBean::getCollectionCount));
+    metrics.total(
+        "gc.seconds",
+        "Time spent in garbage collection.",
+        () -> collected(GarbageCollectorMXBean::getCollectionTime) / 1000.0);
   }
 
   private static double processorSeconds() {

@@ -1,8 +1,9 @@
 package io.starling.node.metrics;
 
-import com.codahale.metrics.Gauge;
-import com.codahale.metrics.Metric;
 import com.codahale.metrics.MetricRegistry;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -12,11 +13,15 @@ import java.util.function.Predicate;
  * are in seconds.
  */
 public final class PrometheusText {
-  private final StringBuilder out = new StringBuilder(4096);
+  private final StringBuilder out;
+  private final String name;
 
-  private PrometheusText() {}
+  private PrometheusText(StringBuilder out, String name) {
+    this.out = out;
+    this.name = name;
+  }
 
-  /** All metrics that {@link NodeMetrics} registers, by name; a gauge of no number is left out. */
+  /** All metrics that {@link NodeMetrics} registers, ordered by name. */
   public static String of(MetricRegistry registry) {
     return of(registry, family -> true);
   }
@@ -27,69 +32,67 @@ public final class PrometheusText {
    * @param wanted asked for each name as it stands behind {@code # TYPE}
    */
   public static String of(MetricRegistry registry, Predicate<String> wanted) {
-    TreeMap<String, Metric> families = new TreeMap<>();
-    registry
-        .getMetrics()
+    StringBuilder out = new StringBuilder(4096);
+    new TreeMap<>(registry.getMetrics())
         .forEach(
             (name, metric) -> {
-              String family = familyOf(name, metric);
-              if (wanted.test(family)) {
-                families.put(family, metric);
+              if (!(metric instanceof Family family)) {
+                throw new IllegalStateException(
+                    name + " has no help text; register it through NodeMetrics");
+              }
+              if (wanted.test(name)) {
+                new PrometheusText(out, name).append(family);
               }
             });
-    PrometheusText text = new PrometheusText();
-    families.forEach(text::append);
-    return text.out.toString();
+    return out.toString();
   }
 
-  private void append(String family, Metric metric) {
-    if (metric instanceof SummedLatency latency) {
-      appendBuckets(family, latency);
-    } else if (metric instanceof Labelled labelled) {
-      appendLabelled(family, labelled);
-    } else if (metric instanceof Total total) {
-      appendSingle(family, "counter", number(total.value().get().doubleValue()));
-    } else if (metric instanceof Gauge<?> gauge && gauge.getValue() instanceof Number number) {
-      appendSingle(family, "gauge", number(number.doubleValue()));
-    }
+  private void append(Family family) {
+    String type = family.type().name().toLowerCase(Locale.ROOT);
+    out.append("# HELP ").append(name).append(' ').append(escape(family.help())).append('\n');
+    out.append("# TYPE ").append(name).append(' ').append(type).append('\n');
+    family.samples().accept(this);
   }
 
-  private void appendSingle(String family, String type, String value) {
-    appendType(family, type);
-    appendSample(family, "", value);
+  void value(Number value) {
+    sample("", "", number(value.doubleValue()));
   }
 
-  private void appendLabelled(String family, Labelled labelled) {
-    appendType(family, "gauge");
-    labelled
-        .values()
-        .get()
-        .forEach(
-            (thing, value) ->
-                appendSample(
-                    family, "{" + labelled.label() + "=\"" + thing + "\"}", number(value)));
+  void values(String label, SortedMap<?, ? extends Number> values) {
+    values.forEach((key, value) -> sample("", label(label, key), number(value.doubleValue())));
   }
 
-  private void appendBuckets(String family, SummedLatency latency) {
-    appendType(family, "histogram");
+  void histograms(String label, SortedMap<?, LatencyBuckets> values) {
+    values.forEach((key, value) -> histogram(label(label, key), new SummedLatency(List.of(value))));
+  }
+
+  void histogram(String labels, SummedLatency latency) {
+    String prefix = labels.isEmpty() ? "" : labels + ",";
     long atMost = 0;
     for (int bucket = 0; bucket < LatencyBuckets.BOUNDED; bucket++) {
       atMost += latency.count(bucket);
-      String bound = number(latency.boundSeconds(bucket));
-      appendSample(family + "_bucket", "{le=\"" + bound + "\"}", number(atMost));
+      sample("_bucket", prefix + label("le", number(latency.boundSeconds(bucket))), number(atMost));
     }
     atMost += latency.count(LatencyBuckets.BOUNDED);
-    appendSample(family + "_bucket", "{le=\"+Inf\"}", number(atMost));
-    appendSample(family + "_sum", "", number(latency.totalSeconds()));
-    appendSample(family + "_count", "", number(atMost));
+    sample("_bucket", prefix + label("le", "+Inf"), number(atMost));
+    sample("_sum", labels, number(latency.totalSeconds()));
+    sample("_count", labels, number(atMost));
   }
 
-  private void appendType(String family, String type) {
-    out.append("# TYPE ").append(family).append(' ').append(type).append('\n');
+  private void sample(String suffix, String labels, String value) {
+    out.append(name).append(suffix);
+    if (!labels.isEmpty()) {
+      out.append('{').append(labels).append('}');
+    }
+    out.append(' ').append(value).append('\n');
   }
 
-  private void appendSample(String name, String labels, String value) {
-    out.append(name).append(labels).append(' ').append(value).append('\n');
+  private static String label(String label, Object value) {
+    return label + "=\"" + escape(value.toString()).replace("\"", "\\\"") + '"';
+  }
+
+  private static String escape(String text) {
+    return text.replace("\\", "\\\\").replace("\n", "\\n");
   }
 
   private static String number(long value) {
@@ -102,13 +105,5 @@ public final class PrometheusText {
     }
     boolean whole = value == Math.rint(value) && Math.abs(value) < 1e15;
     return whole ? Long.toString((long) value) : Double.toString(value);
-  }
-
-  private static String familyOf(String name, Metric metric) {
-    String family = "starling_" + name.replace('.', '_').replace('-', '_');
-    if (metric instanceof SummedLatency) {
-      return family + "_seconds";
-    }
-    return metric instanceof Total ? family + "_total" : family;
   }
 }

@@ -1,6 +1,5 @@
 package io.starling.node.metrics;
 
-import com.codahale.metrics.Metric;
 import java.util.List;
 
 /**
@@ -8,7 +7,7 @@ import java.util.List;
  *
  * @param parts all with the same bounds
  */
-record SummedLatency(List<LatencyBuckets> parts) implements Metric {
+record SummedLatency(List<LatencyBuckets> parts) {
   long count(int bucket) {
     return parts.stream().mapToLong(part -> part.count(bucket)).sum();
   }

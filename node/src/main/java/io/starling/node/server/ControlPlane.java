@@ -9,6 +9,7 @@ import io.starling.node.actions.ScaleAdvice;
 import io.starling.node.actions.VerifyCopies;
 import io.starling.node.actions.cluster.ClusterApi;
 import io.starling.node.admin.AdminAction;
+import io.starling.node.admin.AdminQuery;
 import io.starling.node.control.Controller;
 import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.controlloop.ControlLoop;
@@ -21,6 +22,8 @@ import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.status.ClusterPicture;
 import io.starling.node.status.LoadGauges;
 import io.starling.node.status.MoveGauges;
+import io.starling.node.status.ScrapeTargets;
+import io.starling.node.status.SegmentGauges;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -41,6 +44,7 @@ final class ControlPlane {
   private final Controller controller;
   private final OperatorOverrides overrides;
   private final NodeRecovery recovery;
+  private final ScrapeTargets targets;
   private final ScaleAdvice scaleAdvice;
   private final ClusterPicture picture;
   private final WeightService weight;
@@ -66,6 +70,7 @@ final class ControlPlane {
             parts.disk().metadata(), parts.disk().thread(), parts.eventLoops().next());
     controller.placement().leave(overrides.leave());
     controller.balancer().pause(overrides.pausesMoves(), System.currentTimeMillis());
+    this.targets = ScrapeTargets.open(parts);
     this.recovery =
         new NodeRecovery(self, removed, parts.transport(), parts.loops(), parts::liveNodes);
     this.scaleAdvice =
@@ -103,10 +108,18 @@ final class ControlPlane {
   void registerGauges() {
     NodeMetrics metrics = parts.metrics();
     LoadGauges.register(metrics, controller.load());
+    SegmentGauges.register(
+        metrics, controller.load()::load, parts.settings().process().metricsSegments());
     MoveGauges.register(metrics, controller.migrations(), controller.balancer().lessons());
     scaleAdvice.register(metrics);
-    metrics.gauge("lb.weight", weight::percent);
-    metrics.gauge("failure.risk", () -> (double) controller.health().risk());
+    metrics.gauge(
+        "lb.weight",
+        "Weight reported to load balancers, 1 to 100; 0 while draining.",
+        weight::percent);
+    metrics.gauge(
+        "failure.risk",
+        "Estimated probability that this node fails within a day.",
+        () -> (double) controller.health().risk());
   }
 
   /** Subscribes to gossip and membership events. */
@@ -126,6 +139,10 @@ final class ControlPlane {
     PlacementReconciler placement = controller.placement();
     loop.start(
         tick -> {
+          targets.update(
+              parts.membership().members(),
+              node -> parts.configurations().copiesOf(node) > 0,
+              System.currentTimeMillis());
           recovery.run(placement, removed);
           // Read first: a node that leaves during the tick is not yet listed as away.
           List<NodeId> left = lastSeen.nodes();
@@ -173,6 +190,7 @@ final class ControlPlane {
     int replicas = parts.settings().cluster().replicas();
     actions.put("accept-loss", new AcceptLoss(loops, parts.configurations(), parts::liveNodes));
     actions.putAll(recovery.actions(segments));
+    actions.put("targets", new AdminQuery(/* needsSecret= */ false, targets));
     actions.put("verify", new VerifyCopies(self, loops, segments));
     actions.putAll(
         new LoadActions(self, controller.load(), loop.events(), loops, segments, loop.thread())

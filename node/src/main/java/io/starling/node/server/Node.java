@@ -128,7 +128,11 @@ public final class Node implements RunningNode {
     NodeFacts served = new NodeFacts(disk.nodeId(), picture, quota, loops);
     NodeGauges.register(metrics, picture, served);
     plane.registerGauges();
-    metrics.gauges("tls.certificate.expiry.seconds", "port", tls::expirySeconds);
+    metrics.gauges(
+        "tls.certificate.expiry.seconds",
+        "Expiry of the loaded certificate, in Unix time.",
+        "port",
+        tls::expirySeconds);
     ClientSettings clientSettings = new ClientSettings(settings, facts, quota);
     this.clients =
         new ClientPorts(

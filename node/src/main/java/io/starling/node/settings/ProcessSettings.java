@@ -6,16 +6,20 @@ import java.time.Duration;
  * How the process runs and ends.
  *
  * @param loops event loops
- * @param ioUring whether they use io_uring
+ * @param metricsSegments segments in each per-segment metric, at most
+ * @param ioUring whether the loops use io_uring
  * @param stopTimeout time to hand primaries over when asked to stop, before stopping anyway
  */
-public record ProcessSettings(int loops, IoUringUse ioUring, Duration stopTimeout) {
+public record ProcessSettings(
+    int loops, int metricsSegments, IoUringUse ioUring, Duration stopTimeout) {
   private static final int LOOPS_MAX = 256;
+  private static final int METRICS_SEGMENTS_MAX = 1024;
   private static final Duration STOP_TIMEOUT_MIN = Duration.ofSeconds(1);
   private static final Duration STOP_TIMEOUT_MAX = Duration.ofHours(1);
 
   public ProcessSettings {
     Range.check(Setting.LOOPS, loops, 1, LOOPS_MAX);
+    Range.check(Setting.METRICS_SEGMENTS, metricsSegments, 0, METRICS_SEGMENTS_MAX);
     Range.check(Setting.STOP_TIMEOUT, stopTimeout, STOP_TIMEOUT_MIN, STOP_TIMEOUT_MAX);
   }
 

@@ -361,6 +361,12 @@ public enum Setting {
       "COUNT",
       "0",
       "Number of event loops; 0 means one per two processors."),
+  METRICS_SEGMENTS(
+      Group.PROCESS,
+      "metrics-segments",
+      "COUNT",
+      "16",
+      "Maximum number of segments in each per-segment metric; 0 for none."),
   IO_URING(
       Group.PROCESS,
       "io-uring",

@@ -186,7 +186,8 @@ final class SettingsReader {
     int loops = said == 0 ? Math.max(1, Runtime.getRuntime().availableProcessors() / 2) : said;
     IoUringUse ioUring =
         parsed(Setting.IO_URING, text -> SettingText.choice(text, IoUringUse.class));
-    return new ProcessSettings(loops, ioUring, time(Setting.STOP_TIMEOUT));
+    return new ProcessSettings(
+        loops, count(Setting.METRICS_SEGMENTS), ioUring, time(Setting.STOP_TIMEOUT));
   }
 
   private int count(Setting setting) {

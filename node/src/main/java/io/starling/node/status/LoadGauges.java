@@ -5,15 +5,13 @@ import io.starling.gossip.status.Resources;
 import io.starling.gossip.status.Utilisation;
 import io.starling.node.control.LoadMonitor;
 import io.starling.node.load.NodeLoad;
-import io.starling.node.load.SegmentLoad;
 import io.starling.node.metrics.NodeMetrics;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
-/** The load of this node as metrics. Only the heaviest segments have some of their own. */
+/** The load of this node as metrics. */
 public final class LoadGauges {
-  private static final int SEGMENTS_MAX = 16;
   private static final int PEERS_MAX = 64;
 
   private final LoadMonitor load;
@@ -24,28 +22,46 @@ public final class LoadGauges {
 
   public static void register(NodeMetrics metrics, LoadMonitor load) {
     LoadGauges gauges = new LoadGauges(load);
-    metrics.gauges("capacity", "resource", () -> byResource(gauges.load().capacity()));
-    metrics.gauges("used", "resource", () -> byResource(gauges.load().used()));
-    metrics.gauges("utilisation", "resource", gauges::utilisation);
-    metrics.gauge("loop.lag.seconds", () -> gauges.load().loopLagMillis() / 1e3);
-    metrics.gauge("command.latency.p99.seconds", () -> gauges.load().p99Millis() / 1e3);
-    metrics.gauges("round.trip.seconds", "node", gauges::roundTrips);
+    metrics.gauges(
+        "capacity",
+        "Capacity: cpu in cores, memory and disk in bytes, network in bytes per second.",
+        "resource",
+        () -> byResource(gauges.load().capacity()));
+    metrics.gauges(
+        "used",
+        "Resource use, in the units of the capacity.",
+        "resource",
+        () -> byResource(gauges.load().used()));
+    metrics.gauges(
+        "utilisation",
+        "Resource use divided by capacity, at most 1.",
+        "resource",
+        gauges::utilisation);
+    metrics.gauge(
+        "loop.lag.seconds",
+        "Longest event loop delay over the last few seconds.",
+        () -> gauges.load().loopLagMillis() / 1e3);
+    metrics.gauge(
+        "command.latency.p99.seconds",
+        "99th percentile of command latency over the last few seconds.",
+        () -> gauges.load().p99Millis() / 1e3);
+    metrics.gauges("round.trip.seconds", "Round-trip time to a peer.", "node", gauges::roundTrips);
     metrics.gauges(
         "expected.cpu.cores",
+        "Forecast CPU demand of the local segments, by seconds ahead.",
         "seconds",
         () -> gauges.expected(gauges.load().movable().cpu(), LoadAhead::cpu));
     metrics.gauges(
         "expected.network.bytes.per.second",
+        "Forecast network demand of the local segments, by seconds ahead.",
         "seconds",
         () -> gauges.expected(gauges.load().movable().network(), LoadAhead::network));
-    metrics.gauge("command.cpu.seconds", load::unitSeconds);
-    metrics.gauge("segments.foreseen", gauges::foreseen);
-    gauges.segments(metrics, "segment.cpu.cores", each -> each.recent().here().cpu());
-    gauges.segments(
-        metrics, "segment.commands.per.second", each -> each.recent().demand().commands());
-    gauges.segments(
-        metrics, "segment.network.bytes.per.second", each -> each.recent().demand().networkBytes());
-    gauges.segments(metrics, "segment.used.bytes", each -> (double) each.bytes());
+    metrics.gauge(
+        "command.cpu.seconds", "Estimated CPU time of the smallest command.", load::unitSeconds);
+    metrics.gauge(
+        "segments.foreseen",
+        "Segments led by this node whose forecasts are trusted.",
+        gauges::foreseen);
   }
 
   private NodeLoad load() {
@@ -89,18 +105,5 @@ public final class LoadGauges {
         .limit(PEERS_MAX)
         .forEach(each -> values.put(each.getKey().toHex(), each.getValue() / 1e9));
     return values;
-  }
-
-  private void segments(NodeMetrics metrics, String name, ToDoubleFunction<SegmentLoad> what) {
-    metrics.gauges(
-        name,
-        "segment",
-        () -> {
-          SortedMap<String, Double> values = new TreeMap<>();
-          for (SegmentLoad each : load().heaviest(SEGMENTS_MAX)) {
-            values.put(String.valueOf(each.segment()), what.applyAsDouble(each));
-          }
-          return values;
-        });
   }
 }

@@ -13,16 +13,23 @@ public final class MoveGauges {
   private MoveGauges() {}
 
   public static void register(NodeMetrics metrics, MigrationTracker book, Lessons lessons) {
-    metrics.gauge("moves.in.flight", () -> book.report().underWay());
-    metrics.gauges("moves.phase", "phase", () -> byPhase(book));
-    metrics.total("moves.done", () -> book.report().done());
-    metrics.total("moves.undone", () -> book.report().undone());
-    metrics.total("moves.shipped.bytes", book::shippedBytes);
-    metrics.times("moves", book.took());
-    metrics.total("moves.judged", lessons::judged);
-    metrics.total("moves.hurt", lessons::hurt);
-    metrics.gauge("moves.latency.rise.ratio", lessons::latencyRise);
-    metrics.gauge("moves.cpu.ratio", lessons::coresRatio);
+    metrics.gauge("moves.in.flight", "Outgoing moves in progress.", () -> book.report().underWay());
+    metrics.gauges("moves.phase", "Outgoing moves in each phase.", "phase", () -> byPhase(book));
+    metrics.total("moves.done", "Completed moves.", () -> book.report().done());
+    metrics.total("moves.undone", "Abandoned moves.", () -> book.report().undone());
+    metrics.total("moves.shipped.bytes", "Bytes delivered to learners.", book::shippedBytes);
+    metrics.times(
+        "moves", "Time from the offer of a move until the target's copy counts.", book.took());
+    metrics.total("moves.judged", "Moves whose effect was evaluated.", lessons::judged);
+    metrics.total("moves.hurt", "Evaluated moves that made service worse.", lessons::hurt);
+    metrics.gauge(
+        "moves.latency.rise.ratio",
+        "Learned relative rise of p99 latency after a move.",
+        lessons::latencyRise);
+    metrics.gauge(
+        "moves.cpu.ratio",
+        "Learned ratio of a segment's CPU use on the target to that on this node.",
+        lessons::coresRatio);
   }
 
   private static SortedMap<String, Double> byPhase(MigrationTracker book) {

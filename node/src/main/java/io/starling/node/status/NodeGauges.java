@@ -1,34 +1,50 @@
 package io.starling.node.status;
 
-import io.starling.node.admin.SegmentTotals;
 import io.starling.node.metrics.NodeMetrics;
-import java.util.function.ToIntFunction;
 
 /** What is measured by looking at the node when somebody asks. */
 public final class NodeGauges {
   private NodeGauges() {}
 
   public static void register(NodeMetrics metrics, ClusterPicture picture, NodeFacts facts) {
-    segments(metrics, picture, "segments.open", SegmentTotals::open);
-    segments(metrics, picture, "segments.without.primary", SegmentTotals::withoutPrimary);
-    segments(metrics, picture, "segments.under.replicated", SegmentTotals::underReplicated);
-    segments(metrics, picture, "segments.unverified", SegmentTotals::unverified);
-    metrics.gauge("segments.primary", picture::primaries);
-    metrics.gauge("copies", picture::copies);
-    metrics.gauge("copies.keys", picture::keysOfCopies);
-    metrics.gauge("nodes.present", picture::presentCount);
-    metrics.gauge("keys", () -> facts.keys().count());
-    metrics.gauge("memory.used.bytes", () -> facts.memory().usedBytes());
-    metrics.gauge("memory.limit.bytes", () -> facts.memory().limitBytes());
-    metrics.gauge("reserve.used.bytes", facts::reservedBytes);
-    metrics.gauge("process.resident.memory.bytes", () -> facts.memory().residentBytes());
-  }
-
-  private static void segments(
-      NodeMetrics metrics,
-      ClusterPicture picture,
-      String name,
-      ToIntFunction<SegmentTotals> which) {
-    metrics.gauge(name, () -> which.applyAsInt(picture.totals()));
+    metrics.gauge(
+        "segments.open",
+        "Segments of the cluster that have a serving primary.",
+        () -> picture.totals().open());
+    metrics.gauge(
+        "segments.without.primary",
+        "Segments of the cluster that have no serving primary.",
+        () -> picture.totals().withoutPrimary());
+    metrics.gauge(
+        "segments.under.replicated",
+        "Segments of the cluster with too few live replicas.",
+        () -> picture.totals().underReplicated());
+    metrics.gauge(
+        "segments.unverified",
+        "Local copies that do not yet count in a majority.",
+        () -> picture.totals().unverified());
+    metrics.gauge("segments.primary", "Segments that this node leads.", picture::primaries);
+    metrics.gauge("copies", "Segments of which this node is a member.", picture::copies);
+    metrics.gauge(
+        "copies.keys",
+        "Entries in all local copies, including incoming ones.",
+        picture::keysOfCopies);
+    metrics.gauge(
+        "nodes.present", "Nodes that this node sees, including itself.", picture::presentCount);
+    metrics.gauge("keys", "Keys in the segments that this node leads.", () -> facts.keys().count());
+    metrics.gauge(
+        "memory.used.bytes",
+        "Size of the entries in local copies.",
+        () -> facts.memory().usedBytes());
+    metrics.gauge(
+        "memory.limit.bytes", "The maxmemory setting.", () -> facts.memory().limitBytes());
+    metrics.gauge(
+        "reserve.used.bytes",
+        "Size of incoming copies and copies on probation.",
+        facts::reservedBytes);
+    metrics.gauge(
+        "process.resident.memory.bytes",
+        "Resident memory of the process.",
+        () -> facts.memory().residentBytes());
   }
 }

@@ -28,7 +28,14 @@ class AdminServerTest {
           "one.example",
           "0123456789abcdef",
           new AdminPorts(
-              node, node, new NodeMetrics(List.of()).registry(), Map.of("accept-loss", node)));
+              node,
+              node,
+              new NodeMetrics(List.of()).registry(),
+              Map.of(
+                  "accept-loss",
+                  node,
+                  "targets",
+                  new AdminQuery(false, parameters -> new AdminAction.Outcome.Done("[]")))));
 
   @AfterEach
   void stop() {
@@ -86,7 +93,12 @@ class AdminServerTest {
   @Test
   void metricsCanBeAskedForByName() throws IOException {
     String answer = get("/metrics?name%5B%5D=starling_commands_read_total&name[]=starling_none");
-    String only = "# TYPE starling_commands_read_total counter\nstarling_commands_read_total 0\n";
+    String only =
+        """
+        # HELP starling_commands_read_total Read commands received from this node's clients.
+        # TYPE starling_commands_read_total counter
+        starling_commands_read_total 0
+        """;
     assertTrue(answer.endsWith("\r\n\r\n" + only), answer);
   }
 
@@ -110,7 +122,7 @@ class AdminServerTest {
 
   @Test
   void monitorsMayUseAnyHostNameOrNone() throws IOException {
-    for (String path : List.of("/healthz", "/readyz", "/metrics")) {
+    for (String path : List.of("/healthz", "/readyz", "/metrics", "/api/targets")) {
       assertStatus("200", exchange("GET " + path + " HTTP/1.1\r\nHost: starling.ns.svc\r\n\r\n"));
       String answer = exchange("GET " + path + " HTTP/1.0\r\n\r\n");
       assertTrue(answer.contains(" 200 OK"), answer);

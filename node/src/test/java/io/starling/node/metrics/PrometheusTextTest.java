@@ -1,14 +1,13 @@
 package io.starling.node.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import com.codahale.metrics.Gauge;
-import com.codahale.metrics.MetricRegistry;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
@@ -24,69 +23,64 @@ class PrometheusTextTest {
     }
   }
 
-  private final MetricRegistry registry = new MetricRegistry();
+  private final NodeMetrics metrics = new NodeMetrics(LOOPS);
 
-  @Test
-  void metricsComeByNameEachWithItsType() {
-    registry.register("memory.entries.bytes", (Gauge<Double>) () -> 1.5);
-    registry.register("clients.connected", (Gauge<Integer>) () -> 3);
-    registry.register("disk-errors", new Total(() -> 2));
-    assertEquals(
-        """
-        # TYPE starling_clients_connected gauge
-        starling_clients_connected 3
-        # TYPE starling_disk_errors_total counter
-        starling_disk_errors_total 2
-        # TYPE starling_memory_entries_bytes gauge
-        starling_memory_entries_bytes 1.5
-        """,
-        PrometheusText.of(registry));
+  private String text() {
+    return PrometheusText.of(metrics.registry(), name -> name.startsWith("starling_test_"));
   }
 
   @Test
-  void severalThingsAreToldApartByALabel() {
-    SortedMap<String, Double> values = new TreeMap<>();
-    values.put("memory", 7.0);
-    values.put("cpu", 0.5);
-    registry.register("used", new Labelled("resource", () -> values));
+  void metricsComeByNameEachWithHelpAndType() {
+    metrics.gauge("test.entries.bytes", "Size.", () -> 1.5);
+    metrics.total("test.disk-errors", "Errors.", () -> 2);
     assertEquals(
         """
-        # TYPE starling_used gauge
-        starling_used{resource="cpu"} 0.5
-        starling_used{resource="memory"} 7
+        # HELP starling_test_disk_errors_total Errors.
+        # TYPE starling_test_disk_errors_total counter
+        starling_test_disk_errors_total 2
+        # HELP starling_test_entries_bytes Size.
+        # TYPE starling_test_entries_bytes gauge
+        starling_test_entries_bytes 1.5
         """,
-        PrometheusText.of(registry));
+        text());
+  }
+
+  @Test
+  void helpAndLabelValuesAreEscaped() {
+    metrics.gauges(
+        "test.used", "a\\b\nc", "resource", () -> new TreeMap<>(Map.of("cpu", 0.5, "x\"y", 7.0)));
+    assertEquals(
+        """
+        # HELP starling_test_used a\\\\b\\nc
+        # TYPE starling_test_used gauge
+        starling_test_used{resource="cpu"} 0.5
+        starling_test_used{resource="x\\"y"} 7
+        """,
+        text());
   }
 
   @Test
   void whatIsNotWantedIsNotMeasured() {
-    registry.register("errors", new Total(() -> 2));
-    registry.register("dear", new Total(() -> fail("measured")));
-    assertEquals(
-        """
-        # TYPE starling_errors_total counter
-        starling_errors_total 2
-        """,
-        PrometheusText.of(registry, "starling_errors_total"::equals));
+    metrics.total("expensive", "Slow.", () -> fail("measured"));
+    assertEquals("", text());
   }
 
   @Test
-  void aGaugeThatIsNoNumberIsLeftOut() {
-    registry.gauge("state", () -> () -> "open");
-    assertEquals("", PrometheusText.of(registry));
+  void aMetricWithoutHelpIsRefused() {
+    assertThrows(IllegalArgumentException.class, () -> metrics.gauge("test.a", " ", () -> 1));
+    metrics.registry().counter("direct");
+    assertThrows(IllegalStateException.class, this::text);
   }
 
   @Test
   void numbersThatAreNotFiniteAreWrittenAsPrometheusReadsThem() {
-    registry.register("a", (Gauge<Double>) () -> Double.NaN);
-    registry.register("b", (Gauge<Double>) () -> Double.POSITIVE_INFINITY);
-    String text = PrometheusText.of(registry);
-    assertTrue(text.contains("starling_a NaN\n") && text.contains("starling_b +Inf\n"), text);
+    metrics.gauge("test.a", "A.", () -> Double.NaN);
+    metrics.gauge("test.b", "B.", () -> Double.POSITIVE_INFINITY);
+    assertTrue(text().contains("_a NaN\n") && text().contains("_b +Inf\n"), text());
   }
 
   @Test
   void latencyIsAHistogramWhoseBucketsGrowToTheCount() {
-    NodeMetrics metrics = new NodeMetrics(LOOPS);
     metrics.of(LOOPS.get(0)).latency().record(2_000, 1);
     metrics.of(LOOPS.get(0)).latency().record(2_001, 1);
     metrics.of(LOOPS.get(1)).latency().record(Duration.ofMinutes(1).toNanos(), 1);
@@ -100,7 +94,6 @@ class PrometheusTextTest {
 
   @Test
   void countersOfAllLoopsAddUp() {
-    NodeMetrics metrics = new NodeMetrics(LOOPS);
     metrics.of(LOOPS.get(0)).reads().increment();
     metrics.of(LOOPS.get(1)).reads().add(4);
     metrics.of(LOOPS.get(1)).writes().increment();
@@ -111,11 +104,11 @@ class PrometheusTextTest {
   }
 
   @Test
-  void everyLineIsATypeOrASample() {
-    NodeMetrics metrics = new NodeMetrics(LOOPS);
+  void everyLineIsHelpATypeOrASample() {
     for (String line : PrometheusText.of(metrics.registry()).lines().toList()) {
       assertTrue(
-          line.matches("# TYPE [a-z_]+ (gauge|counter|summary|histogram)")
+          line.matches("# HELP [a-z_]+ .+")
+              || line.matches("# TYPE [a-z_]+ (gauge|counter|summary|histogram)")
               || line.matches("[a-z_]+(\\{[a-z]+=\"[^\"]+\"})? (-?[0-9.E-]+|NaN|[+-]Inf)"),
           line);
     }

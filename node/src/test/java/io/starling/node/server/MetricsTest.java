@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -93,6 +94,35 @@ class MetricsTest {
       LoadReport load = report.nodes().get(0).load();
       assertEquals(3, load.resources().get(0).capacity());
       assertEquals(1, load.heaviest().get(0).segment());
+    }
+  }
+
+  @Test
+  void reportsLatencyErrorsAndRiskOfTheConfiguredNumberOfSegments() throws Exception {
+    try (RealNode node =
+            RealNode.found(data, Map.of(Setting.REPLICAS, "1", Setting.METRICS_SEGMENTS, "2"));
+        Jedis client = node.client()) {
+      node.awaitReady(1);
+      client.set("k", "v");
+      assertThrows(JedisDataException.class, () -> client.incr("k"));
+      List.of("a", "a", "b").forEach(client::get);
+      String page =
+          node.awaitPage(
+              "/metrics",
+              text ->
+                  Stream.of("risk", "cpu_cores", "errors_total", "latency_seconds_count")
+                      .allMatch(
+                          name ->
+                              text.lines()
+                                      .filter(line -> line.startsWith("starling_segment_" + name))
+                                      .count()
+                                  == 2));
+      assertEquals(1, sample(page, "starling_segment_errors_total{segment=\"1\"}"));
+      assertEquals(0, sample(page, "starling_segment_errors_total{segment=\"3\"}"));
+      assertEquals(2, sample(page, "starling_segment_latency_seconds_count{segment=\"1\"}"));
+      double seconds = sample(page, "starling_segment_latency_seconds_sum{segment=\"1\"}");
+      assertTrue(seconds > 0 && seconds < 40, seconds + " s");
+      assertEquals(0, sample(page, "starling_requests_refused_total"));
     }
   }
 

@@ -23,9 +23,9 @@ public final class ClientStatistics {
   public ClientStatistics(NodeMetrics metrics, ServerFacts facts) {
     this.facts = facts;
     this.metrics = metrics;
-    metrics.gauge("clients.connected", connected::get);
-    metrics.total("clients.accepted", accepted::sum);
-    metrics.total("clients.rejected", rejected::sum);
+    metrics.gauge("clients.connected", "Open client connections.", connected::get);
+    metrics.total("clients.accepted", "Client connections accepted.", accepted::sum);
+    metrics.total("clients.rejected", "Client connections rejected.", rejected::sum);
   }
 
   /**
