@@ -127,7 +127,11 @@ public final class ClientPorts implements AutoCloseable {
     commands.putAll(new DiagnosticCommands(statistics.commands()).all());
     KeyspaceCensus census =
         new KeyspaceCensus(
-            node.router(), node.facts(), view.layout().segmentCount(), keys::covers, loops.next());
+            node.router(),
+            node.facts()::keysByLocalCopy,
+            view.layout().segmentCount(),
+            keys::covers,
+            loops.next());
     commands.putAll(new ServerCommands(mode, info, census, node, InstantSource.system()).all());
     Map<String, ConnectionCommand> ofCluster =
         new HashMap<>(new ClusterCommands(view, keyspace, node.clusterPort()).all());

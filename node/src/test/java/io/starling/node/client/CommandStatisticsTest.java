@@ -121,11 +121,12 @@ class CommandStatisticsTest {
 
   @Test
   void estimatesSilentSegmentsAndDoesNotPileUpRequests() throws IOException {
-    assertLines(run("SET a 1", "INFO"), "db0:keys=1,.*");
+    assertLines(run("SET a 1 PX 500", "INFO"), "db0:keys=1,.*");
     port.node.holdsBack = true;
     for (int i = 0; i < 2; i++) {
       // The last answer had one key, and the local copy of another segment has five.
-      assertLines(run("INFO"), "db0:keys=6,.*", "keyspace_segments_estimated:16");
+      assertLines(
+          run("INFO"), "db0:keys=6,expires=2,avg_ttl=500", "keyspace_segments_estimated:16");
       port.inLoop(() -> assertEquals(16, port.node.heldBackCount()));
     }
     port.node.holdsBack = false;

@@ -20,6 +20,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +29,14 @@ import org.jspecify.annotations.Nullable;
  * A segment that does not answer is estimated from the local copy, or else from its last answer.
  *
  * <p>One round runs at a time, in one event loop. Callers that arrive meanwhile share the next
- * round, so they see their own writes and wait for two deadlines at most. A segment has at most one
+ * round, so they see their own writes and wait for two rounds at most. A segment has at most one
  * request outstanding.
  */
 public final class KeyspaceCensus {
-  private static final long DEADLINE_MILLIS = 250;
+  /** A round ends after a period without any answer, or after the last period. */
+  private static final long PERIOD_MILLIS = 250;
+
+  private static final int PERIODS_MAX = 4;
   private static final int WINDOW = 256;
 
   /** Includes requests of earlier rounds that still wait for an unavailable segment. */
@@ -42,7 +46,7 @@ public final class KeyspaceCensus {
   private static final List<byte[]> COUNT = List.of("segment.count".getBytes(US_ASCII));
 
   private final SegmentRouter router;
-  private final ServerFacts facts;
+  private final Supplier<Map<Integer, KeyCounts>> localCopies;
   private final IntPredicate covered;
   private final ScheduledExecutorService loop;
   private final Answer[] answers;
@@ -64,12 +68,12 @@ public final class KeyspaceCensus {
    */
   public KeyspaceCensus(
       SegmentRouter router,
-      ServerFacts facts,
+      Supplier<Map<Integer, KeyCounts>> localCopies,
       int segmentCount,
       IntPredicate covered,
       ScheduledExecutorService loop) {
     this.router = router;
-    this.facts = facts;
+    this.localCopies = localCopies;
     this.covered = covered;
     this.loop = loop;
     this.answers = new Answer[segmentCount];
@@ -93,8 +97,7 @@ public final class KeyspaceCensus {
       Round round = new Round(next);
       next = null;
       running = true;
-      Future<?> deadline = loop.schedule(round::finish, DEADLINE_MILLIS, TimeUnit.MILLISECONDS);
-      round.result.thenRun(() -> deadline.cancel(false));
+      round.watch(1);
       round.askMore();
     }
   }
@@ -106,10 +109,25 @@ public final class KeyspaceCensus {
     private int unvisited = answers.length;
     private int waiting;
     private boolean scheduled;
+    private boolean progressed;
 
     Round(CompletableFuture<Totals> result) {
       this.result = result;
       IntStream.range(0, answers.length).filter(covered).forEach(wanted::set);
+    }
+
+    private void watch(int period) {
+      progressed = false;
+      Runnable check =
+          () -> {
+            if (progressed && period < PERIODS_MAX) {
+              watch(period + 1);
+            } else {
+              finish();
+            }
+          };
+      Future<?> timer = loop.schedule(check, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+      result.thenRun(() -> timer.cancel(false));
     }
 
     private void askMore() {
@@ -137,6 +155,7 @@ public final class KeyspaceCensus {
           reply -> {
             if (reply instanceof Reply.Failure failure && failure.code() == ErrorCode.ERR) {
               // The primary runs an earlier release.
+              progressed = true;
               submit(segment, COUNT, count -> receive(segment, count));
             } else {
               receive(segment, reply);
@@ -150,6 +169,7 @@ public final class KeyspaceCensus {
 
     private void receive(int segment, Reply reply) {
       waiting--;
+      progressed = true;
       outstanding.clear(segment);
       if (reply instanceof Reply.Array(List<Reply> items)) {
         answers[segment] =
@@ -176,9 +196,10 @@ public final class KeyspaceCensus {
 
     private Totals totals() {
       int estimated = wanted.cardinality() - answered.cardinality();
-      Map<Integer, KeyCounts> local = estimated == 0 ? Map.of() : facts.keysByLocalCopy();
+      Map<Integer, KeyCounts> local = estimated == 0 ? Map.of() : localCopies.get();
       long keys = 0;
       long expiring = 0;
+      long withKnownTtl = 0;
       double ttlMillis = 0;
       for (int segment : wanted.stream().toArray()) {
         Answer last = answers[segment];
@@ -186,9 +207,11 @@ public final class KeyspaceCensus {
             answered.get(segment) ? last.keys() : local.getOrDefault(segment, last.keys());
         keys += counts.count();
         expiring += counts.expiring();
-        ttlMillis += (double) counts.expiring() * last.meanTtlMillis();
+        withKnownTtl += last.keys().expiring();
+        ttlMillis += (double) last.keys().expiring() * last.meanTtlMillis();
       }
-      return new Totals(keys, expiring, Math.round(ttlMillis / Math.max(1, expiring)), estimated);
+      return new Totals(
+          keys, expiring, Math.round(ttlMillis / Math.max(1, withKnownTtl)), estimated);
     }
   }
 
