@@ -26,6 +26,13 @@ public final class ClientStatistics {
     metrics.gauge("clients.connected", "Open client connections.", connected::get);
     metrics.total("clients.accepted", "Client connections accepted.", accepted::sum);
     metrics.total("clients.rejected", "Client connections rejected.", rejected::sum);
+    metrics.total("keyspace.hits", "Lookups that found a key.", () -> keyEventsSinceStart().hits());
+    metrics.total(
+        "keyspace.misses", "Lookups that found no key.", () -> keyEventsSinceStart().misses());
+    metrics.total(
+        "keys.expired", "Keys expired as primary.", () -> keyEventsSinceStart().expired());
+    metrics.total(
+        "keys.evicted", "Keys evicted as primary.", () -> keyEventsSinceStart().evicted());
   }
 
   /**
