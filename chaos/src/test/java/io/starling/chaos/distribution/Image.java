@@ -1,0 +1,67 @@
+package io.starling.chaos.distribution;
+
+import static org.junit.jupiter.api.Assertions.fail;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The Dockerfile, applied to a sandbox. An instruction that this class does not know fails the
+ * test.
+ */
+final class Image {
+  /** What the base image sets. */
+  private static final Map<String, String> BASE_ENVIRONMENT =
+      Map.of("PATH", "/usr/bin:/bin", "JAVA_HOME", "/opt/java/openjdk");
+
+  private final Map<String, String> environment = new TreeMap<>(BASE_ENVIRONMENT);
+  private final Map<String, String> metadata = new TreeMap<>();
+
+  Image(Sandbox sandbox, Path context) throws Exception {
+    String text =
+        Files.readString(context.resolve("node/deploy/docker/Dockerfile")).replace("\\\n", "");
+    for (String line : text.lines().filter(each -> !each.matches("(#.*)?")).toList()) {
+      String[] parts = line.split(" ", 2);
+      String[] operands = parts[1].split("[ =]", 2);
+      switch (parts[0]) {
+        case "COPY" -> sandbox.run("copy", context.resolve(operands[0]).toString(), operands[1]);
+        case "ENV" ->
+            environment.put(operands[0], operands[1].replace("$PATH", environment.get("PATH")));
+        case "RUN" -> {
+          // The sandbox uses this machine's packages.
+          if (!operands[0].equals("apt-get")) {
+            sandbox.run("build", parts[1]);
+          }
+        }
+        case "FROM", "USER", "WORKDIR", "VOLUME", "EXPOSE", "HEALTHCHECK", "ENTRYPOINT", "CMD" ->
+            metadata.put(parts[0], parts[1]);
+        default -> fail("unsupported instruction: " + line);
+      }
+    }
+  }
+
+  /** A copy that the caller may add to. */
+  Map<String, String> environment() {
+    return new TreeMap<>(environment);
+  }
+
+  String value(String instruction) {
+    return metadata.get(instruction);
+  }
+
+  /** The words of an instruction in exec form. */
+  List<String> words(String instruction) throws IOException {
+    String value = value(instruction);
+    return List.of(
+        new ObjectMapper().readValue(value.substring(value.indexOf('[')), String[].class));
+  }
+
+  List<String> command(List<String> arguments) throws IOException {
+    return Child.concat(words("ENTRYPOINT"), arguments.isEmpty() ? words("CMD") : arguments);
+  }
+}

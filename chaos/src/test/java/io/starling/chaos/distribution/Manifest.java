@@ -1,0 +1,87 @@
+package io.starling.chaos.distribution;
+
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A Kubernetes manifest, parsed into the API's model classes. Unknown and duplicate fields are
+ * errors.
+ */
+record Manifest(List<HasMetadata> resources) {
+  private static final Map<String, Class<? extends HasMetadata>> KINDS =
+      Map.of(
+          "v1/Service",
+          Service.class,
+          "apps/v1/StatefulSet",
+          StatefulSet.class,
+          "policy/v1/PodDisruptionBudget",
+          PodDisruptionBudget.class);
+
+  private static final YAMLMapper YAML =
+      YAMLMapper.builder()
+          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+          .annotationIntrospector(
+              new JacksonAnnotationIntrospector() {
+                // The model classes would collect unknown fields in a map.
+                @Override
+                public Boolean hasAnySetter(Annotated member) {
+                  return false;
+                }
+              })
+          .build();
+
+  static Manifest parse(String text) throws IOException {
+    List<HasMetadata> resources = new ArrayList<>();
+    for (JsonNode document : YAML.readerFor(JsonNode.class).<JsonNode>readValues(text).readAll()) {
+      String kind = document.path("apiVersion").asText() + "/" + document.path("kind").asText();
+      resources.add(YAML.treeToValue(document, Objects.requireNonNull(KINDS.get(kind), kind)));
+    }
+    return new Manifest(resources);
+  }
+
+  <T extends HasMetadata> T get(Class<T> kind, String name) {
+    return resources.stream()
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .filter(resource -> resource.getMetadata().getName().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  StatefulSetSpec statefulSet() {
+    return get(StatefulSet.class, "starling").getSpec();
+  }
+
+  PodSpec pod() {
+    return statefulSet().getTemplate().getSpec();
+  }
+
+  Container container() {
+    return pod().getContainers().getFirst();
+  }
+
+  /** The number of a named container port. */
+  int port(IntOrString name) {
+    return container().getPorts().stream()
+        .filter(port -> port.getName().equals(name.getStrVal()))
+        .findFirst()
+        .orElseThrow()
+        .getContainerPort();
+  }
+}

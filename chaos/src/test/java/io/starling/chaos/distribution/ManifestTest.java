@@ -1,0 +1,65 @@
+package io.starling.chaos.distribution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceSpec;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The rules of docs/containers.md#kubernetes that running the pods as processes cannot check. */
+final class ManifestTest {
+  private final String text;
+  private final Manifest manifest;
+
+  ManifestTest() throws IOException {
+    text = Files.readString(Path.of("../node/deploy/kubernetes/starling.yaml"));
+    manifest = Manifest.parse(text);
+  }
+
+  @Test
+  void aMisspelledFieldIsAnError() {
+    assertThrows(
+        UnrecognizedPropertyException.class,
+        () -> Manifest.parse(text.replace("periodSeconds", "periodSecond")));
+  }
+
+  @Test
+  void podsStartAndResolveEachOtherBeforeAnyIsReady() {
+    ServiceSpec peers =
+        manifest.get(Service.class, manifest.statefulSet().getServiceName()).getSpec();
+    assertEquals("None", peers.getClusterIP());
+    assertTrue(peers.getPublishNotReadyAddresses());
+    assertEquals("Parallel", manifest.statefulSet().getPodManagementPolicy());
+    assertFalse(manifest.pod().getEnableServiceLinks());
+  }
+
+  @Test
+  void everySelectorMatchesThePods() {
+    Map<String, String> labels = manifest.statefulSet().getTemplate().getMetadata().getLabels();
+    assertEquals(labels, manifest.statefulSet().getSelector().getMatchLabels());
+    assertEquals(
+        labels,
+        manifest
+            .get(PodDisruptionBudget.class, "starling")
+            .getSpec()
+            .getSelector()
+            .getMatchLabels());
+    for (String name : List.of("starling", "starling-peers")) {
+      ServiceSpec service = manifest.get(Service.class, name).getSpec();
+      assertEquals(labels, service.getSelector());
+      service
+          .getPorts()
+          .forEach(port -> assertEquals(port.getPort(), manifest.port(port.getTargetPort())));
+    }
+  }
+}

@@ -1,0 +1,159 @@
+# A three-node cluster. Set the image and create the Secret "starling" first: see docs/install.md.
+apiVersion: v1
+kind: Service
+metadata:
+  name: starling-peers
+spec:
+  clusterIP: None
+  # Nodes must resolve each other before they can become ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: starling
+  ports:
+    - {name: peer, port: 7946, targetPort: peer}
+    - {name: admin, port: 9379, targetPort: admin}
+---
+# For clients: ready pods only.
+apiVersion: v1
+kind: Service
+metadata:
+  name: starling
+spec:
+  selector:
+    app.kubernetes.io/name: starling
+  ports:
+    - {name: redis, port: 6379, targetPort: redis}
+    - {name: redis-cluster, port: 7379, targetPort: redis-cluster}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: starling
+spec:
+  # In a cluster of any size, two pods may hold two of a segment's three copies.
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: starling
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: starling
+spec:
+  serviceName: starling-peers
+  replicas: 3
+  # No pod becomes ready alone, at the first start or after all have stopped. Updates still go one pod at a time.
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+  minReadySeconds: 15
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: starling
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: starling
+    spec:
+      # The Service "starling" would otherwise set STARLING_PORT.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      # Longer than the preStop hook plus stop-timeout.
+      terminationGracePeriodSeconds: 45
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          # Make this required in production: two pods on one machine fail together.
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: starling
+      containers:
+        - name: starling
+          # No image is published. Build ../docker/Dockerfile and push it to your registry.
+          image: localhost/starling:dev
+          args: [node]
+          env:
+            # An address, because DNS caches keep a replaced pod's old one for a while.
+            - name: STARLING_ADVERTISE
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
+            # One name per pod: a missing pod then prevents empty pods from founding a second cluster.
+            # Leave the seeds and the count as they are when you add pods.
+            - name: STARLING_SEED
+              value: starling-0.starling-peers:7946,starling-1.starling-peers:7946,starling-2.starling-peers:7946
+            - name: STARLING_BOOTSTRAP_EXPECT
+              value: "3"
+            - name: STARLING_SECRET_FILE
+              value: /etc/starling/secret
+            - name: STARLING_PASSWORD_FILE
+              value: /etc/starling/password
+          ports:
+            - {name: redis, containerPort: 6379}
+            - {name: redis-cluster, containerPort: 7379}
+            - {name: peer, containerPort: 7946}
+            - {name: admin, containerPort: 9379}
+          # /healthz answers during recovery and while a node waits for its seeds, so neither causes a restart.
+          startupProbe:
+            httpGet: {path: /healthz, port: admin}
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            httpGet: {path: /healthz, port: admin}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          # All pods can fail /readyz during a failover. The threshold keeps them in the Service meanwhile.
+          readinessProbe:
+            httpGet: {path: /readyz, port: admin}
+            periodSeconds: 3
+            timeoutSeconds: 3
+            failureThreshold: 5
+          lifecycle:
+            # Keeps serving until the Service has stopped sending new connections.
+            preStop:
+              exec:
+                command: [sleep, "5"]
+          # Memory covers the 1 GiB heap and the mapped entries. A CPU limit could stall a primary beyond its lease.
+          resources:
+            requests: {cpu: "1", memory: 3Gi}
+            limits: {memory: 3Gi}
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: data, mountPath: /data}
+            - {name: secret, mountPath: /etc/starling, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            - {name: shm, mountPath: /dev/shm}
+      volumes:
+        - name: secret
+          secret:
+            secretName: starling
+        - name: tmp
+          emptyDir: {}
+        # Outlives a container restart. With a new /dev/shm, a node treats its crash as a power loss.
+        - name: shm
+          emptyDir: {medium: Memory, sizeLimit: 1Mi}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 10Gi}
