@@ -55,6 +55,12 @@ class ClusterApiIT {
       assertTrue(metadata("2").contains("EVACUATES"));
       third.awaitPage(
           "/api/cluster/decisions", page -> page.contains("is being drained by an operator"));
+
+      // The seconds that the former primary recorded still count.
+      third.await(status -> !status.segments().getFirst().primary().equals(secondId));
+      third.awaitPage(
+          "/api/cluster/history?step=second&segment=0",
+          page -> page.matches(".*\"values\":\\[[^\\]]*[1-9].*"));
     }
   }
 

@@ -118,7 +118,7 @@ public final class ClusterApi {
 
   private Outcome readHistory(Map<String, String> parameters) {
     HistoryQuery query = HistoryQuery.parse(parameters, targets);
-    return read(query, query::build);
+    return read(query, cluster -> query.build(cluster, workers.forecasts()));
   }
 
   private Outcome read(Object key, Function<ClusterCalls, CompletableFuture<Snapshot>> builder) {

@@ -11,17 +11,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A request for the history and forecast of the cluster, a node or a segment.
  *
- * @param nodes the nodes to ask
- * @param segment null for all the segments that these nodes lead
+ * @param primary the node whose segments are meant; null for all nodes
+ * @param segment null for all those segments
  * @param capped whether there are more segments than a node keeps histories for
  */
 record HistoryQuery(
-    HistoryWindow window, List<NodeId> nodes, @Nullable Integer segment, boolean capped) {
+    HistoryWindow window, @Nullable NodeId primary, @Nullable Integer segment, boolean capped) {
   /** The data of {@code /api/cluster/history}. */
   public record Report(
       String unit,
@@ -47,34 +48,38 @@ record HistoryQuery(
     String segment = parameters.get("segment");
     boolean capped = targets.configurations().segmentCount() > LoadHistoryStore.SEGMENTS_MAX;
     if (segment == null) {
-      return new HistoryQuery(
-          window,
-          node == null ? List.copyOf(targets.calls().nodes()) : List.of(targets.node(node)),
-          null,
-          capped);
+      return new HistoryQuery(window, node == null ? null : targets.node(node), null, capped);
     }
     if (node != null) {
       throw new IllegalArgumentException("give node or segment, not both");
     }
     Configuration known = targets.segment(segment);
-    return new HistoryQuery(window, List.of(known.primary()), known.segment(), capped);
+    return new HistoryQuery(window, known.primary(), known.segment(), capped);
   }
 
-  CompletableFuture<Snapshot> build(ClusterCalls calls) {
+  CompletableFuture<Snapshot> build(ClusterCalls calls, Executor forecaster) {
     long endMillis = window.endMillis(System.currentTimeMillis());
     Map<String, String> parameters =
         new TreeMap<>(Map.of("step", window.name(), "end", Long.toString(endMillis)));
     if (segment != null) {
       parameters.put("segment", segment.toString());
     }
+    if (primary != null) {
+      parameters.put("primary", primary.toHex());
+    }
+    Collection<NodeId> nodes =
+        primary != null && window.followsPrimary() ? List.of(primary) : calls.nodes();
     return calls
-        .gather(nodes, PeerAction.HISTORY, parameters, LoadCurve.class)
-        .thenApply(
-            replies -> Snapshot.of(merge(replies.parts().values(), endMillis), replies.missing()));
+        .gather(nodes, PeerAction.HISTORY, parameters, HistorySums.Part.class)
+        .thenApplyAsync(
+            replies -> Snapshot.of(merge(replies.parts().values(), endMillis), replies.missing()),
+            forecaster);
   }
 
-  Report merge(Collection<LoadCurve> parts, long endMillis) {
-    LoadCurve total = parts.stream().reduce(LoadCurve.EMPTY, LoadCurve::plus);
+  Report merge(Collection<HistorySums.Part> parts, long endMillis) {
+    HistorySums sums = new HistorySums(window, endMillis);
+    parts.forEach(sums::add);
+    LoadCurve total = sums.forecast();
     int unrecorded = (int) total.values().stream().takeWhile(Objects::isNull).count();
     List<@Nullable Double> values = total.values().subList(unrecorded, total.values().size());
     Ahead forecast =

@@ -9,6 +9,7 @@ import io.starling.forecast.history.Resolution;
 import io.starling.forecast.history.SegmentQuantity;
 import io.starling.forecast.interval.ErrorPool;
 import io.starling.forecast.series.LoadSeries;
+import io.starling.node.admin.HistoryReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -27,6 +28,12 @@ final class HistorySums {
   private final long endMillis;
   private final Map<List<KnownEvent>, Sum> sums = new LinkedHashMap<>();
 
+  /** One node's sums. */
+  public record Part(List<Group> groups) {}
+
+  /** The sum of the segments with these events. The rates end with the window; -1 is a gap. */
+  public record Group(List<HistoryReport.Event> events, List<Double> rates, int incomplete) {}
+
   private static final class Sum {
     final double[] rates;
     int incomplete;
@@ -34,6 +41,10 @@ final class HistorySums {
     Sum(int steps) {
       rates = new double[steps];
       Arrays.fill(rates, LoadSeries.GAP);
+    }
+
+    void add(int step, double rate) {
+      rates[step] = Double.isNaN(rates[step]) ? rate : rates[step] + rate;
     }
   }
 
@@ -45,7 +56,7 @@ final class HistorySums {
   /** Adds one segment, keeping no reference to its history. */
   void add(LoadHistory<SegmentQuantity> history, List<KnownEvent> events) {
     int steps = window.stepsKept();
-    Sum sum = sums.computeIfAbsent(events, unused -> new Sum(steps));
+    Sum sum = sums.computeIfAbsent(within(events, steps), unused -> new Sum(steps));
     long firstCell = window.resolution.cellAt(startMillis(steps));
     boolean begun = false;
     boolean gap = false;
@@ -55,10 +66,43 @@ final class HistorySums {
         gap |= begun && step >= steps - window.stepsShown;
       } else {
         begun = true;
-        sum.rates[step] = Double.isNaN(sum.rates[step]) ? rate : sum.rates[step] + rate;
+        sum.add(step, rate);
       }
     }
-    sum.incomplete += gap ? 1 : 0;
+    sum.incomplete += gap && window.followsPrimary() ? 1 : 0;
+  }
+
+  /** Adds another node's sums for the same window and end. */
+  void add(Part part) {
+    for (Group group : part.groups()) {
+      Sum sum =
+          sums.computeIfAbsent(
+              group.events().stream().map(HistoryReport.Event::known).toList(),
+              unused -> new Sum(window.stepsKept()));
+      int step = sum.rates.length - group.rates().size();
+      for (double rate : group.rates()) {
+        if (rate >= 0) {
+          sum.add(step, rate);
+        }
+        step++;
+      }
+      sum.incomplete += group.incomplete();
+    }
+  }
+
+  Part toPart() {
+    return new Part(
+        sums.entrySet().stream().map(sum -> group(sum.getValue(), sum.getKey())).toList());
+  }
+
+  private static Group group(Sum sum, List<KnownEvent> events) {
+    return new Group(
+        events.stream().map(HistoryReport.Event::of).toList(),
+        Arrays.stream(sum.rates)
+            .dropWhile(Double::isNaN)
+            .mapToObj(rate -> Double.isNaN(rate) ? -1 : Json.rounded(rate))
+            .toList(),
+        sum.incomplete);
   }
 
   private double rate(LoadHistory<SegmentQuantity> history, long firstCell) {
@@ -75,7 +119,9 @@ final class HistorySums {
                 + history.amount(resolution, SegmentQuantity.TURNED_AWAY, cell);
       }
     }
-    return seconds > 0 ? commands / seconds : LoadSeries.GAP;
+    // Two primaries that each recorded a part of a step must add up to one rate.
+    double divisor = window.followsPrimary() ? seconds : window.stepSeconds();
+    return seconds > 0 ? commands / divisor : LoadSeries.GAP;
   }
 
   /** Fits the models, which takes milliseconds for each sum. */
@@ -118,11 +164,16 @@ final class HistorySums {
   }
 
   private List<LoadCurve.Period> visible(List<KnownEvent> events) {
-    long from = startMillis(window.stepsShown);
+    return within(events, window.stepsShown).stream()
+        .map(event -> new LoadCurve.Period(event.fromMillis(), event.toMillis()))
+        .toList();
+  }
+
+  private List<KnownEvent> within(List<KnownEvent> events, int stepsBack) {
+    long from = startMillis(stepsBack);
     long to = endMillis + window.stepsAhead * window.stepMillis();
     return events.stream()
         .filter(event -> event.toMillis() > from && event.fromMillis() < to)
-        .map(event -> new LoadCurve.Period(event.fromMillis(), event.toMillis()))
         .toList();
   }
 

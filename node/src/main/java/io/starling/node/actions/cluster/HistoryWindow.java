@@ -5,12 +5,12 @@ import java.util.Arrays;
 
 /** The time scales of a history report. The steps are those that the controller forecasts in. */
 enum HistoryWindow {
-  SECOND(Resolution.SECOND, 5, 59, 36),
+  SECOND(Resolution.SECOND, 5, 58, 36),
   MINUTE(Resolution.MINUTE, 1, 360, 60),
   HOUR(Resolution.HOUR, 1, 168, 24);
 
   /** Load is recorded once a second, so a step is complete only this long after its end. */
-  private static final long RECORDING_DELAY_MILLIS = 1_500;
+  private static final long RECORDING_DELAY_MILLIS = 2_500;
 
   final Resolution resolution;
   final int cellsPerStep;
@@ -39,9 +39,14 @@ enum HistoryWindow {
     return 1000L * stepSeconds();
   }
 
-  /** The steps that a forecast is fitted to. */
+  /** Whether a new primary receives this history. Seconds stay on the node that recorded them. */
+  boolean followsPrimary() {
+    return resolution != Resolution.SECOND;
+  }
+
+  /** The steps that a forecast is fitted to: all but the two that may be partly overwritten. */
   int stepsKept() {
-    return resolution.cells() / cellsPerStep;
+    return resolution.cells() / cellsPerStep - 2;
   }
 
   /** The end of the last complete step. */

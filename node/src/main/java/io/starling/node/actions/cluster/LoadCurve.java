@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     history
  * @param incomplete the number of segments whose history has a gap in the steps shown
  */
-public record LoadCurve(
+record LoadCurve(
     List<@Nullable Double> values,
     List<Double> expected,
     List<Double> low,

@@ -18,12 +18,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a history call with the {@link LoadCurve} of one segment, or of all that this node leads.
- * Runs on the forecast worker, and borrows the control thread only to read histories, a few at a
- * time.
+ * Answers a history call with this node's {@link HistorySums}. Runs on the forecast worker, and
+ * borrows the control thread only to read histories, a few at a time.
  */
 final class LocalHistory implements AdminAction {
   private static final int SEGMENTS_PER_TURN = 64;
@@ -55,18 +53,20 @@ final class LocalHistory implements AdminAction {
   public Outcome perform(Map<String, String> parameters) {
     HistoryWindow window = HistoryWindow.named(parameters.getOrDefault("step", ""));
     long endMillis = Long.parseLong(parameters.getOrDefault("end", ""));
-    String segment = parameters.get("segment");
     try {
       CurveKey key =
           control
               .submit(
                   () ->
                       new CurveKey(
-                          window, endMillis, segments(segment), input.announcements().edition()))
+                          window,
+                          endMillis,
+                          segments(window, parameters),
+                          input.announcements().edition()))
               .get(TURN_SECONDS_MAX, TimeUnit.SECONDS);
       Cached cached = cache.get(key);
       if (cached == null || System.nanoTime() - cached.atNanos() > LIFETIME.toNanos()) {
-        cached = new Cached(System.nanoTime(), Json.write(read(key).forecast()));
+        cached = new Cached(System.nanoTime(), Json.write(read(key).toPart()));
       }
       cache.putLast(key, cached);
       if (cache.size() > CACHED_MAX) {
@@ -83,15 +83,22 @@ final class LocalHistory implements AdminAction {
     }
   }
 
-  private List<Integer> segments(@Nullable String only) {
-    return only == null
-        ? histories.segments().stream().filter(this::leads).toList()
-        : List.of(Integer.valueOf(only));
+  private List<Integer> segments(HistoryWindow window, Map<String, String> parameters) {
+    String segment = parameters.get("segment");
+    if (segment != null) {
+      return List.of(Integer.valueOf(segment));
+    }
+    String primary = window.followsPrimary() ? self.toHex() : parameters.get("primary");
+    if (primary == null) {
+      return List.copyOf(histories.segments());
+    }
+    NodeId node = NodeId.parse(primary);
+    return histories.segments().stream().filter(each -> leads(node, each)).toList();
   }
 
-  private boolean leads(int segment) {
+  private boolean leads(NodeId node, int segment) {
     Configuration known = input.configurations().of(segment);
-    return known != null && known.primary().equals(self);
+    return known != null && known.primary().equals(node);
   }
 
   private HistorySums read(CurveKey key)

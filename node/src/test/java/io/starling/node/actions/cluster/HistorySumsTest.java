@@ -10,6 +10,7 @@ import io.starling.forecast.history.Sample;
 import io.starling.forecast.history.SegmentQuantity;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class HistorySumsTest {
@@ -27,10 +28,12 @@ class HistorySumsTest {
     return history;
   }
 
-  private static HistoryQuery.Report report(LoadCurve... parts) {
-    return new HistoryQuery(HistoryWindow.SECOND, List.of(), null, false)
+  private static HistoryQuery.Report report(HistorySums... nodes) {
+    return new HistoryQuery(HistoryWindow.SECOND, null, null, false)
         .merge(
-            Arrays.stream(parts).map(part -> Json.read(LoadCurve.class, Json.write(part))).toList(),
+            Arrays.stream(nodes)
+                .map(node -> Json.read(HistorySums.Part.class, Json.write(node.toPart())))
+                .toList(),
             END);
   }
 
@@ -38,14 +41,14 @@ class HistorySumsTest {
   void anEventRaisesOnlyTheSegmentsThatItCovers() {
     sums.add(steady(100, 60, 0), List.of(new KnownEvent("sale", END + 30_000, END + 60_000, 4)));
     sums.add(steady(200, 60, 0), List.of());
-    LoadCurve curve = sums.forecast();
+    HistoryQuery.Ahead curve = Objects.requireNonNull(report(sums).forecast());
     for (int step = 0; step < curve.expected().size(); step++) {
       double expected = curve.expected().get(step);
       assertEquals(step >= 6 && step < 12 ? 600 : 300, expected, 25, "step " + step);
       assertTrue(curve.low().get(step) <= expected && expected <= curve.high().get(step));
     }
     assertEquals(
-        List.of(new LoadCurve.Period(END + 30_000, END + 60_000)), report(curve, curve).events());
+        List.of(new LoadCurve.Period(END + 30_000, END + 60_000)), report(sums, sums).events());
   }
 
   @Test
@@ -53,7 +56,7 @@ class HistorySumsTest {
     sums.add(steady(100, 10, 0), List.of());
     HistorySums other = new HistorySums(HistoryWindow.SECOND, END);
     other.add(steady(8, 5, 0), List.of());
-    HistoryQuery.Report report = report(sums.forecast(), LoadCurve.EMPTY, other.forecast());
+    HistoryQuery.Report report = report(sums, other);
     assertEquals(List.of(100.0, 108.0), report.values());
     assertEquals(END - 10_000, report.startMillis());
     assertEquals("", report.note());
@@ -61,14 +64,25 @@ class HistorySumsTest {
 
   @Test
   void reportsGaps() {
-    sums.add(steady(100, 15, 10), List.of());
-    HistoryQuery.Report report = report(sums.forecast());
-    assertEquals("[100.0, null, null]", report.values().toString());
+    HistorySums minutes = new HistorySums(HistoryWindow.MINUTE, END);
+    minutes.add(steady(8, 180, 120), List.of());
+    HistoryQuery.Report report =
+        new HistoryQuery(HistoryWindow.MINUTE, null, null, false)
+            .merge(List.of(minutes.toPart()), END);
+    assertEquals("[8.0, null, null]", report.values().toString());
     assertTrue(report.note().contains("has gaps"));
   }
 
   @Test
+  void aMoveLeavesTheTotalUnchanged() {
+    sums.add(steady(100, 15, 7), List.of());
+    HistorySums successor = new HistorySums(HistoryWindow.SECOND, END);
+    successor.add(steady(100, 7, 0), List.of());
+    assertEquals(List.of(100.0, 100.0, 100.0), report(sums, successor).values());
+  }
+
+  @Test
   void hasNoForecastWithoutHistory() {
-    assertNull(report(sums.forecast()).forecast());
+    assertNull(report(sums).forecast());
   }
 }
