@@ -3,15 +3,20 @@ package io.starling.node.actions.cluster;
 import io.starling.node.control.balance.DecisionLog;
 import io.starling.node.rpc.PeerAction;
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** The latest decisions of all nodes, newest first. */
 record ClusterDecisions(NodeId self, DecisionLog log) {
   private static final int DECISIONS_MAX = 200;
+
+  /** Every move leaves a note, and these would displace the decisions behind them. */
+  private static final int NOTES_MAX = 50;
 
   /** The data of {@code /api/cluster/decisions}, and one node's part of it. */
   public record Report(List<Row> decisions) {}
@@ -27,8 +32,7 @@ record ClusterDecisions(NodeId self, DecisionLog log) {
       String terms) {}
 
   Report localPart() {
-    return new Report(
-        log.entries().reversed().stream().limit(DECISIONS_MAX).map(this::row).toList());
+    return latest(log.entries().reversed().stream().map(this::row));
   }
 
   private Row row(DecisionLog.Entry entry) {
@@ -49,11 +53,17 @@ record ClusterDecisions(NodeId self, DecisionLog log) {
   }
 
   private static Report merge(Collection<Report> parts) {
-    return new Report(
-        parts.stream()
-            .flatMap(part -> part.decisions().stream())
-            .sorted(Comparator.comparingLong(Row::atMillis).reversed())
-            .limit(DECISIONS_MAX)
-            .toList());
+    return latest(parts.stream().flatMap(part -> part.decisions().stream()));
+  }
+
+  static Report latest(Stream<Row> rows) {
+    List<Row> kept = new ArrayList<>();
+    int notes = 0;
+    for (Row row : rows.sorted(Comparator.comparingLong(Row::atMillis).reversed()).toList()) {
+      if (kept.size() < DECISIONS_MAX && (!row.reason().isEmpty() || ++notes <= NOTES_MAX)) {
+        kept.add(row);
+      }
+    }
+    return new Report(kept);
   }
 }
