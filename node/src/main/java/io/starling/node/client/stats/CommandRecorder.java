@@ -30,6 +30,7 @@ public final class CommandRecorder {
   private final LoopStatistics loop;
   private final LoopMetrics metrics;
   private final Client client;
+  private final KeyLookups lookups = new KeyLookups();
   private Batch[] batches = {new Batch()};
   private int batchCount;
   private boolean logsEveryCall;
@@ -83,7 +84,7 @@ public final class CommandRecorder {
       failed(command, arguments, failure.code(), arrivedNanos);
     } else if (command != null && arguments != null) {
       if (reply != null) {
-        KeyLookups.count(command.id(), arguments, reply, loop);
+        lookups.count(command.id(), arguments, reply);
       }
       add(command.id(), arguments, arrivedNanos);
     }
@@ -137,6 +138,7 @@ public final class CommandRecorder {
 
   /** Ends the duration of every request completed since the last call. */
   public void flush(long nowNanos) {
+    lookups.drainTo(loop);
     for (int i = 0; i < batchCount; i++) {
       Batch batch = batches[i];
       long nanos = nowNanos - batch.arrivedNanos;

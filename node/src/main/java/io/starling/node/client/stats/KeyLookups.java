@@ -29,7 +29,18 @@ final class KeyLookups {
   private static final Reply NO_TYPE = new Reply.Status("none");
   private static final int FIRST_SET_OPTION = 3;
 
-  private KeyLookups() {}
+  private long hits;
+  private long misses;
+
+  /** Moves one connection's counts to its loop, once for many replies. */
+  void drainTo(LoopStatistics loop) {
+    if (hits + misses > 0) {
+      loop.hits().add(hits);
+      loop.misses().add(misses);
+      hits = 0;
+      misses = 0;
+    }
+  }
 
   private static Rule ruleOf(Command command) {
     return switch (command.name()) {
@@ -44,30 +55,32 @@ final class KeyLookups {
   }
 
   /** Counts the lookups behind a reply that is not an error. */
-  static void count(int commandId, List<byte[]> arguments, Reply reply, LoopStatistics loop) {
+  void count(int commandId, List<byte[]> arguments, Reply reply) {
     Rule rule = RULES[commandId];
     if (rule == Rule.VALUE || (rule == Rule.VALUE_IF_GET && hasGetOption(arguments))) {
-      countOne(reply instanceof Reply.Bulk, loop);
+      countOne(reply instanceof Reply.Bulk);
     } else if (rule != Rule.NONE && rule != Rule.VALUE_IF_GET) {
-      countOther(rule, arguments.size() - 1, reply, loop);
+      countOther(rule, arguments.size() - 1, reply);
     }
   }
 
-  private static void countOther(Rule rule, int keys, Reply reply, LoopStatistics loop) {
+  private void countOther(Rule rule, int keys, Reply reply) {
     if (rule == Rule.VALUES && reply instanceof Reply.Array(List<Reply> values)) {
       for (int i = 0; i < values.size(); i++) {
-        countOne(values.get(i) instanceof Reply.Bulk, loop);
+        countOne(values.get(i) instanceof Reply.Bulk);
       }
     } else if (rule == Rule.COUNT && reply instanceof Reply.Number(long found)) {
-      loop.hits().add(found);
-      loop.misses().add(keys - found);
+      hits += found;
+      misses += keys - found;
     } else {
-      countOne(!reply.equals(rule == Rule.TTL ? NO_TTL : NO_TYPE), loop);
+      countOne(!reply.equals(rule == Rule.TTL ? NO_TTL : NO_TYPE));
     }
   }
 
-  private static void countOne(boolean hit, LoopStatistics loop) {
-    (hit ? loop.hits() : loop.misses()).increment();
+  private void countOne(boolean hit) {
+    int found = hit ? 1 : 0;
+    hits += found;
+    misses += 1 - found;
   }
 
   private static boolean hasGetOption(List<byte[]> arguments) {

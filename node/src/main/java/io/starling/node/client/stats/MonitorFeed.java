@@ -6,12 +6,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Passes the commands of all event loops to the MONITOR clients. Any thread; never blocks. */
+/** Passes the commands of all event loops to the MONITOR clients. Any thread. */
 public final class MonitorFeed {
   private static final int EVENT_OVERHEAD_BYTES = 128;
   private static final int ARGUMENT_OVERHEAD_BYTES = 24;
 
   private final List<MonitorQueue> queues = new CopyOnWriteArrayList<>();
+  private volatile boolean active;
 
   /** A command, shared by all queues; {@code bytes} estimates the memory that it retains. */
   record Event(Instant time, String address, List<byte[]> arguments, long bytes) {}
@@ -19,7 +20,7 @@ public final class MonitorFeed {
   MonitorFeed() {}
 
   public boolean isActive() {
-    return !queues.isEmpty();
+    return active;
   }
 
   /** Publishes a command unless it is administrative, as Redis does. */
@@ -38,11 +39,13 @@ public final class MonitorFeed {
     }
   }
 
-  void add(MonitorQueue queue) {
+  synchronized void add(MonitorQueue queue) {
     queues.add(queue);
+    active = true;
   }
 
-  void remove(MonitorQueue queue) {
+  synchronized void remove(MonitorQueue queue) {
     queues.remove(queue);
+    active = !queues.isEmpty();
   }
 }
