@@ -2,7 +2,7 @@
 import * as api from "../data/api.js";
 import { FAST_MILLIS, SLOW_MILLIS } from "../data/poller.js";
 import { h, update } from "../ui/dom.js";
-import { bytes, capitalized, count, duration, number } from "../ui/format.js";
+import { bytes, capitalized, count, duration, number, UNKNOWN } from "../ui/format.js";
 import {
   badge,
   button,
@@ -52,7 +52,7 @@ function progressCell({ phase, bytesDone, bytesTotal }) {
 
 /** @param {Api.Move} move */
 function dataCell({ phase, bytesDone, bytesTotal, bytesPerSecond, secondsLeft }) {
-  if (bytesTotal === 0) return "Nothing to copy";
+  if (bytesTotal === 0) return UNKNOWN;
   const left = secondsLeft == null ? "" : `, ${duration(secondsLeft)} left`;
   return withHint(
     `${bytes(bytesDone)} of ${bytes(bytesTotal)}`,

@@ -55,7 +55,7 @@ function appearance() {
       {
         ...axis,
         size: 28,
-        space: 80,
+        space: 64,
         grid: { show: false },
         values: (_plot, ticks, _axis, _space, step) => ticks.map((tick) => tickLabel(tick, step)),
       },
