@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares each report between all its readers. A report is built only on demand, and at most once
@@ -27,7 +28,11 @@ final class ReportCache {
   private final LongSupplier nanoTime;
   private final LinkedHashMap<Object, Build> builds = new LinkedHashMap<>();
 
-  private record Build(long startNanos, CompletableFuture<Snapshot> result) {}
+  /**
+   * @param previous the successful build before this one, served if this one is slow
+   */
+  private record Build(
+      long startNanos, CompletableFuture<Snapshot> result, @Nullable Build previous) {}
 
   /**
    * @param wait how long after the start of a build its readers give up
@@ -46,11 +51,15 @@ final class ReportCache {
   Outcome read(Object key, Supplier<CompletableFuture<Snapshot>> builder) {
     try {
       Build build = current(key, builder);
-      Snapshot snapshot =
-          build.result().get(wait.toNanos() - ageNanos(build), TimeUnit.NANOSECONDS);
-      return new Done(
-          snapshot.toJson(
-              System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(ageNanos(build))));
+      try {
+        return await(build);
+      } catch (TimeoutException slow) {
+        Build previous = build.previous();
+        if (previous == null) {
+          throw slow;
+        }
+        return await(previous);
+      }
     } catch (TimeoutException | RejectedExecutionException busy) {
       return new Refused("the report is not ready yet: retry in a few seconds");
     } catch (ExecutionException failed) {
@@ -61,10 +70,22 @@ final class ReportCache {
     }
   }
 
+  private Outcome await(Build build)
+      throws InterruptedException, ExecutionException, TimeoutException {
+    Snapshot snapshot = build.result().get(wait.toNanos() - ageNanos(build), TimeUnit.NANOSECONDS);
+    return new Done(
+        snapshot.toJson(
+            System.currentTimeMillis(), TimeUnit.NANOSECONDS.toMillis(ageNanos(build))));
+  }
+
   private synchronized Build current(Object key, Supplier<CompletableFuture<Snapshot>> builder) {
     Build build = builds.get(key);
     if (build == null || (build.result().isDone() && ageNanos(build) >= lifetime.toNanos())) {
-      build = new Build(nanoTime.getAsLong(), builder.get());
+      Build previous =
+          build == null || build.result().isCompletedExceptionally()
+              ? null
+              : new Build(build.startNanos(), build.result(), null);
+      build = new Build(nanoTime.getAsLong(), builder.get(), previous);
     }
     builds.putLast(key, build);
     if (builds.size() > REPORTS_MAX) {

@@ -61,4 +61,13 @@ class ReportCacheTest {
     read(0);
     assertEquals(1, builds);
   }
+
+  @Test
+  void servesThePreviousReportWithItsAgeWhileTheNextIsSlow() {
+    assertInstanceOf(Refused.class, read(0));
+    nowNanos = 4_000_000_000L;
+    result.complete(Snapshot.of(7, List.of()));
+    String answer = cache.read(0, CompletableFuture::new).text();
+    assertTrue(answer.endsWith("\"ageMillis\":4000,\"missing\":[],\"data\":7}"), answer);
+  }
 }
