@@ -22,6 +22,7 @@ final class SegmentTimer {
 
   private static final int TIMED_PER_WINDOW = 16;
   private static final int SAMPLE_ONE_IN = 32;
+  private static final int BUSY_SAMPLE_ONE_IN = 512;
   private static final Set<ErrorCode> REFUSALS =
       EnumSet.of(
           ErrorCode.TRYAGAIN,
@@ -57,7 +58,12 @@ final class SegmentTimer {
       timed++;
       return 1;
     }
-    return random.nextInt(SAMPLE_ONE_IN) == 0 ? SAMPLE_ONE_IN : 0;
+    int oneIn = timed < 2 * TIMED_PER_WINDOW ? SAMPLE_ONE_IN : BUSY_SAMPLE_ONE_IN;
+    if ((random.nextInt() & (oneIn - 1)) != 0) { // Both rates are powers of two.
+      return 0;
+    }
+    timed++;
+    return oneIn;
   }
 
   private void countError(int segment, ErrorCode code) {

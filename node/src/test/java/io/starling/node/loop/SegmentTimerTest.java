@@ -41,16 +41,16 @@ class SegmentTimerTest {
 
   @Test
   void samplesLatencyWithoutBiasAndCountsEveryErrorUnderHeavyLoad() {
-    for (int i = 0; i < 100_000; i++) {
+    for (int i = 0; i < 3_000_000; i++) {
       request(0, 1_000, SUCCESS);
       request(1, 3_000, Reply.failure(i % 4 == 0 ? ErrorCode.BUSY : ErrorCode.ERR, "no"));
     }
-    assertEquals(200_000, replies);
-    assertTrue(clockReads < replies / 25, clockReads + " clock reads");
-    assertEquals(100_000, (double) metrics.of(0).latency().count(0), 6_000);
-    assertEquals(100_000, (double) metrics.of(1).latency().count(1), 6_000);
+    assertEquals(6_000_000, replies);
+    assertTrue(clockReads < replies / 100, clockReads + " clock reads");
+    assertEquals(3_000_000, (double) metrics.of(0).latency().count(0), 180_000);
+    assertEquals(3_000_000, (double) metrics.of(1).latency().count(1), 180_000);
     assertEquals(0, metrics.of(0).errors().count());
-    assertEquals(100_000, metrics.of(1).errors().count());
-    assertEquals(25_000, metrics.of(1).refusals().count());
+    assertEquals(3_000_000, metrics.of(1).errors().count());
+    assertEquals(750_000, metrics.of(1).refusals().count());
   }
 }
