@@ -101,9 +101,13 @@ final class ClientActivity implements CommandRecorder.Client {
     return monitor != null && monitor.isMidLine();
   }
 
-  void pushMonitorOutput(ReplyStream replies) {
-    if (monitor != null) {
-      replies.push(monitor);
+  /** Returns whether an interrupted line has ended, so that requests may be taken again. */
+  boolean pushMonitorOutput(ReplyStream replies) {
+    if (monitor == null) {
+      return false;
     }
+    boolean wasMidLine = monitor.isMidLine();
+    replies.push(monitor);
+    return wasMidLine && !isMidMonitorLine();
   }
 }

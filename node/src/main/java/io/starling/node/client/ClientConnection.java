@@ -323,7 +323,9 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   private void send() {
-    activity.pushMonitorOutput(replies);
+    if (activity.pushMonitorOutput(replies)) {
+      sendSoon();
+    }
     replies.flush();
     long now = port.nanoTime().getAsLong();
     metrics.outputBytes().add(replies.takeWrittenBytes());

@@ -131,6 +131,7 @@ public final class ClientPorts implements AutoCloseable {
             node.facts()::keysByLocalCopy,
             view.layout().segmentCount(),
             keys::covers,
+            segment -> view.placement(segment).primary(),
             loops.next());
     commands.putAll(new ServerCommands(mode, info, census, node, InstantSource.system()).all());
     Map<String, ConnectionCommand> ofCluster =

@@ -197,7 +197,7 @@ public final class RequestDispatcher {
     attempt.forgetItems();
     long overtime = attempt.isFollowerRead() ? 0 : settings.overtime().toNanos();
     forwarded.add(id, new Forwarded(attempt, to, lateAtNanos, overtime));
-    forwards.increment();
+    forwards.add(attempt.request().isMonitoring() ? 0 : 1);
     return true;
   }
 

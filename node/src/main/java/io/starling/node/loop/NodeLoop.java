@@ -163,7 +163,11 @@ public final class NodeLoop {
         request,
         now ->
             admission.offer(
-                request, timer.observe(request.segment(), reply, now.monotonicNanos()), now));
+                request,
+                request.isMonitoring()
+                    ? reply
+                    : timer.observe(request.segment(), reply, now.monotonicNanos()),
+                now));
   }
 
   void receive(NodeId from, AgreementMessage message) {
@@ -432,7 +436,7 @@ public final class NodeLoop {
     @Override
     public void turnedAway(SegmentRequest request) {
       Replica replica = shard.replica(request.segment());
-      if (replica != null && replica.isPrimary()) {
+      if (replica != null && replica.isPrimary() && !request.isMonitoring()) {
         replica.demand().turnedAway(request.arguments());
       }
     }

@@ -1,7 +1,6 @@
 package io.starling.node.replication;
 
 import io.starling.node.command.CommandFlag;
-import io.starling.node.command.CommandTable;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.ReplicaSettings;
@@ -120,7 +119,7 @@ final class CommandExecution {
       return Outcome.DAMAGED;
     }
 
-    if (!view.sawWhole() || !isMonitoring(request)) {
+    if (!request.isMonitoring()) {
       replica.demand().served(request.arguments(), reply.get(), mayWrite);
     }
     context.keyspace().countLookups(view);
@@ -147,11 +146,6 @@ final class CommandExecution {
       waiter.answerIfDone();
     }
     return Outcome.TAKEN;
-  }
-
-  /** Polling INFO must not look like load to the balancer and the forecasts. */
-  private static boolean isMonitoring(SegmentRequest request) {
-    return request.command() != null && request.command().name().equals(CommandTable.SEGMENT_STATS);
   }
 
   /**

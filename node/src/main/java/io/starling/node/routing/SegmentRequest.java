@@ -59,4 +59,9 @@ public record SegmentRequest(
   public boolean mayWrite() {
     return !is(CommandFlag.READONLY);
   }
+
+  /** Whether INFO sent it. It then counts in no load, latency or error figure. */
+  public boolean isMonitoring() {
+    return command != null && command.id() < 0 && command.name().equals(CommandTable.SEGMENT_STATS);
+  }
 }

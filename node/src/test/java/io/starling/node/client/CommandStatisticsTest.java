@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.node.client.cluster.SegmentPlacement;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.CommandTable;
+import io.starling.node.routing.SegmentRequest;
 import io.starling.node.settings.LatencySettings;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -138,10 +140,14 @@ class CommandStatisticsTest {
   void countsKeysOnPrimariesOfAnEarlierRelease() throws IOException {
     port.node.answer =
         request ->
-            request.command().name().equals(CommandTable.SEGMENT_STATS)
+            Arguments.text(request.arguments().getFirst()).equals(CommandTable.SEGMENT_STATS)
                 ? CommandErrors.unknownCommand(request.arguments())
                 : port.node.evaluate(request);
     assertLines(run("MSET a 1 b 2", "INFO"), "db0:keys=2,.*", "keyspace_segments_estimated:0");
+    port.inLoop(
+        () ->
+            assertEquals(
+                2 * 16, port.node.requests.stream().filter(SegmentRequest::isMonitoring).count()));
   }
 
   @Test
@@ -229,5 +235,12 @@ class CommandStatisticsTest {
   void answersRoleAndHelp() throws IOException {
     assertEquals("*3\r\n$6\r\nmaster\r\n:0\r\n*0\r\n+OK\r\n", run("ROLE"));
     assertLines(run("SLOWLOG HELP", "LATENCY HELP"), "\\+LEN", "\\+GRAPH <event>");
+  }
+
+  @Test
+  void infoStaysOutOfTheLatencyThatControlsMoves() throws IOException {
+    assertLines(run("INFO", "INFO all"), "cmdstat_info:calls=1,.*");
+    port.inLoop(
+        () -> assertEquals(1, Arrays.stream(port.metrics.latencyCounts()).sum(), "only QUIT"));
   }
 }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MonitorTest {
   private final TestPort port = new TestPort();
@@ -48,9 +50,10 @@ class MonitorTest {
     monitor.exchange("GET k\r\n", "$-1\r\n");
   }
 
-  @Test
-  void neverPutsAReplyInsideALongLine() throws IOException {
-    int length = 4 << 20;
+  /** The last step of the first line is too short to cause a writability event. */
+  @ParameterizedTest
+  @ValueSource(ints = {(4 << 20) + 100, (4 << 20) + 100_000})
+  void answersARequestRightAfterALongLine(int length) throws IOException {
     client.exchange(RawClient.request("SET", "k", "\1".repeat(length)), "+OK\r\n");
     monitor.expect("+");
     monitor.send("QUIT\r\n");

@@ -70,11 +70,26 @@ class RedisToolsIT {
           "-web.listen-address=" + address);
       exporters.add(URI.create("http://" + address));
     }
+    checkThatInfoIsNotTraffic();
     runWorkload();
     checkExporters();
     checkRedisCli();
     checkEvictions();
     checkInfoWithoutAMajority();
+  }
+
+  private void checkThatInfoIsNotTraffic() throws Exception {
+    for (RealNode node : nodes) {
+      try (Jedis client = node.client()) {
+        for (int i = 0; i < 200; i++) {
+          client.info();
+        }
+      }
+      // The node's own requests for SCAN coverage may add a few.
+      String page = node.page("/metrics");
+      assertTrue(sum(page, "starling_commands_forwarded_total") < 200, page);
+      assertTrue(sum(page, "starling_segment_latency_seconds_count{segment=\"0\"}") < 100, page);
+    }
   }
 
   private void runWorkload() {

@@ -3,6 +3,7 @@ package io.starling.node.client.server;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.client.server.ServerFacts.KeyCounts;
+import io.starling.node.command.Command;
 import io.starling.node.command.CommandTable;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -10,15 +11,21 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.NodeId;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -37,10 +44,11 @@ public final class KeyspaceCensus {
   private static final long PERIOD_MILLIS = 250;
 
   private static final int PERIODS_MAX = 4;
+
+  /** Outstanding requests. Each primary has its own share, so a silent one delays no other. */
   private static final int WINDOW = 256;
 
-  /** Includes requests of earlier rounds that still wait for an unavailable segment. */
-  private static final int OUTSTANDING_MAX = 4 * WINDOW;
+  private static final int SHARE_MIN = 4;
 
   private static final List<byte[]> STATS = List.of(CommandTable.SEGMENT_STATS.getBytes(US_ASCII));
   private static final List<byte[]> COUNT = List.of("segment.count".getBytes(US_ASCII));
@@ -48,14 +56,18 @@ public final class KeyspaceCensus {
   private final SegmentRouter router;
   private final Supplier<Map<Integer, KeyCounts>> localCopies;
   private final IntPredicate covered;
+  private final IntFunction<NodeId> primaryOf;
+  private final Map<NodeId, Integer> outstandingByPrimary = new HashMap<>();
   private final ScheduledExecutorService loop;
   private final Answer[] answers;
   private final BitSet outstanding = new BitSet();
   private @Nullable CompletableFuture<Totals> next;
   private boolean running;
 
-  /** A round continues where the previous one stopped, so that no segment starves. */
-  private int cursor;
+  /** The segments that were asked longest ago go first, so that none starves. */
+  private final long[] lastAsked;
+
+  private long requests;
 
   /** The result of a round; {@code estimatedSegments} did not answer in time. */
   public record Totals(long keys, long expiring, long meanTtlMillis, int estimatedSegments) {}
@@ -71,10 +83,13 @@ public final class KeyspaceCensus {
       Supplier<Map<Integer, KeyCounts>> localCopies,
       int segmentCount,
       IntPredicate covered,
+      IntFunction<NodeId> primaryOf,
       ScheduledExecutorService loop) {
     this.router = router;
     this.localCopies = localCopies;
     this.covered = covered;
+    this.primaryOf = primaryOf;
+    this.lastAsked = new long[segmentCount];
     this.loop = loop;
     this.answers = new Answer[segmentCount];
     Arrays.fill(answers, new Answer(new KeyCounts(0, 0), 0));
@@ -106,7 +121,7 @@ public final class KeyspaceCensus {
     private final CompletableFuture<Totals> result;
     private final BitSet wanted = new BitSet();
     private final BitSet answered = new BitSet();
-    private int unvisited = answers.length;
+    private final Map<NodeId, Queue<Integer>> unasked = new HashMap<>();
     private int waiting;
     private boolean scheduled;
     private boolean progressed;
@@ -114,6 +129,15 @@ public final class KeyspaceCensus {
     Round(CompletableFuture<Totals> result) {
       this.result = result;
       IntStream.range(0, answers.length).filter(covered).forEach(wanted::set);
+      wanted.stream()
+          .filter(segment -> !outstanding.get(segment))
+          .boxed()
+          .sorted(Comparator.comparingLong(segment -> lastAsked[segment]))
+          .forEach(
+              segment ->
+                  unasked
+                      .computeIfAbsent(primaryOf.apply(segment), node -> new ArrayDeque<>())
+                      .add(segment));
     }
 
     private void watch(int period) {
@@ -132,21 +156,25 @@ public final class KeyspaceCensus {
 
     private void askMore() {
       scheduled = false;
-      int room = Math.min(WINDOW - waiting, OUTSTANDING_MAX - outstanding.cardinality());
-      for (; unvisited > 0 && room > 0 && !result.isDone(); unvisited--) {
-        int segment = cursor;
-        cursor = (cursor + 1) % answers.length;
-        if (wanted.get(segment) && !outstanding.get(segment)) {
-          room--;
-          ask(segment);
-        }
+      if (result.isDone()) {
+        return;
       }
+      unasked.forEach(
+          (primary, segments) -> {
+            int share = Math.max(SHARE_MIN, WINDOW / unasked.size());
+            int room = share - outstandingByPrimary.getOrDefault(primary, 0);
+            for (; room > 0 && !segments.isEmpty(); room--) {
+              ask(segments.remove(), primary);
+            }
+          });
       if (waiting == 0 && !scheduled) {
         finish();
       }
     }
 
-    private void ask(int segment) {
+    private void ask(int segment, NodeId primary) {
+      lastAsked[segment] = ++requests;
+      outstandingByPrimary.merge(primary, 1, Integer::sum);
       waiting++;
       outstanding.set(segment);
       submit(
@@ -156,18 +184,24 @@ public final class KeyspaceCensus {
             if (reply instanceof Reply.Failure failure && failure.code() == ErrorCode.ERR) {
               // The primary runs an earlier release.
               progressed = true;
-              submit(segment, COUNT, count -> receive(segment, count));
+              submit(segment, COUNT, count -> receive(segment, primary, count));
             } else {
-              receive(segment, reply);
+              receive(segment, primary, reply);
             }
           });
     }
 
-    private void submit(int segment, List<byte[]> command, ReplyReceiver receiver) {
-      router.submit(new SegmentRequest(segment, command, Levels.DEFAULT), receiver);
+    /** Only the arguments are forwarded. On this node, the fallback is a monitoring request too. */
+    private void submit(int segment, List<byte[]> arguments, ReplyReceiver receiver) {
+      Command stats = CommandTable.forSegment(STATS);
+      router.submit(
+          new SegmentRequest(segment, arguments, Levels.DEFAULT, SegmentRequest.UNORDERED, stats),
+          receiver);
     }
 
-    private void receive(int segment, Reply reply) {
+    private void receive(int segment, NodeId primary, Reply reply) {
+      outstandingByPrimary.computeIfPresent(
+          primary, (node, count) -> count == 1 ? null : count - 1);
       waiting--;
       progressed = true;
       outstanding.clear(segment);

@@ -1,5 +1,7 @@
 package io.starling.node.client.stats;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandTable;
@@ -10,6 +12,7 @@ import io.starling.node.settings.LatencySettings;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandRecorder {
   private static final int NOT_EXECUTED = -1;
+  private static final int INFO =
+      Objects.requireNonNull(CommandTable.find("info".getBytes(US_ASCII))).id();
   private static final long NANOS_PER_MICRO = 1_000;
   private static final long MICROS_PER_MILLI = 1_000;
 
@@ -142,7 +147,10 @@ public final class CommandRecorder {
     for (int i = 0; i < batchCount; i++) {
       Batch batch = batches[i];
       long nanos = nowNanos - batch.arrivedNanos;
-      metrics.latency().record(nanos, batch.calls);
+      // This latency throttles and rolls back moves, which INFO's wait for all segments must not.
+      if (batch.commandId != INFO) {
+        metrics.latency().record(nanos, batch.calls);
+      }
       if (batch.commandId != NOT_EXECUTED) {
         record(batch, nanos / NANOS_PER_MICRO);
       }

@@ -79,6 +79,7 @@ public final class MonitorQueue {
   public void writeTo(ByteBuf out) {
     signalled.set(false);
     int start = out.writerIndex();
+    boolean resumed = isMidLine();
     for (Event event = events.peek(); event != null; event = events.peek()) {
       if (out.writerIndex() - start >= (isMidLine() ? 2 * STEP_BYTES : STEP_BYTES)) {
         signal();
@@ -92,6 +93,11 @@ public final class MonitorQueue {
         out.writeByte('\r').writeByte('\n');
         argumentIndex = 0;
         backlogBytes.addAndGet(-events.remove().bytes());
+        if (resumed && !events.isEmpty()) {
+          // Requests that waited for this line go before the next long one.
+          signal();
+          return;
+        }
       }
     }
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,15 +20,19 @@ class KeyspaceCensusTest {
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final Queue<ReplyReceiver> asked = new ArrayDeque<>();
   private final List<KeyspaceCensus.Totals> results = new ArrayList<>();
+  private final Queue<ReplyReceiver> unanswered = new ArrayDeque<>();
+  private int silentSegments;
 
   private void start(int segments, int callers) {
     channel.freezeTime();
     KeyspaceCensus census =
         new KeyspaceCensus(
-            (request, reply) -> asked.add(reply),
+            (request, reply) ->
+                (request.segment() < silentSegments ? unanswered : asked).add(reply),
             Map::of,
             segments,
             segment -> true,
+            segment -> new NodeId(segment < silentSegments ? 1 : 2, 0),
             channel.eventLoop());
     for (int i = 0; i < callers; i++) {
       census.count(results::add);
@@ -62,5 +67,20 @@ class KeyspaceCensusTest {
     }
     assertEquals(2 * 16_384, requests);
     assertEquals(Collections.nCopies(50, new KeyspaceCensus.Totals(16_384, 0, 0, 0)), results);
+  }
+
+  @Test
+  void aSilentPrimaryDoesNotKeepOthersFromBeingAsked() {
+    silentSegments = 6_384;
+    start(16_384, 2);
+    for (int period = 0; period < 4; period++) {
+      while (!asked.isEmpty()) {
+        asked.remove().receive(Reply.number(1));
+        pass(0);
+      }
+      pass(250);
+    }
+    assertEquals(Collections.nCopies(2, new KeyspaceCensus.Totals(10_000, 0, 0, 6_384)), results);
+    assertEquals(128, unanswered.size());
   }
 }
