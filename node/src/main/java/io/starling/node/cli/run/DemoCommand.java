@@ -107,7 +107,7 @@ final class DemoCommand implements Callable<Integer> {
       throws IOException, InterruptedException {
     String addresses =
         "    Console:  %s%n    Client:   redis-cli -p %d"
-            .formatted(plan.consoleUrl(), plan.nodes().getFirst().port());
+            .formatted(plan.consoleUrl(/* tls= */ false), plan.nodes().getFirst().port());
     narrator.heading(addresses);
     List<DemoNode> nodes =
         plan.nodes().stream().<DemoNode>map(node -> new Child(cluster, node)).toList();

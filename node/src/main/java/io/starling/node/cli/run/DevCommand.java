@@ -1,6 +1,7 @@
 package io.starling.node.cli.run;
 
 import io.starling.node.admin.AdminClient;
+import io.starling.node.cli.AdminTlsOptions;
 import io.starling.node.cli.CommandFailedException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -77,6 +79,8 @@ final class DevCommand implements Callable<Integer> {
       description = "How long to wait for all nodes to be ready. Default: ${DEFAULT-VALUE}.")
   private int waitSeconds;
 
+  @Mixin private AdminTlsOptions tls = new AdminTlsOptions();
+
   @Parameters(
       paramLabel = "NODE-OPTION",
       arity = "0..*",
@@ -89,6 +93,7 @@ final class DevCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, CommandFailedException {
     checkRanges();
+    checkTls();
     DevPlan plan = DevPlan.of(nodes, basePort, data, passedOn);
     checkPorts(plan);
     PrintWriter out = spec.commandLine().getOut();
@@ -112,7 +117,7 @@ final class DevCommand implements Callable<Integer> {
       throw new CommandFailedException(failure.get());
     }
     plan.markFormed();
-    out.print(DevText.of(plan, data, cluster::pid));
+    out.print(DevText.of(plan, data, cluster::pid, tlsFlag()));
     out.flush();
     if (!cluster.watch(restart)) {
       throw new CommandFailedException("all nodes have exited");
@@ -125,7 +130,7 @@ final class DevCommand implements Callable<Integer> {
    * copies.
    */
   private boolean isReady(DevNode node) {
-    AdminClient admin = new AdminClient(node.admin());
+    AdminClient admin = tls.client(node.admin());
     if (!admin.ready() || nodes < REPLICAS_DEFAULT || !passedOn.isEmpty()) {
       return admin.ready();
     }
@@ -144,6 +149,27 @@ final class DevCommand implements Callable<Integer> {
           Runtime.getRuntime().halt(code);
         };
     Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+  }
+
+  /** The TLS option of this command line, as other commands need it too. */
+  private Optional<String> tlsFlag() {
+    var parsed = spec.commandLine().getParseResult();
+    if (parsed.hasMatchedOption("--admin-ca")) {
+      return Optional.of(
+          "--admin-ca " + parsed.matchedOption("--admin-ca").stringValues().getLast());
+    }
+    return parsed.matchedOptionValue("--admin-tls", false)
+        ? Optional.of("--admin-tls")
+        : Optional.empty();
+  }
+
+  private void checkTls() {
+    if (tlsFlag().isEmpty()
+        && passedOn.stream().anyMatch(option -> option.startsWith("--admin-tls-cert"))) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "with --admin-tls-cert, give --admin-ca FILE or --admin-tls before the --");
+    }
   }
 
   private void checkRanges() {

@@ -35,8 +35,7 @@ record DevPlan(List<DevNode> nodes, Path mark, List<String> passedOn) {
   }
 
   /** The web console of the first node. */
-  String consoleUrl() {
-    boolean tls = passedOn.stream().anyMatch(option -> option.startsWith("--admin-tls-cert"));
+  String consoleUrl(boolean tls) {
     return (tls ? "https://" : "http://") + nodes.getFirst().admin() + "/";
   }
 

@@ -2,13 +2,14 @@ package io.starling.node.cli.run;
 
 import io.starling.node.text.TextTable;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** What somebody who has just started a cluster wants to know. */
 final class DevText {
   private DevText() {}
 
-  static String of(DevPlan plan, Path data, ToLongFunction<DevNode> pid) {
+  static String of(DevPlan plan, Path data, ToLongFunction<DevNode> pid, Optional<String> tlsFlag) {
     TextTable table =
         new TextTable("<NODE", ">PID", ">PORT", ">CLUSTER PORT", ">ADMIN PORT", "<LOG");
     for (DevNode node : plan.nodes()) {
@@ -36,10 +37,10 @@ final class DevText {
         .formatted(
             data.toAbsolutePath().normalize(),
             table,
-            plan.consoleUrl(),
+            plan.consoleUrl(tlsFlag.isPresent()),
             first.port(),
             first.clusterPort(),
-            first.admin(),
+            first.admin() + tlsFlag.map(flag -> " " + flag).orElse(""),
             pid.applyAsLong(last));
   }
 }

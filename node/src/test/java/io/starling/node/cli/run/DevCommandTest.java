@@ -9,10 +9,17 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DevCommandTest {
   private final Screen screen = new Screen();
+
+  @Test
+  void adminTlsWithoutATrustOptionIsAWrongCommandLine() {
+    assertEquals(2, screen.run(new DevCommand(), "--", "--admin-tls-cert", "cert.pem"));
+    assertTrue(screen.err.toString().contains("give --admin-ca FILE"), screen::toString);
+  }
 
   @Test
   void numbersOutOfRangeAreAWrongCommandLine() {
@@ -35,7 +42,8 @@ class DevCommandTest {
   @Test
   void whatIsPrintedSaysHowToConnectAndWhatToKill() {
     DevPlan plan = DevPlan.of(2, 6379, Path.of("/tmp/dev"), List.of());
-    String text = DevText.of(plan, Path.of("/tmp/dev"), node -> 100 + node.number());
+    String text =
+        DevText.of(plan, Path.of("/tmp/dev"), node -> 100 + node.number(), Optional.empty());
     assertEquals(
         """
         Ready. Data in /tmp/dev
