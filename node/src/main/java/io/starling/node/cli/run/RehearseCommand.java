@@ -83,6 +83,7 @@ final class RehearseCommand implements Callable<Integer> {
     }
     awaitReady(stages);
     putLoadOn(first);
+    readConsole(first);
     last.stop();
     last.start(first);
     awaitReady(stages);
@@ -96,6 +97,16 @@ final class RehearseCommand implements Callable<Integer> {
         throw new CommandFailedException("the warm-up cluster was not ready within " + READY_MAX);
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+    }
+  }
+
+  private static void readConsole(Stage stage) {
+    for (String report : List.of("overview", "segments", "decisions", "history?step=second")) {
+      try {
+        String unused = new AdminClient(stage.admin()).get("/api/cluster/" + report);
+      } catch (IOException slow) {
+        // A report that is not ready in time still loads its classes.
+      }
     }
   }
 
