@@ -2,9 +2,11 @@ package io.starling.forecast.shed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.function.DoubleBinaryOperator;
 import net.jqwik.api.Assume;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -79,9 +81,7 @@ class ProspectLawsTest {
       @ForAll @IntRange(min = 3, max = 5) int nodes,
       @ForAll @IntRange(min = 1, max = 3) int moments) {
     Model model = new Model(seed, nodes, SMALL, moments, MILD);
-    Play play = new Play(model);
-    play.minutes(180);
-    restsIfThereIsRoom(model, play);
+    restsIfThereIsRoom(model, () -> {});
   }
 
   /** What comes back in turn is foreseen as a whole: in the end one placement suits all of it. */
@@ -91,21 +91,35 @@ class ProspectLawsTest {
       @ForAll @IntRange(min = 3, max = 5) int nodes,
       @ForAll @IntRange(min = 1, max = 3) int moments) {
     Model model = new Model(seed, nodes, SMALL, moments, MILD);
-    Play play = new Play(model);
-    for (int turn = 0; turn < 18; turn++) {
-      play.minutes(10);
-      model.turn();
-    }
-    restsIfThereIsRoom(model, play);
+    restsIfThereIsRoom(model, model::turn);
   }
 
-  /** A node that is over its threshold, whatever is done, goes on trying to help itself. */
-  private static void restsIfThereIsRoom(Model model, Play play) {
+  /** Rests after 27 minutes, then makes one last useful move at minute 124. */
+  @Example
+  void aMoveThatPassesOnlyTheDecayedMinimumGainIsTheLastOne() {
+    Play play = new Play(new Model(-11, 5, SMALL, 3, MILD));
+    play.minutes(240);
+    assertEquals(240 - 124, play.minutesWithoutMove());
+  }
+
+  /**
+   * Plays three hours, and up to three more until one passes without a move: the minimum gain
+   * decays for hours, so a small useful move can come late. A node that stays over its threshold
+   * keeps trying and is exempt.
+   */
+  private static void restsIfThereIsRoom(Model model, Runnable everyTenMinutes) {
+    Play play = new Play(model);
     double threshold = Policy.of(Strategy.BALANCED).nodeThreshold();
-    boolean hasRoom =
-        model.names.stream().allMatch(node -> model.utilisationAtWorst(node) <= threshold);
-    assertTrue(
-        !hasRoom || play.minutesWithoutMove() >= 60,
-        () -> "moved " + play.minutesWithoutMove() + " minutes ago");
+    for (int minute = 10; minute <= 360; minute += 10) {
+      play.minutes(10);
+      everyTenMinutes.run();
+      if (minute >= 180
+          && (play.minutesWithoutMove() >= 60
+              || model.names.stream()
+                  .anyMatch(node -> model.utilisationAtWorst(node) > threshold))) {
+        return;
+      }
+    }
+    fail("moved " + play.minutesWithoutMove() + " minutes ago");
   }
 }
