@@ -29,10 +29,14 @@ final class NodeParameters {
   static List<Parameter> of(NodeSettings settings, ClusterMetadata facts) {
     TlsFiles clients = settings.security().clientTls();
     TlsFiles peers = settings.security().peerTls();
+    TlsFiles admin = settings.security().adminTls();
     return Stream.of(
             network(settings.network()),
             tls(clients, Setting.TLS_CERT, Setting.TLS_KEY, Setting.TLS_CLIENT_CA),
             tls(peers, Setting.PEER_TLS_CERT, Setting.PEER_TLS_KEY, Setting.PEER_TLS_CA),
+            List.of(
+                fixed(Setting.ADMIN_TLS_CERT, admin == null ? "" : admin.certificate()),
+                fixed(Setting.ADMIN_TLS_KEY, admin == null ? "" : admin.key())),
             cluster(settings.cluster(), facts),
             disk(settings),
             balance(settings.balance()),
