@@ -1,0 +1,63 @@
+package io.starling.node.control.balance;
+
+import static io.starling.node.control.balance.World.id;
+
+import io.starling.forecast.shed.Policy;
+import io.starling.forecast.shed.Strategy;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Drives the balancer of node 1 second by second. */
+abstract class BalancerFixture {
+  final List<String> said = new ArrayList<>();
+  final Balancer balancer =
+      new Balancer(
+          id(1),
+          SpreadSettings.of(3),
+          Policy.of(Strategy.AGGRESSIVE),
+          List.of(Duration.ofHours(1)),
+          (to, message) -> said.add(to.low() + ": " + message));
+  long nowMillis = 1_000_000;
+
+  void decide(World world) {
+    nowMillis += 1000;
+    balancer.decide(world.around(), world.structural(), nowMillis * 1_000_000, nowMillis);
+  }
+
+  void decide(World world, int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      decide(world);
+    }
+  }
+
+  /** The segments that are to go elsewhere, and where. */
+  SortedMap<Integer, MigrationRequest> pending(World world, MoveKind kind) {
+    TreeMap<Integer, MigrationRequest> pending = new TreeMap<>(balancer.wanted(world.structural()));
+    pending.values().removeIf(wanted -> wanted.kind() != kind);
+    return pending;
+  }
+
+  /** Carries out what is wanted of a segment. */
+  Configuration comesTrue(World world, int segment, MigrationRequest wanted) {
+    Configuration former = world.configurations.get(segment);
+    Configuration now =
+        former.withMembers(wanted.placement().primary(), wanted.placement().members());
+    world.configurations.put(segment, now);
+    balancer.adopted(former, now, nowMillis * 1_000_000, nowMillis);
+    return now;
+  }
+
+  static World three(int segments, double cores) {
+    World world = new World(3);
+    for (int segment = 0; segment < segments; segment++) {
+      world.place(segment, 1, cores, 1 + segment % 3, 1, 2, 3);
+    }
+    return world;
+  }
+}

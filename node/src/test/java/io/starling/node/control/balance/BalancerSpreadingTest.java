@@ -1,0 +1,137 @@
+package io.starling.node.control.balance;
+
+import static io.starling.node.control.balance.World.id;
+import static io.starling.node.control.balance.World.ids;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import java.time.Duration;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Filling new nodes and separating copies by zone. */
+class BalancerSpreadingTest extends BalancerFixture {
+
+  @Test
+  void aNewcomerIsFilledInOneDecision() {
+    World world = three(96, 0);
+    decide(world, 5);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+    world.nodes.add(id(4));
+    decide(world);
+    SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.SPREAD);
+    assertTrue(pending.size() >= 20, () -> "only " + pending.size());
+    pending.values().forEach(wanted -> assertTrue(wanted.placement().members().contains(id(4))));
+  }
+
+  @Test
+  void rolesSpreadWhenEverySegmentHasItsMembers() {
+    World world = new World(3);
+    for (int segment = 0; segment < 30; segment++) {
+      world.place(segment, 2, 0, 1, 1, 2, 3);
+    }
+    world.place(30, 1, 0, 1, 1);
+    decide(world);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+    world.place(30, 2, 0, 1, 1, 2, 3);
+    decide(world);
+    assertEquals(20, pending(world, MoveKind.SPREAD).size());
+  }
+
+  /** Three hours for a copy are no reason to give it up, nor for those that wait for it. */
+  @Test
+  void aCopyThatIsOnItsWayIsWishedForAsLongAsItTakes() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    decide(world);
+    int wished = pending(world, MoveKind.SPREAD).size();
+    world.arriving.add(id(4));
+    decide(world, (int) Duration.ofMinutes(20).toSeconds());
+    assertEquals(wished, pending(world, MoveKind.SPREAD).size());
+    world.arriving.clear();
+    decide(world);
+    assertTrue(balancer.log().entries().toString().contains("timed out"));
+  }
+
+  @Test
+  void aNewcomerGetsCopiesFirstAndRolesAsItIsWarm() {
+    World world = three(96, 0);
+    world.operationsPerSecond = 1000;
+    decide(world, 20);
+    world.nodes.add(id(4));
+    decide(world);
+    SortedMap<Integer, MigrationRequest> copies = pending(world, MoveKind.SPREAD);
+    assertTrue(copies.size() >= 20, () -> "only " + copies.size());
+    copies.forEach(
+        (segment, wanted) -> {
+          assertEquals(id(1), wanted.placement().primary());
+          comesTrue(world, segment, wanted);
+        });
+    decide(world, 8);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD), "it is cold");
+    int roles = 0;
+    for (int second = 0; second < 30; second++) {
+      decide(world);
+      SortedMap<Integer, MigrationRequest> now = pending(world, MoveKind.SPREAD);
+      assertTrue(now.size() <= 4, now.size() + " roles at once");
+      now.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+      roles += now.size();
+    }
+    assertEquals(8, roles, "its fair share of those that node 1 leads");
+  }
+
+  /** Nodes 1 and 2 share a zone, and node 4 has one of its own. */
+  @Test
+  void copiesThatShareAZoneArePartedOneByOneThoughTheyHaveJustMoved() {
+    World world = new World(4);
+    world.nodes.forEach(node -> world.zones.put(node, "zone" + node.low()));
+    world.zones.put(id(2), "zone1");
+    for (int segment = 0; segment < 40; segment++) {
+      if (segment % 4 == 0) {
+        world.place(segment, 1, 0.01, 1, 1, 2, 3);
+      } else {
+        world.place(segment, 1, 0.01, 1 + segment % 4, 2, 3, 4);
+      }
+    }
+    int parted = 0;
+    world.configurations.keySet().forEach(each -> balancer.moved(new Moved(each, 1), nowMillis));
+    for (int second = 0; second < 60; second++) {
+      decide(world);
+      SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.SPREAD);
+      assertTrue(pending.size() <= 1, () -> "at once: " + pending);
+      pending.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+      parted += pending.size();
+    }
+    assertEquals(10, parted);
+    world
+        .configurations
+        .values()
+        .forEach(known -> assertFalse(known.members().containsAll(ids(1, 2))));
+  }
+
+  /** Each segment has one copy: on two nodes they would depend on both. */
+  @Test
+  void partsNothingBetweenFewerNodesThanThereAreToBeCopies() {
+    World world = new World(2);
+    for (int segment = 0; segment < 48; segment++) {
+      world.place(segment, 1, 0.08, 1, 1);
+    }
+    decide(world, 60);
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
+    assertTrue(balancer.standstill(nowMillis * 1_000_000).contains("fewer nodes"));
+  }
+
+  @Test
+  void pausedItFillsNobody() {
+    World world = three(96, 0);
+    world.nodes.add(id(4));
+    balancer.pause(true, nowMillis);
+    decide(world, (int) Duration.ofMinutes(1).toSeconds());
+    assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
+  }
+}
