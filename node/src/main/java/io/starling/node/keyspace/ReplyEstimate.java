@@ -53,7 +53,7 @@ public final class ReplyEstimate {
       if (head != null) {
         PagedValue value = PagedValue.of(view, key, head);
         boolean string = head.header().type() == ValueType.STRING;
-        int size = (int) Math.max(1, string ? value.number(0) : value.tree(0).size());
+        int size = (int) Math.max(1, string ? value.number(0) : value.size());
         long each = string ? 1 : Math.ceilDiv(PageExtent.ofHead(head.value()).bytes(), size);
         bytes += each * Math.clamp(elements(command, arguments, size), 0, size);
       }

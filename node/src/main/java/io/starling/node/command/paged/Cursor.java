@@ -1,6 +1,7 @@
 package io.starling.node.command.paged;
 
 import io.starling.node.command.SegmentView;
+import java.util.function.Consumer;
 
 /** A position in a {@link Tree}, or just outside it. It must not be used after the tree changes. */
 public final class Cursor {
@@ -97,6 +98,19 @@ public final class Cursor {
     cells[0] = Math.clamp(cells[0] + (forward ? 1L : -1L), -1, nodes[0].count());
     if (!isValid()) {
       enterNeighbour(forward);
+    }
+  }
+
+  /** Visits the values of so many existing items, a leaf at a time. This uses up the cursor. */
+  void readValues(int count, Consumer<byte[]> visitor) {
+    for (int left = count; left > 0; ) {
+      int taken = Math.min(left, nodes[0].count() - cells[0]);
+      view.charge(taken);
+      nodes[0].readValues(cells[0], cells[0] + taken, file, visitor);
+      left -= taken;
+      if (left > 0) {
+        enterNeighbour(true);
+      }
     }
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class PageFile {
   private static final int FREE_MAX = 32;
   private static final int ABSENT = -1;
-  private static final int[] NONE = new int[0];
+  private static final byte[] NONE = new byte[0];
 
   private final Pages pages;
   private final Map<Integer, Slot> slots = new LinkedHashMap<>();
@@ -26,7 +26,9 @@ final class PageFile {
   private int pageCount;
   private long bytes;
   private int freeListPage;
-  private int[] free = NONE;
+
+  /** Four bytes for each page, as stored: most commands only copy them. */
+  private byte[] free = NONE;
 
   private static final class Slot {
     private int storedLength;
@@ -57,7 +59,7 @@ final class PageFile {
   }
 
   int stateBytesMax() {
-    return (6 + free.length) * Varints.BYTES_MAX;
+    return 6 * Varints.BYTES_MAX + free.length;
   }
 
   /** Whether the value has ever had a page. */
@@ -97,10 +99,9 @@ final class PageFile {
 
   /** Frees a page of a known length without reading it. */
   void free(int page, int length) {
-    if (free.length < FREE_MAX) {
+    if (free.length < FREE_MAX * Integer.BYTES) {
       change(page, length, null);
-      free = Arrays.copyOf(free, free.length + 1);
-      free[free.length - 1] = page;
+      free = ByteBuffer.allocate(free.length + Integer.BYTES).put(free).putInt(page).array();
       return;
     }
     ByteBuffer list = ByteBuffer.allocate(stateBytesMax());
@@ -112,8 +113,8 @@ final class PageFile {
 
   private int allocate() {
     if (free.length > 0) {
-      int page = free[free.length - 1];
-      free = Arrays.copyOf(free, free.length - 1);
+      int page = ByteBuffer.wrap(free).getInt(free.length - Integer.BYTES);
+      free = Arrays.copyOf(free, free.length - Integer.BYTES);
       return page;
     }
     if (freeListPage != 0) {
@@ -164,17 +165,13 @@ final class PageFile {
 
   private void readFreeList(ByteBuffer in) {
     freeListPage = Varints.getInt(in);
-    free = new int[Varints.getInt(in)];
-    for (int i = 0; i < free.length; i++) {
-      free[i] = Varints.getInt(in);
-    }
+    free = new byte[Varints.getInt(in) * Integer.BYTES];
+    in.get(free);
   }
 
   private void writeFreeList(ByteBuffer out) {
     Varints.put(out, freeListPage);
-    Varints.put(out, free.length);
-    for (int page : free) {
-      Varints.put(out, page);
-    }
+    Varints.put(out, free.length / Integer.BYTES);
+    out.put(free);
   }
 }

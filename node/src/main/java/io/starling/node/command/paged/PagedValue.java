@@ -27,7 +27,7 @@ public final class PagedValue {
   private final Key key;
   private final ValueType type;
   private final PageFile file;
-  private final List<Tree> trees = new ArrayList<>(2);
+  private final List<Tree> trees = new ArrayList<>(3);
   private long[] numbers = new long[0];
   private long expireAtMillis = EntryHeader.NEVER;
   private boolean replaces;
@@ -109,6 +109,15 @@ public final class PagedValue {
     return trees.get(index);
   }
 
+  /** The number of elements of a collection. */
+  public int size() {
+    return type == ValueType.LIST ? new Sequence(this).size() : tree(0).size();
+  }
+
+  int pageBytes() {
+    return file.pageBytes();
+  }
+
   /** One of its numbers, counted from 0; zero until it is set. */
   public long number(int index) {
     return index < numbers.length ? numbers[index] : 0;
@@ -139,10 +148,10 @@ public final class PagedValue {
 
   /**
    * Ends a change of a collection that cannot be empty: saves it and emits the event, or deletes
-   * the key if its first tree is empty.
+   * the key if it has no element.
    */
   public void saveOrDelete(EventClass eventClass, String event) {
-    if (tree(0).size() > 0) {
+    if (size() > 0) {
       save();
       view.notify(eventClass, event, key);
     } else if (view.header(key) != null) {
@@ -165,12 +174,18 @@ public final class PagedValue {
     for (long number : numbers) {
       Varints.put(start, number);
     }
+    int stored = trees.size();
+    while (stored > 0 && trees.get(stored - 1).size() == 0) {
+      stored--;
+    }
     int length = start.position();
-    for (Tree tree : trees) {
+    for (int i = 0; i < stored; i++) {
+      Tree tree = trees.get(i);
       length += Varints.length(tree.root().length()) + tree.root().length();
     }
     ByteBuffer head = ByteBuffer.allocate(length).put(start.flip());
-    for (Tree tree : trees) {
+    for (int i = 0; i < stored; i++) {
+      Tree tree = trees.get(i);
       Varints.put(head, tree.root().length());
       head.put(tree.root().bytes());
     }

@@ -102,9 +102,7 @@ public final class Tree {
 
   /** Adds an item before a position. */
   public void insert(Cursor position, byte[] key, byte[] value) {
-    if (size == Integer.MAX_VALUE) {
-      throw new RefusedException("a collection holds at most " + size + " elements");
-    }
+    checkRoom(size);
     int cell = position.cell(0);
     TreeNode item = TreeNode.of(0, Field.ofKey(key, file), Field.ofValue(value, file));
     replaceLeaf(position, position.node(0).splice(cell, cell, item));
@@ -132,6 +130,33 @@ public final class Tree {
       removeCells(first, cells);
       left -= cells;
     }
+  }
+
+  static void checkRoom(int size) {
+    if (size == Integer.MAX_VALUE) {
+      throw new RefusedException("a collection holds at most " + size + " elements");
+    }
+  }
+
+  /**
+   * Detaches cells from an end of a sequence: one, and as many more of its leaf as fit a node of
+   * this size. Long values keep their pages.
+   */
+  TreeNode takeCells(boolean first, int bytesMax) {
+    Cursor end = at(first ? 0 : size - 1);
+    TreeNode leaf = end.node(0);
+    int taken = leaf.cellsWithin(first, bytesMax);
+    int cut = first ? taken : leaf.count() - taken;
+    TreeNode left = leaf.splice(cut, leaf.count(), TreeNode.EMPTY);
+    TreeNode right = leaf.splice(0, cut, TreeNode.EMPTY);
+    replaceLeaf(end, first ? right : left);
+    return first ? left : right;
+  }
+
+  /** Attaches cells that were taken from another tree of the same value. */
+  void addCells(boolean first, TreeNode cells) {
+    Cursor end = at(first ? 0 : size);
+    replaceLeaf(end, end.node(0).splice(end.cell(0), end.cell(0), cells));
   }
 
   /** Searches a {@linkplain #isPacked packed} sequence for a key. */
@@ -212,7 +237,11 @@ public final class Tree {
   /** Growth at either end leaves full leaves behind. */
   private int cutAfterInsert(Cursor inserted, TreeNode leaf) {
     int rank = inserted.rank();
-    return rank == 0 || rank == size - 1 ? inserted.cell(0) : leaf.middle();
+    int added = leaf.count() - inserted.node(0).count();
+    if (rank == 0) {
+      return added;
+    }
+    return rank == size - added ? inserted.cell(0) : leaf.middle();
   }
 
   private void replaceRoot(TreeNode node) {

@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /**
  * An immutable node of a {@link Tree}, read in place.
@@ -105,6 +106,19 @@ record TreeNode(byte[] bytes) {
         Arrays.copyOfRange(bytes, keyEnd(start), end(cell)), (bytes[start] & VALUE_OVERFLOWS) != 0);
   }
 
+  /** Visits the values of the cells {@code from} to {@code to}, excluded. */
+  void readValues(int from, int to, PageFile file, Consumer<byte[]> visitor) {
+    int start = start(from);
+    for (int cell = from; cell < to; cell++) {
+      int end = end(cell);
+      visitor.accept(
+          (bytes[start] & VALUE_OVERFLOWS) == 0
+              ? Arrays.copyOfRange(bytes, keyEnd(start), end)
+              : value(cell).read(file));
+      start = end;
+    }
+  }
+
   /** Whether the cell's key or value has a page of its own. */
   boolean overflows(int cell) {
     int start = start(cell);
@@ -144,6 +158,19 @@ record TreeNode(byte[] bytes) {
       }
     }
     return isLeaf() ? low : low - 1;
+  }
+
+  /** How many of the first or last cells fit a node of this size; at least one. */
+  int cellsWithin(boolean first, int bytesMax) {
+    int length = HEADER;
+    for (int cells = 0; cells < count(); cells++) {
+      int cell = first ? cells : count() - 1 - cells;
+      length += end(cell) - start(cell) + Character.BYTES;
+      if (length > bytesMax) {
+        return Math.max(1, cells);
+      }
+    }
+    return count();
   }
 
   /** The first cell that starts in the second half of the node. */

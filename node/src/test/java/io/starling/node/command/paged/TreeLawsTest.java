@@ -3,6 +3,7 @@ package io.starling.node.command.paged;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.FakeSegment;
 import io.starling.node.command.Words;
@@ -78,6 +79,49 @@ class TreeLawsTest {
       value.save();
     }
     assertHoldsAndFrees(model, open(segment), segment);
+  }
+
+  @Property(tries = 30)
+  void aSequenceBehavesLikeAListAcrossItsBuffers(@ForAll long seed) {
+    Random random = new Random(seed);
+    FakeSegment segment = new FakeSegment(0);
+    List<byte[]> model = new ArrayList<>();
+    for (int step = 0; step < 4_000; step++) {
+      if (step % 700 == 0) {
+        segment.pages().setPageBytes(64 << random.nextInt(4));
+      }
+      PagedValue value = open(segment);
+      Sequence sequence = new Sequence(value);
+      int near = Math.clamp(random.nextInt(-30, 30), 0, model.size());
+      int gap = random.nextBoolean() ? near : model.size() - near;
+      int rank = Math.min(gap, model.size() - 1);
+      int count = Math.min(random.nextInt(12), model.size() - gap);
+      byte[] element = element(random);
+      List<byte[]> read = new ArrayList<>();
+      sequence.forEach(gap, count, read::add);
+      assertArrayEquals(model.subList(gap, gap + count).toArray(), read.toArray());
+      if (model.isEmpty() || random.nextInt(10) < (step % 2_000 < 800 ? 8 : 2)) {
+        model.add(gap, element);
+        sequence.insert(gap, element);
+        assertTrue(
+            sequence
+                .ranksOf(element, random.nextBoolean(), model.size(), model.size())
+                .contains(gap));
+      } else if (random.nextInt(20) == 0) {
+        model.subList(gap, gap + count).clear();
+        sequence.removeRange(gap, count);
+      } else if (random.nextInt(5) == 0) {
+        assertArrayEquals(model.set(rank, element), sequence.get(rank));
+        sequence.set(rank, element);
+      } else {
+        assertArrayEquals(model.remove(rank), sequence.remove(rank));
+      }
+      assertEquals(model.size(), value.size());
+      value.save();
+    }
+    PagedValue value = open(segment);
+    new Sequence(value).removeRange(0, model.size());
+    assertHoldsAndFrees(List.of(), value, segment);
   }
 
   private static void assertHoldsAndFrees(
