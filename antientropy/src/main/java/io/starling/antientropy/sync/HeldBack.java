@@ -1,5 +1,6 @@
 package io.starling.antientropy.sync;
 
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write.KeyedEntry;
@@ -11,6 +12,10 @@ import java.util.function.Consumer;
 /**
  * Changes that wait until all that differs has come, so that a session that breaks off leaves no
  * half of a batch.
+ *
+ * <p>Only two batches can be uncommitted: the latest, and the latest that is not {@linkplain
+ * EntryHeader#PASSING passing}. Those are kept whatever their size, so memory is bounded by the
+ * limit or by two writes.
  */
 final class HeldBack {
   /** About what a change takes in memory beside its bytes. */
@@ -34,21 +39,28 @@ final class HeldBack {
   private final long bytesMax;
   private long bytes;
 
+  /** The latest write that passed no other; all before it are settled. */
+  private Version latestInOrder = Version.ZERO;
+
   HeldBack(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  void put(KeyedEntry entry, Version write) {
+  void put(KeyedEntry entry, EntryHeader write) {
     of(write).shown().add(entry);
     bytes += length(entry);
   }
 
-  void forget(Key key, Version held) {
+  void forget(Key key, EntryHeader held) {
     of(held).gone().add(key);
     bytes += length(key);
   }
 
-  private Changes of(Version version) {
+  private Changes of(EntryHeader write) {
+    Version version = write.version();
+    if (!write.isPassing() && version.isAfter(latestInOrder)) {
+      latestInOrder = version;
+    }
     return byVersion.computeIfAbsent(
         version, unused -> new Changes(version, new ArrayList<>(), new ArrayList<>()));
   }
@@ -62,12 +74,18 @@ final class HeldBack {
   }
 
   /**
-   * Hands over the oldest changes, as far as they have come, until the others have room: if
-   * something is not committed it was written last. The latest is kept however large it is.
+   * Hands over the oldest settled changes, as far as they have come, until the others have room.
    */
   void releaseExcess(Consumer<Changes> batch) {
     while (bytes > bytesMax && byVersion.size() > 1) {
-      Changes oldest = byVersion.pollFirstEntry().getValue();
+      Changes oldest = byVersion.firstEntry().getValue();
+      if (oldest.version().equals(latestInOrder)) {
+        if (byVersion.size() == 2) {
+          return;
+        }
+        oldest = byVersion.higherEntry(latestInOrder).getValue();
+      }
+      byVersion.remove(oldest.version());
       bytes -= oldest.bytes();
       batch.accept(oldest);
     }
@@ -82,5 +100,6 @@ final class HeldBack {
   void clear() {
     byVersion.clear();
     bytes = 0;
+    latestInOrder = Version.ZERO;
   }
 }

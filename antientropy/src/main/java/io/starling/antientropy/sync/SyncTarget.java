@@ -168,9 +168,9 @@ final class SyncTarget {
 
   /** What undoes a write belongs to that write, which may have taken the place of half a batch. */
   private void holdBack(OpenLeaf leaf, KeyedEntry shown, @Nullable EntryHeader held) {
-    Version own = shown.entry().version();
+    EntryHeader own = shown.entry().header();
     leaf.miss();
-    heldBack.put(shown, held != null && held.version().isAfter(own) ? held.version() : own);
+    heldBack.put(shown, held != null && held.version().isAfter(own.version()) ? held : own);
     heldBack.releaseExcess(this::change);
   }
 
@@ -298,7 +298,7 @@ final class SyncTarget {
         continue;
       }
       if (unsettled) {
-        heldBack.forget(key, held.version());
+        heldBack.forget(key, held);
       } else {
         copy.forget(key);
       }

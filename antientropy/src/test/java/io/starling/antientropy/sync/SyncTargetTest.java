@@ -7,7 +7,9 @@ import static io.starling.antientropy.copy.Samples.put;
 import static io.starling.antientropy.copy.Samples.value;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.antientropy.copy.FakeLog;
 import io.starling.antientropy.copy.FakeStore;
@@ -172,6 +174,36 @@ class SyncTargetTest {
     assertEquals(List.of(BATCH), log.writes());
     target.complete();
     assertEquals(6, store.entryCount());
+  }
+
+  @Test
+  void aBlockedWriteWaitsHoweverManyDeletesPassedIt() throws SyncException {
+    offer(/* unsettled= */ true);
+    showSomeOfTheBatch(0, 2);
+    showPassingDeletes();
+    assertNull(copy.header(key(1)), "the session may break off here");
+    assertEquals(18, store.entryCount(), "all deletes but the last have made room");
+    showSomeOfTheBatch(2, 3);
+    target.complete();
+    assertTrue(log.writes().contains(BATCH));
+  }
+
+  @Test
+  void aBlockedWriteIsUndoneAsAWholeHoweverManyDeletesPassedIt() throws SyncException {
+    copy.apply(BATCH);
+    offer(/* unsettled= */ true);
+    show(List.of(new KeyedEntry(key(1), value(at(1, 2), "before the batch"))));
+    showPassingDeletes();
+    assertEquals(BATCH.version(), copy.header(key(1)).version(), "the session may break off here");
+    target.complete();
+    assertEquals(at(1, 2), copy.header(key(1)).version());
+  }
+
+  private void showPassingDeletes() throws SyncException {
+    for (int i = 10; i < 20; i++) {
+      Entry tombstone = Entry.tombstone(at(1, i), EntryHeader.BATCH | EntryHeader.PASSING);
+      show(List.of(new KeyedEntry(key(i), tombstone), new KeyedEntry(key(i + 10), tombstone)));
+    }
   }
 
   @Test

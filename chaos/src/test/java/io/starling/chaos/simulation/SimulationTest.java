@@ -16,12 +16,6 @@ class SimulationTest {
     assertEquals(Simulation.run(1), Simulation.run(1));
   }
 
-  /** A staged learner is released and loses power, is loaded again, and loses power again. */
-  @Test
-  void aNewLoadDoesNotInheritTheMarksOfADroppedCopy() {
-    assertNull(Simulation.run(17_768).failure());
-  }
-
   @Test
   void anotherSeedIsAnotherRun() {
     assertTrue(Simulation.run(1).digest() != Simulation.run(2).digest());

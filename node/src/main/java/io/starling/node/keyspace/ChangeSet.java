@@ -152,10 +152,14 @@ public final class ChangeSet {
 
   /** One write that makes all of these changes, or none. */
   public Write toWrite(Version version) {
+    return toWrite(version, 0);
+  }
+
+  Write toWrite(Version version, int extraFlags) {
     if (floor) {
       return new Write.Floor(version);
     }
-    int flags = changes.size() > 1 ? EntryHeader.BATCH : 0;
+    int flags = extraFlags | (changes.size() > 1 ? EntryHeader.BATCH : 0);
     List<Write.KeyedEntry> entries = new ArrayList<>(changes.size());
     for (Map.Entry<Key, Change> change : changes.entrySet()) {
       entries.add(new Write.KeyedEntry(change.getKey(), change.getValue().toEntry(version, flags)));

@@ -395,6 +395,11 @@ public final class CommandView implements SegmentView {
     return changes().toWrite(version);
   }
 
+  /** The same, for a write that is sent while an earlier one is uncommitted. */
+  public Write toPassingWrite(Version version) {
+    return changes().toWrite(version, EntryHeader.PASSING);
+  }
+
   /**
    * Bytes of the stored values that the request overwrites or removes, pages and collections aside.
    */

@@ -98,6 +98,7 @@ final class CommandExecution {
             || pending.queue().groupCount() >= GROUPS_MAX
             || (large && pending.queue().oversizedGroups() >= OVERSIZED_GROUPS_MAX);
     return (crowded && !stream.isBlocked())
+        || (stream.awaitsPassingBatch() && !followers.tooManyDisksFull())
         || context.output().isDiskBacklogged()
         || (request.mayNeedMemory() && context.eviction().mustWait(context.nanos()));
   }
@@ -139,7 +140,7 @@ final class CommandExecution {
       receiver.receive(
           Reply.failure(
               ErrorCode.ERR, "batch exceeds the limit of " + Limits.WRITE_BYTES_MAX + " bytes"));
-    } else if (view.hasChanges() && stream.isBlocked() && !mayPassBlockedWrite(view)) {
+    } else if (view.hasChanges() && stream.isBlocked() && !stream.mayPass(view)) {
       receiver.receive(
           mayWrite
               ? stream.blockedFailure()
@@ -170,11 +171,6 @@ final class CommandExecution {
    */
   private boolean mayRemoveExpired(boolean mayWrite) {
     return mayWrite || !followers.tooManyDisksFull();
-  }
-
-  /** Deletes must go on while members are full: they are what makes room. */
-  private boolean mayPassBlockedWrite(CommandView view) {
-    return !view.setsValue() && view.touched().stream().noneMatch(pending::isUncommitted);
   }
 
   private void awaitTouched(CommandView view, Waiter waiter) {

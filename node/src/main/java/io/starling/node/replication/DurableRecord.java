@@ -34,8 +34,8 @@ final class DurableRecord {
   /** Counts the records that call the copy complete again. */
   private long completions;
 
-  /** The latest epoch for which a copy was staged, even if it has been dropped since. */
-  private long stagedEpoch;
+  /** Records of a dropped copy that are on their way to the disk. */
+  private int unsyncedDrops;
 
   private @Nullable Configuration durablyAccepted;
 
@@ -48,7 +48,7 @@ final class DurableRecord {
     this.marks = onDisk.marks();
     this.writtenMarks = onDisk.marks();
     this.durableCompleteness = marks.completeness();
-    this.stagedEpoch = marks.staged().epoch();
+
     this.durableEpoch = chain.known().epoch();
   }
 
@@ -136,7 +136,7 @@ final class DurableRecord {
     long epoch = chain.known().epoch();
     CopyMarks staged = writtenMarks.stagedAs(new Staged(epoch + 1, term));
     writtenMarks = staged;
-    stagedEpoch = epoch + 1;
+
     write(
         () -> {
           if (chain.known().epoch() == epoch && isStillWritten(staged)) {
@@ -180,15 +180,14 @@ final class DurableRecord {
   }
 
   /**
-   * Whether the disk may hold the staging of an earlier copy, so that a restart keeps a new one.
+   * Whether the disk may hold the marks of a dropped copy, which a restart would apply to a new
+   * one.
    */
-  boolean mayBeStaged() {
-    return stagedEpoch > durableEpoch;
+  boolean describesDroppedCopy() {
+    return unsyncedDrops > 0;
   }
 
-  /**
-   * A new learner's copy needs no mark on disk, unless it {@link #mayBeStaged}: a restart drops it.
-   */
+  /** A new learner's copy needs no mark on disk, because a restart drops it. */
   void markLoading() {
     weaken(Completeness.CATCHING_UP);
     durableCompleteness = Completeness.CATCHING_UP;
@@ -232,11 +231,23 @@ final class DurableRecord {
     write(then);
   }
 
-  /** There is no copy any more. */
+  /** There is no copy any more. A loss stays on record: the lost copy may have been proposed. */
   void markDropped() {
+    reset(marks.lost());
+  }
+
+  /** The process has started without a copy. One that was staged may be a member's by now. */
+  void markAbsent(boolean wasStaged) {
+    if (wasStaged || marks.base() > 0) {
+      reset(wasStaged || marks.lost());
+    }
+  }
+
+  private void reset(boolean lost) {
     noteComplete();
-    marks = CopyMarks.EMPTY;
+    marks = lost ? CopyMarks.LOST : CopyMarks.EMPTY;
     writtenMarks = marks;
-    write(() -> {});
+    unsyncedDrops++;
+    write(() -> unsyncedDrops--);
   }
 }

@@ -164,9 +164,7 @@ final class FollowerSync {
   private void prepare(NodeId primary, SyncOffer offer) {
     if (!context.admits(replica.segment())) {
       refuse(primary, offer, SyncFailure.NOT_ADMITTED);
-    } else if (replica.record().mayBeStaged()
-        && !replica.order().allowsGaps(Completeness.CATCHING_UP)) {
-      replica.order().allowGaps(Completeness.CATCHING_UP, () -> {});
+    } else if (replica.record().describesDroppedCopy()) {
       refuse(primary, offer, SyncFailure.TARGET_BUSY);
     } else if (prepared == null || prepared.syncId() != offer.syncId()) {
       offeredBytes = offer.extent().bytes();

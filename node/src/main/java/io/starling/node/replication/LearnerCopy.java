@@ -99,7 +99,8 @@ final class LearnerCopy {
     if (!replica.isEqualLearner()) {
       return State.LOADING;
     }
-    return isStaged() ? State.STAGED : State.EQUAL;
+    // After a restart, a late release of the term on disk would drop the copy.
+    return isStaged() && replica.marks().staged().term() == term ? State.STAGED : State.EQUAL;
   }
 
   /** Also if it has become suspect since: it may be proposed already, and then needed. */

@@ -104,7 +104,9 @@ public final class Replica {
   public void start() {
     UndoneFlush.rollBack(this);
     chain.resume(context.nanos());
-    if (!isMember() && !isStaged()) {
+    if (!isMember() && copy() == null) {
+      record.markAbsent(isStaged());
+    } else if (!isMember() && !isStaged()) {
       repair.watch(local::dropLearnerCopy);
     }
     if (!isMember()) {

@@ -18,6 +18,7 @@ import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Orders the writes of one primary, with one write in flight (docs/design/replication.md#writes). A
@@ -26,7 +27,9 @@ import java.util.Optional;
  * WriteQueue} and go out as one write.
  *
  * <p>Two kinds of write depend on nothing uncommitted and skip the queue: a purge, and the removal
- * of unrelated keys while the write in flight is {@linkplain #isBlocked blocked}.
+ * of unrelated keys while the write in flight is {@linkplain #isBlocked blocked}. Such a removal is
+ * flagged, and if it is a batch, no other follows until it has committed. So the entries alone tell
+ * which two batches may be uncommitted, and a synchronisation keeps those whole.
  */
 final class WriteStream {
   /** Expiry and eviction pause while this many groups are queued. */
@@ -42,6 +45,7 @@ final class WriteStream {
   private long nextSequence = 1;
   private boolean sendScheduled;
   private boolean lingering;
+  private @Nullable PendingWrite passingBatch;
 
   WriteStream(
       Replica replica, ReplicaContext context, ProgressTracker followers, PendingWrites pending) {
@@ -85,6 +89,26 @@ final class WriteStream {
         : Reply.failure(ErrorCode.OOM, "too many replicas have reached 'maxmemory'");
   }
 
+  /** Whether removals wait for a batch that has passed the blocked write. */
+  boolean awaitsPassingBatch() {
+    return passingBatch != null && !passingBatch.isCommitted();
+  }
+
+  /** Whether changes may be sent ahead of the blocked write. Deletes must: they make room. */
+  boolean mayPass(CommandView view) {
+    return !view.setsValue()
+        && !awaitsPassingBatch()
+        && view.touched().stream().noneMatch(pending::isUncommitted);
+  }
+
+  private boolean isNextPassing() {
+    return pending.hasInFlight() && replica.order().isEnforced();
+  }
+
+  private Write toWrite(CommandView view) {
+    return isNextPassing() ? view.toPassingWrite(nextVersion()) : view.toWrite(nextVersion());
+  }
+
   private boolean mustQueue() {
     return !queue.isEmpty() || (pending.hasInFlight() && !isBlocked());
   }
@@ -118,7 +142,7 @@ final class WriteStream {
       return replaced.isPresent();
     }
     try {
-      PendingWrite sent = send(view.toWrite(nextVersion()), 1, view.changedBytes());
+      PendingWrite sent = send(toWrite(view), 1, view.changedBytes());
       context.keyspace().countRemovals(view.expiredKeys(), 0);
       Announcements.afterCommit(view, pending, waiter);
       awaitLevel(sent, level, waiter);
@@ -196,12 +220,12 @@ final class WriteStream {
   boolean maintain(CommandView view, long freedBytes, int evictedKeys) {
     if (!view.hasChanges()
         || queue.groupCount() >= GROUPS_FOR_REMOVALS_MAX
-        || (isBlocked() && view.touched().stream().anyMatch(pending::isUncommitted))) {
+        || (isBlocked() && !mayPass(view))) {
       return false;
     }
     if (mustQueue()) {
       queue.addEvictions(view, freedBytes, evictedKeys);
-    } else if (sendMaintenance(view.toWrite(nextVersion()))) {
+    } else if (sendMaintenance(toWrite(view))) {
       context.keyspace().countRemovals(view.expiredKeys(), evictedKeys);
     } else {
       return false;
@@ -307,6 +331,9 @@ final class WriteStream {
     context.quota().changed(copy.usedBytes() - bytesBefore);
     context.quota().garbageChanged(copy.census().garbageBytes() - garbageBefore);
     PendingWrite sent = new PendingWrite(write, commands, bytes, position, context.nanos());
+    if (write instanceof Write.Put put) {
+      passingBatch = isNextPassing() && put.entries().size() > 1 ? sent : null;
+    }
     pending.add(sent);
     delivery.send(sent);
     return sent;

@@ -1,13 +1,16 @@
 package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
+import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import java.util.List;
 import java.util.OptionalInt;
@@ -129,5 +132,22 @@ class CopyOrderTest {
         "600", ensemble.submit('c', "RPUSH broken" + elements.replace('x', 'y')).toString());
     assertEquals("x".repeat(100), ensemble.submit('c', "LINDEX intact 300").toString());
     assertEquals(ensemble.replica('c').copy().root(), ensemble.replica('b').copy().root());
+  }
+
+  @Test
+  void aBatchThatPassesABlockedWriteIsFlaggedAndCommitsBeforeTheNextDelete() {
+    ensemble.submit('a', "SET m v");
+    ensemble.actor('b').limitMemory(1);
+    ensemble.actor('c').limitMemory(1);
+    ensemble.submit('a', "MSET x 1 y 1");
+    ensemble.hold("a>b");
+    ensemble.hold("a>c");
+    RecordedReplies batch = ensemble.submit('a', "DEL k l");
+    assertEquals("OOM", ensemble.submit('a', "DEL m").toString());
+    SegmentCopy copy = ensemble.replica('a').ownCopy();
+    assertFalse(copy.header(Key.of("x")).isPassing());
+    assertTrue(copy.header(Key.of("k")).isPassing());
+    ensemble.release("a>b");
+    assertEquals("2 1", batch + " " + ensemble.submit('a', "DEL m"));
   }
 }

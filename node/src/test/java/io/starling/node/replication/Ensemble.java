@@ -59,8 +59,12 @@ public final class Ensemble {
 
   /** Three members of a cluster whose upgrade is not finalized. */
   static Ensemble atLevelOne() {
+    return atLevelOne("abc");
+  }
+
+  static Ensemble atLevelOne(String names) {
     return new Ensemble(
-        "abc", new Configuration(SEGMENT, 1, id('a'), members("abc")), ReplicaSettings.DEFAULT);
+        names, new Configuration(SEGMENT, 1, id('a'), members("abc")), ReplicaSettings.DEFAULT);
   }
 
   private Ensemble(String names, Configuration first, ReplicaSettings settings) {

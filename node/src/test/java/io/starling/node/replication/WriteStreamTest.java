@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
@@ -92,6 +93,7 @@ class WriteStreamTest {
     ensemble.release("a>b");
     ensemble.release("a>c");
     assertEquals("OOM [OOM, 1]", queued + " " + submitAll("DEL first l", "DEL k"));
+    assertFalse(ensemble.replica('a').ownCopy().header(Key.of("k")).isPassing(), "not at level 1");
   }
 
   @Test

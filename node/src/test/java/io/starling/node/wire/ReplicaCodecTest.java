@@ -67,7 +67,7 @@ class ReplicaCodecTest {
 
   @Example
   void refusesFlagsThatAreNotKnown() {
-    Entry strange = Entry.of(VERSION, EntryHeader.NEVER, 1 << 6, new byte[0]);
+    Entry strange = Entry.of(VERSION, EntryHeader.NEVER, 1 << 7, new byte[0]);
     assertRefuses(new Append(1, 3, new Write.Put(VERSION, List.of(keyed(new byte[1], strange)))));
   }
 

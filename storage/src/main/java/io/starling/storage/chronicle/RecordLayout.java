@@ -1,6 +1,7 @@
 package io.starling.storage.chronicle;
 
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.ValueType;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -31,7 +32,7 @@ final class RecordLayout {
 
   static final int EXPIRES = 1 << 6;
   static final int IN_PARTS = 1 << 7;
-  static final int ENTRY_FLAGS = EXPIRES - 1;
+  private static final int ENTRY_FLAGS = EXPIRES - 1;
 
   private static final long EPOCH_MAX = 0xffff_ffffL;
   private static final VarHandle INT =
@@ -47,8 +48,23 @@ final class RecordLayout {
         + ((flags & IN_PARTS) != 0 ? Integer.BYTES + Long.BYTES : 0);
   }
 
+  /** The byte is full, so PASSING is stored in the bit of PAGED. No entry can have both. */
+  static int storedFlags(EntryHeader header) {
+    return (header.flags() & ENTRY_FLAGS) | (header.isPassing() ? EntryHeader.PAGED : 0);
+  }
+
+  /** The inverse of {@link #storedFlags}. */
+  static int entryFlags(int stored) {
+    int flags = stored & ENTRY_FLAGS;
+    boolean passing =
+        (flags & EntryHeader.PAGED) != 0
+            && ((flags & EntryHeader.TOMBSTONE) != 0
+                || ValueType.ofFlags(flags) == ValueType.SYSTEM);
+    return passing ? (flags & ~EntryHeader.PAGED) | EntryHeader.PASSING : flags;
+  }
+
   static void checkRepresentable(EntryHeader header) {
-    if ((header.flags() & ~ENTRY_FLAGS) != 0) {
+    if (entryFlags(storedFlags(header)) != header.flags()) {
       throw new IllegalArgumentException("unsupported entry flags " + header.flags());
     }
     if (header.version().epoch() < 0 || header.version().epoch() > EPOCH_MAX) {

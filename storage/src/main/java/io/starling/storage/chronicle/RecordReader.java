@@ -90,7 +90,7 @@ final class RecordReader {
     return new EntryHeader(
         version,
         expireAtMillis,
-        flags & RecordLayout.ENTRY_FLAGS,
+        RecordLayout.entryFlags(flags),
         valueLength,
         RecordLayout.getLong(head, RecordLayout.VALUE_HASH));
   }

@@ -27,7 +27,10 @@ final class RecordWriter {
   }
 
   private int writeHeader(EntryHeader header, int placeFlags) {
-    int flags = header.flags() | placeFlags | (header.expires() ? RecordLayout.EXPIRES : 0);
+    int flags =
+        RecordLayout.storedFlags(header)
+            | placeFlags
+            | (header.expires() ? RecordLayout.EXPIRES : 0);
     RecordLayout.checkRepresentable(header);
     head[RecordLayout.FLAGS] = (byte) flags;
     RecordLayout.putInt(head, RecordLayout.EPOCH, (int) header.version().epoch());

@@ -7,8 +7,8 @@ package io.starling.storage.entry;
  * @param expireAtMillis wall-clock deadline in milliseconds since 1970, fixed by the primary;
  *     {@link #NEVER} if it does not expire. A deadline that has passed only hides the entry: it is
  *     gone when the primary's tombstone says so
- * @param flags a {@link ValueType}, and any of {@link #TOMBSTONE}, {@link #BATCH} and {@link
- *     #PAGED}
+ * @param flags a {@link ValueType}, and any of {@link #TOMBSTONE}, {@link #BATCH}, {@link #PASSING}
+ *     and {@link #PAGED}
  * @param valueLength in bytes, 0 to 8 MiB
  * @param valueHash {@link Entry#hashValue} of the value
  */
@@ -23,8 +23,14 @@ public record EntryHeader(
   /** Flag: the value continues in pages, which are entries of their own. */
   public static final int PAGED = 1 << 5;
 
+  /**
+   * Flag: its write was sent while an earlier one was uncommitted. Only on tombstones and system
+   * entries, from feature level 2.
+   */
+  public static final int PASSING = 1 << 6;
+
   /** Every flag that has a meaning. */
-  public static final int KNOWN_FLAGS = TOMBSTONE | BATCH | ValueType.MASK | PAGED;
+  public static final int KNOWN_FLAGS = TOMBSTONE | BATCH | ValueType.MASK | PAGED | PASSING;
 
   /** No deadline. */
   public static final long NEVER = 0;
@@ -35,6 +41,10 @@ public record EntryHeader(
 
   public boolean isBatch() {
     return (flags & BATCH) != 0;
+  }
+
+  public boolean isPassing() {
+    return (flags & PASSING) != 0;
   }
 
   public ValueType type() {

@@ -13,6 +13,7 @@ import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.SegmentStore;
@@ -53,6 +54,20 @@ final class ChronicleSegmentStoreTest {
     Entry entry = value(1, Entry.VALUE_LENGTH_MAX);
     store.put(key, entry);
     assertEquals(entry, store.get(key));
+  }
+
+  @Test
+  void tellsPassingFromPaged() {
+    openNew();
+    for (int flags :
+        List.of(
+            EntryHeader.PAGED,
+            EntryHeader.PASSING | EntryHeader.TOMBSTONE,
+            EntryHeader.PASSING | ValueType.SYSTEM.flags())) {
+      Entry entry = Entry.of(new Version(1, 1), EntryHeader.NEVER, flags, new byte[0]);
+      store.put(Key.of("k"), entry);
+      assertEquals(entry, store.get(Key.of("k")));
+    }
   }
 
   @Test
