@@ -117,7 +117,7 @@ final class FixedTable {
    */
   boolean putLookedUp(byte[] key, long keyHash, HeapBytes value, boolean found) {
     return (found ? finder.overwrite(value) : added(key, keyHash, value))
-        || putWherever(keyData.set(key), value);
+        || putWherever(key, keyHash, value);
   }
 
   private boolean added(byte[] key, long keyHash, HeapBytes value) {
@@ -128,7 +128,8 @@ final class FixedTable {
     return true;
   }
 
-  private boolean putWherever(HeapBytes key, HeapBytes value) {
+  private boolean putWherever(byte[] keyBytes, long keyHash, HeapBytes value) {
+    HeapBytes key = keyData.set(keyBytes);
     byte[] old;
     try (ExternalMapQueryContext<byte[], byte[], ?> query = map.queryContext(key)) {
       query.updateLock().lock();
@@ -150,7 +151,9 @@ final class FixedTable {
       room.zero();
       discount(key.size(), oldSize);
     }
-    if (inserted(key, value)) {
+    // The removal may have shifted slots, so the free one is looked up again.
+    if ((!finder.find(keyBytes, keyHash) && added(keyBytes, keyHash, value))
+        || inserted(key, value)) {
       return true;
     }
     if (!inserted(key, restored.set(old))) {

@@ -2,6 +2,7 @@ package io.starling.storage.mapfile;
 
 import net.openhft.chronicle.core.Memory;
 import net.openhft.chronicle.core.OS;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The free chunks of the slices of a map, and the counters of its entries, as {@link SliceIndex}
@@ -11,13 +12,20 @@ final class SliceCapacity {
   /** No chunk. */
   static final int NONE = -1;
 
-  /** Room further behind the first free chunk is left for Chronicle Map to find. */
+  /** Entries from this size on use {@link SearchHints}. */
+  private static final int LARGE_CHUNKS = 32;
+
+  /**
+   * For a smaller entry, room further behind the first free chunk is left for Chronicle Map to
+   * find.
+   */
   private static final int SEARCH_CHUNKS_MAX = 4096;
 
   private static final Memory MEMORY = OS.memory();
 
   private final MapGeometry geometry;
   private final long base;
+  private final @Nullable SearchHints[] hints;
 
   /**
    * @param base address of the map's first byte
@@ -25,10 +33,11 @@ final class SliceCapacity {
   SliceCapacity(MapGeometry geometry, long base) {
     this.geometry = geometry;
     this.base = base;
+    this.hints = new SearchHints[geometry.slices()];
   }
 
   /**
-   * Takes chunks in a row for one more entry, the first that are free.
+   * Takes chunks in a row for one more entry.
    *
    * @return the first of them; {@link #NONE} if none were found soon, or the slice has as many
    *     entries as it takes
@@ -39,7 +48,13 @@ final class SliceCapacity {
     int lowest = MEMORY.readInt(header + SliceIndex.LOWEST_FREE);
     long bits = base + geometry.sliceOffset(0) + slice * geometry.sliceLength();
     bits += geometry.freeListOffset();
-    int first = entries < geometry.entriesMax() ? find(bits, lowest, chunks) : NONE;
+    if (entries >= geometry.entriesMax() || lowest < 0) {
+      return NONE;
+    }
+    int first =
+        chunks < LARGE_CHUNKS
+            ? find(bits, lowest, lowest + (long) SEARCH_CHUNKS_MAX, chunks)
+            : findFromHint((int) slice, bits, lowest, chunks);
     if (first == NONE) {
       return NONE;
     }
@@ -51,9 +66,24 @@ final class SliceCapacity {
     return first;
   }
 
-  private int find(long bits, int lowest, int chunks) {
-    int last = Math.min(geometry.chunks() - chunks, lowest + SEARCH_CHUNKS_MAX);
-    int first = lowest < 0 ? geometry.chunks() : lowest;
+  private int findFromHint(int slice, long bits, int lowest, int chunks) {
+    SearchHints hint = hints[slice];
+    if (hint == null) {
+      hint = new SearchHints();
+      hints[slice] = hint;
+    }
+    int first = find(bits, Math.max(lowest, hint.start(chunks)), geometry.chunks(), chunks);
+    if (first == NONE) {
+      hint.reset();
+    } else {
+      hint.found(chunks, first);
+    }
+    return first;
+  }
+
+  private int find(long bits, int from, long firstMax, int chunks) {
+    long last = Math.min(geometry.chunks() - chunks, firstMax);
+    int first = from;
     while (first <= last) {
       int taken = lastTaken(bits, first, first + chunks);
       if (taken == NONE) {

@@ -109,6 +109,26 @@ final class EntryFinderTest {
   }
 
   @Test
+  void findsRoomForLargeEntriesBehindManyHolesAndReusesIt() {
+    Map<String, byte[]> held = new TreeMap<>();
+    int leftToChronicle = 0;
+    for (int i = 0; i < 10_000; i++) {
+      String key = "key:" + random.nextInt(200);
+      remove(held, key);
+      byte[] value = bytes(random.nextInt(500, 1_000));
+      if (finder.add(keyOf(key), hash(key), new HeapData(value))) {
+        held.put(key, value);
+      } else {
+        leftToChronicle++;
+        put(held, key, value.length);
+      }
+    }
+    assertTrue(leftToChronicle < 300, leftToChronicle + " searches failed");
+    assertHolds(held);
+    assertScansTo(held);
+  }
+
+  @Test
   void addsUntilASliceHasItsEntriesAndNotOneMore() {
     Map<String, byte[]> held = new TreeMap<>();
     int refused = 0;

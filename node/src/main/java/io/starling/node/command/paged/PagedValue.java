@@ -111,7 +111,11 @@ public final class PagedValue {
 
   /** The number of elements of a collection. */
   public int size() {
-    return type == ValueType.LIST ? new Sequence(this).size() : tree(0).size();
+    if (type == ValueType.LIST) {
+      return new Sequence(this).size();
+    }
+    // The first tree of a sorted set is its index, which a compact one lacks.
+    return tree(type == ValueType.ZSET ? 1 : 0).size();
   }
 
   int pageBytes() {
