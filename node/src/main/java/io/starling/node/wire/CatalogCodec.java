@@ -1,5 +1,7 @@
 package io.starling.node.wire;
 
+import io.starling.node.catalog.sync.CatalogMessage.ProbeReply;
+import io.starling.node.catalog.sync.CatalogMessage.Probe;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.starling.node.catalog.CatalogChange;
@@ -30,7 +32,9 @@ public final class CatalogCodec {
                   .addAllStored(toProtos(summary.stored().stamps()))
                   .setHasCatalog(summary.hasCatalog())
                   .setWantsReply(summary.wantsReply()));
-      case Delta delta ->
+      case Probe probe -> proto.setProbeRound(probe.round());
+case ProbeReply reply -> proto.setProbeReply(CatalogProbeReplyProto.newBuilder().setRound(reply.round()).addAllStored(toProtos(reply.stored().stamps())));
+case Delta delta ->
           proto.setDelta(
               CatalogDeltaProto.newBuilder()
                   .addAllBase(toProtos(delta.base().stamps()))
@@ -58,7 +62,9 @@ public final class CatalogCodec {
               proto.getSummary().getHasCatalog(),
               proto.getSummary().getWantsReply());
       case DELTA -> delta(proto.getDelta());
-      case BODY_NOT_SET -> throw new IllegalArgumentException("empty catalog message");
+      case PROBE_ROUND -> new Probe(proto.getProbeRound());
+case PROBE_REPLY -> new ProbeReply(proto.getProbeReply().getRound(), vector(proto.getProbeReply().getStoredList()));
+case BODY_NOT_SET -> throw new IllegalArgumentException("empty catalog message");
     };
   }
 

@@ -31,4 +31,10 @@ public sealed interface CatalogMessage {
       return bytes;
     }
   }
+
+/** Asks what the receiver has stored. Unlike a summary, the reply is known to be recent. */
+record Probe(long round) implements CatalogMessage {}
+
+/** Sent only by a node that has a catalog. */
+record ProbeReply(long round, VersionVector stored) implements CatalogMessage {}
 }

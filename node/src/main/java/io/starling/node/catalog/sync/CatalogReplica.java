@@ -1,5 +1,7 @@
 package io.starling.node.catalog.sync;
 
+import io.starling.node.catalog.sync.CatalogMessage.ProbeReply;
+import io.starling.node.catalog.sync.CatalogMessage.Probe;
 import io.starling.node.catalog.CatalogChange;
 import io.starling.node.catalog.CatalogSnapshot;
 import io.starling.node.catalog.sync.CatalogMessage.Delta;
@@ -38,7 +40,9 @@ public final class CatalogReplica {
 
   private static final Reply NO_MAJORITY =
       Reply.failure(ErrorCode.NOREPLICAS, "this node is not connected to a majority of the nodes");
-  private static final Reply UNCONFIRMED =
+  private static final Reply NOT_CAUGHT_UP = Reply.failure(ErrorCode.NOREPLICAS, "a majority of the nodes did not respond in time");
+private static final Reply INTERNAL_ERROR = Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
+private static final Reply UNCONFIRMED =
       Reply.failure(
           ErrorCode.UNKNOWN,
           "the change is stored on this node, but a majority has not confirmed it");
@@ -57,11 +61,13 @@ public final class CatalogReplica {
   private final TreeMap<NodeId, Summary> summaries = new TreeMap<>();
   private final TreeMap<NodeId, InFlight> inFlight = new TreeMap<>();
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
-  private CatalogState state;
+  private final UpdateQueue queue = new UpdateQueue();
+private CatalogState state;
   private CatalogSnapshot content;
   private VersionVector stored;
   private boolean hasCatalog;
   private long ticks;
+private long lastUpdateWallMicros;
 
   /**
    * @param recovered from this node's disk; null if it has no catalog yet
@@ -92,14 +98,31 @@ public final class CatalogReplica {
     }
   }
 
-  /** Applies the updates in order, with one disk write. */
+  /** Applies the updates in order, once this node has every change acknowledged so far. */
   public void update(List<Update> updates, long wallMillis, long nowMillis) {
-    // An isolated node would edit outdated entries, and its later stamps would win.
     if (!hasCatalog || !isMajority(host.connected()::contains)) {
       answer(updates, NO_MAJORITY);
       return;
     }
-    List<Update> accepted = new ArrayList<>();
+    lastUpdateWallMicros = wallMillis * 1_000;
+queue.addAll(updates);
+advanceQueue(nowMillis);
+}
+
+private void advanceQueue(long nowMillis) {
+while (!queue.isEmpty()) {
+if (queue.beginRound(lastUpdateWallMicros)) { sendProbes(); }
+if (!isMajority(peer -> queue.hasCaughtUpWith(peer, state.seen()))) { return; }
+List<Update> batch = queue.takeBatch();
+try { apply(batch, nowMillis); } catch (RuntimeException bug) { answer(batch, INTERNAL_ERROR); throw bug; }
+}
+}
+
+private void sendProbes() { host.connected().forEach(peer -> host.send(peer, queue.probe())); }
+
+/** Takes one disk write. */
+private void apply(List<Update> updates, long nowMillis) {
+List<Update> accepted = new ArrayList<>();
     CatalogSnapshot edited = content;
     for (Update update : updates) {
       try {
@@ -112,7 +135,7 @@ public final class CatalogReplica {
     if (accepted.isEmpty()) {
       return;
     }
-    CatalogState next = state.write(content, edited, new WriteStamp(wallMillis * 1_000, writer));
+    CatalogState next = state.write(content, edited, new WriteStamp(lastUpdateWallMicros, writer));
     if (!next.seen().equals(stored) && store(next) instanceof Reply.Failure failure) {
       answer(accepted, failure);
       return;
@@ -139,11 +162,14 @@ public final class CatalogReplica {
       case Delta delta -> {
         if (state.seen().coversAll(delta.base())
             && !(hasCatalog && stored.coversAll(delta.seen()))) {
-          adopt(state.merge(delta));
-        }
-        sendSummary(from, /* wantsReply= */ false);
-      }
-    }
+          adopt(state.merge(delta)); } sendSummary(from, /* wantsReply= */ false); }
+case Probe probe -> { if (hasCatalog) { host.send(from, new ProbeReply(probe.round(), stored)); } }
+case ProbeReply reply -> {
+queue.receive(from, reply);
+if (!state.seen().coversAll(reply.stored())) { sendSummary(from, /* wantsReply= */ false); }
+}
+}
+advanceQueue(nowMillis);
   }
 
   /** A connection to the peer was made. Either side may have missed writes. */
@@ -171,9 +197,13 @@ public final class CatalogReplica {
       }
     }
     settle(nowMillis);
-  }
+advanceQueue(nowMillis);
+if (!queue.isEmpty()) {
+if (queue.tick() * TICK_MILLIS >= DEADLINE_MILLIS) { answer(queue.takeAll(), NOT_CAUGHT_UP); } else { sendProbes(); }
+}
+}
 
-  /** True at the founder of a cluster, and if every copy was lost. */
+/** True at the founder of a cluster, and if every copy was lost. */
   private boolean noHolderHasCatalog() {
     Set<NodeId> holders = host.holders();
     return !holders.isEmpty()

@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 public final class ReplicatedCatalog implements Catalog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedCatalog.class);
   private static final int UPDATES_MAX = 4_096;
-  private static final int BATCH_MAX = 64;
+  
 
   /** What a queued message is charged beyond its bytes. */
   private static final int MESSAGE_OVERHEAD_BYTES = 1_024;
@@ -159,17 +159,8 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
 
   private void applyUpdates() {
     List<CatalogReplica.Update> batch = new ArrayList<>();
-    if (updates.drainTo(batch, BATCH_MAX) == 0) {
-      return;
-    }
-    try {
-      replica.update(batch, System.currentTimeMillis(), nowMillis());
-    } catch (RuntimeException bug) {
-      Reply failure = Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
-      batch.forEach(update -> update.reply().accept(failure));
-      throw bug;
-    }
-  }
+if (updates.drainTo(batch) > 0) { replica.update(batch, System.currentTimeMillis(), nowMillis()); }
+}
 
   /** Drops the part if too much is queued; its sender repeats it. */
   private void enqueue(NodeId from, ByteBuf payload) {

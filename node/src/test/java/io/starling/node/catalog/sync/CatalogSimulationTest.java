@@ -1,5 +1,7 @@
 package io.starling.node.catalog.sync;
 
+import java.util.function.Function;
+import java.util.concurrent.atomic.AtomicReference;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -57,7 +59,8 @@ class CatalogSimulationTest {
     private final TreeMap<WriteStamp, CatalogEntry> history = new TreeMap<>();
 
     private final Random random;
-    private double loss;
+    private VersionVector acknowledged = VersionVector.EMPTY;
+private double loss;
     private long now;
     private long tickets;
 
@@ -99,7 +102,7 @@ class CatalogSimulationTest {
                                   .content(CatalogSnapshot.EMPTY)
                                   .get(Section.USERS, "last"))));
       // An older summary may overtake the acknowledgement, which the next tick asks for again.
-      runFor(2 * CatalogReplica.TICK_MILLIS);
+      runFor(3 * CatalogReplica.TICK_MILLIS);
       assertEquals(0, hosts.getLast().unanswered);
       assertEquals("OK", outcomes.getLast());
       return outcomes;
@@ -177,24 +180,31 @@ class CatalogSimulationTest {
       void update(CatalogChange change, Runnable onAcknowledged) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         unanswered++;
-        replica.update(
-            List.of(new CatalogReplica.Update(content -> List.of(change), reply::complete)),
+        VersionVector earlier = acknowledged;
+AtomicReference<VersionVector> written = new AtomicReference<>();
+Function<CatalogSnapshot, List<CatalogChange>> edit = content -> {
+// Runs right after this step, before any other event.
+events.add(new Event(now, -1, () -> written.set(stored())));
+return List.of(change);
+};
+replica.update(List.of(new CatalogReplica.Update(edit, reply::complete)),
             now + skewMillis,
             now);
-        VersionVector written = stored();
         reply
-            .thenAccept(outcome -> after(0, () -> check(outcome, written, onAcknowledged)))
+            .thenAccept(outcome -> after(0, () -> check(outcome, earlier, written.get(), onAcknowledged)))
             .thenRun(() -> unanswered--);
       }
 
-      private void check(Reply outcome, VersionVector written, Runnable onAcknowledged) {
+      private void check(Reply outcome, VersionVector earlier, VersionVector written, Runnable onAcknowledged) {
         outcomes.add(outcome instanceof Reply.Failure failure ? failure.code().name() : "OK");
         if (outcome.equals(Reply.OK)) {
           assertTrue(
               2 * hosts.stream().filter(host -> host.stored().coversAll(written)).count()
                   > hosts.size(),
               "acknowledged without a majority");
-          onAcknowledged.run();
+          assertTrue(written.coversAll(earlier), "edited a copy that lacked an acknowledged change");
+acknowledged = acknowledged.with(written.stamps());
+onAcknowledged.run();
         }
       }
 
