@@ -364,7 +364,9 @@ public final class PeerMessageSeeds {
     VersionVector seen = VersionVector.EMPTY.with(List.of(stamp));
     CatalogEntry entry = new CatalogEntry(stamp, Section.SCRIPTS, "name", new byte[3]);
     List.of(
-            new CatalogMessage.Probe(7), new CatalogMessage.ProbeReply(7, seen), new CatalogMessage.Summary(seen, true, true),
+            new CatalogMessage.Probe(7),
+            new CatalogMessage.ProbeReply(7, seen),
+            new CatalogMessage.Summary(seen, true, true),
             new CatalogMessage.Delta(seen, seen, List.of(stamp), List.of(entry)))
         .forEach(message -> add(PeerDecoder.CATALOG, CatalogCodec.encode(message)));
   }

@@ -1,7 +1,5 @@
 package io.starling.node.wire;
 
-import io.starling.node.catalog.sync.CatalogMessage.ProbeReply;
-import io.starling.node.catalog.sync.CatalogMessage.Probe;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.starling.node.catalog.CatalogChange;
@@ -9,6 +7,8 @@ import io.starling.node.catalog.Section;
 import io.starling.node.catalog.sync.CatalogEntry;
 import io.starling.node.catalog.sync.CatalogMessage;
 import io.starling.node.catalog.sync.CatalogMessage.Delta;
+import io.starling.node.catalog.sync.CatalogMessage.Probe;
+import io.starling.node.catalog.sync.CatalogMessage.ProbeReply;
 import io.starling.node.catalog.sync.CatalogMessage.Summary;
 import io.starling.node.catalog.sync.VersionVector;
 import io.starling.node.catalog.sync.WriteStamp;
@@ -33,8 +33,12 @@ public final class CatalogCodec {
                   .setHasCatalog(summary.hasCatalog())
                   .setWantsReply(summary.wantsReply()));
       case Probe probe -> proto.setProbeRound(probe.round());
-case ProbeReply reply -> proto.setProbeReply(CatalogProbeReplyProto.newBuilder().setRound(reply.round()).addAllStored(toProtos(reply.stored().stamps())));
-case Delta delta ->
+      case ProbeReply reply ->
+          proto.setProbeReply(
+              CatalogProbeReplyProto.newBuilder()
+                  .setRound(reply.round())
+                  .addAllStored(toProtos(reply.stored().stamps())));
+      case Delta delta ->
           proto.setDelta(
               CatalogDeltaProto.newBuilder()
                   .addAllBase(toProtos(delta.base().stamps()))
@@ -63,8 +67,10 @@ case Delta delta ->
               proto.getSummary().getWantsReply());
       case DELTA -> delta(proto.getDelta());
       case PROBE_ROUND -> new Probe(proto.getProbeRound());
-case PROBE_REPLY -> new ProbeReply(proto.getProbeReply().getRound(), vector(proto.getProbeReply().getStoredList()));
-case BODY_NOT_SET -> throw new IllegalArgumentException("empty catalog message");
+      case PROBE_REPLY ->
+          new ProbeReply(
+              proto.getProbeReply().getRound(), vector(proto.getProbeReply().getStoredList()));
+      case BODY_NOT_SET -> throw new IllegalArgumentException("empty catalog message");
     };
   }
 

@@ -32,9 +32,9 @@ public sealed interface CatalogMessage {
     }
   }
 
-/** Asks what the receiver has stored. Unlike a summary, the reply is known to be recent. */
-record Probe(long round) implements CatalogMessage {}
+  /** Asks what the receiver has stored. Unlike a summary, the reply is known to be recent. */
+  record Probe(long round) implements CatalogMessage {}
 
-/** Sent only by a node that has a catalog. */
-record ProbeReply(long round, VersionVector stored) implements CatalogMessage {}
+  /** Sent only by a node that has a catalog. */
+  record ProbeReply(long round, VersionVector stored) implements CatalogMessage {}
 }

@@ -1,10 +1,10 @@
 package io.starling.node.catalog.sync;
 
-import io.starling.node.catalog.sync.CatalogMessage.ProbeReply;
-import io.starling.node.catalog.sync.CatalogMessage.Probe;
 import io.starling.node.catalog.CatalogChange;
 import io.starling.node.catalog.CatalogSnapshot;
 import io.starling.node.catalog.sync.CatalogMessage.Delta;
+import io.starling.node.catalog.sync.CatalogMessage.Probe;
+import io.starling.node.catalog.sync.CatalogMessage.ProbeReply;
 import io.starling.node.catalog.sync.CatalogMessage.Summary;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.ErrorCode;
@@ -40,9 +40,11 @@ public final class CatalogReplica {
 
   private static final Reply NO_MAJORITY =
       Reply.failure(ErrorCode.NOREPLICAS, "this node is not connected to a majority of the nodes");
-  private static final Reply NOT_CAUGHT_UP = Reply.failure(ErrorCode.NOREPLICAS, "a majority of the nodes did not respond in time");
-private static final Reply INTERNAL_ERROR = Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
-private static final Reply UNCONFIRMED =
+  private static final Reply NOT_CAUGHT_UP =
+      Reply.failure(ErrorCode.NOREPLICAS, "a majority of the nodes did not respond in time");
+  private static final Reply INTERNAL_ERROR =
+      Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
+  private static final Reply UNCONFIRMED =
       Reply.failure(
           ErrorCode.UNKNOWN,
           "the change is stored on this node, but a majority has not confirmed it");
@@ -62,12 +64,12 @@ private static final Reply UNCONFIRMED =
   private final TreeMap<NodeId, InFlight> inFlight = new TreeMap<>();
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private final UpdateQueue queue = new UpdateQueue();
-private CatalogState state;
+  private CatalogState state;
   private CatalogSnapshot content;
   private VersionVector stored;
   private boolean hasCatalog;
   private long ticks;
-private long lastUpdateWallMicros;
+  private long lastUpdateWallMicros;
 
   /**
    * @param recovered from this node's disk; null if it has no catalog yet
@@ -105,24 +107,35 @@ private long lastUpdateWallMicros;
       return;
     }
     lastUpdateWallMicros = wallMillis * 1_000;
-queue.addAll(updates);
-advanceQueue(nowMillis);
-}
+    queue.addAll(updates);
+    advanceQueue(nowMillis);
+  }
 
-private void advanceQueue(long nowMillis) {
-while (!queue.isEmpty()) {
-if (queue.beginRound(lastUpdateWallMicros)) { sendProbes(); }
-if (!isMajority(peer -> queue.hasCaughtUpWith(peer, state.seen()))) { return; }
-List<Update> batch = queue.takeBatch();
-try { apply(batch, nowMillis); } catch (RuntimeException bug) { answer(batch, INTERNAL_ERROR); throw bug; }
-}
-}
+  private void advanceQueue(long nowMillis) {
+    while (!queue.isEmpty()) {
+      if (queue.beginRound(lastUpdateWallMicros)) {
+        sendProbes();
+      }
+      if (!isMajority(peer -> queue.hasCaughtUpWith(peer, state.seen()))) {
+        return;
+      }
+      List<Update> batch = queue.takeBatch();
+      try {
+        apply(batch, nowMillis);
+      } catch (RuntimeException bug) {
+        answer(batch, INTERNAL_ERROR);
+        throw bug;
+      }
+    }
+  }
 
-private void sendProbes() { host.connected().forEach(peer -> host.send(peer, queue.probe())); }
+  private void sendProbes() {
+    host.connected().forEach(peer -> host.send(peer, queue.probe()));
+  }
 
-/** Takes one disk write. */
-private void apply(List<Update> updates, long nowMillis) {
-List<Update> accepted = new ArrayList<>();
+  /** Takes one disk write. */
+  private void apply(List<Update> updates, long nowMillis) {
+    List<Update> accepted = new ArrayList<>();
     CatalogSnapshot edited = content;
     for (Update update : updates) {
       try {
@@ -162,14 +175,23 @@ List<Update> accepted = new ArrayList<>();
       case Delta delta -> {
         if (state.seen().coversAll(delta.base())
             && !(hasCatalog && stored.coversAll(delta.seen()))) {
-          adopt(state.merge(delta)); } sendSummary(from, /* wantsReply= */ false); }
-case Probe probe -> { if (hasCatalog) { host.send(from, new ProbeReply(probe.round(), stored)); } }
-case ProbeReply reply -> {
-queue.receive(from, reply);
-if (!state.seen().coversAll(reply.stored())) { sendSummary(from, /* wantsReply= */ false); }
-}
-}
-advanceQueue(nowMillis);
+          adopt(state.merge(delta));
+        }
+        sendSummary(from, /* wantsReply= */ false);
+      }
+      case Probe probe -> {
+        if (hasCatalog) {
+          host.send(from, new ProbeReply(probe.round(), stored));
+        }
+      }
+      case ProbeReply reply -> {
+        queue.receive(from, reply);
+        if (!state.seen().coversAll(reply.stored())) {
+          sendSummary(from, /* wantsReply= */ false);
+        }
+      }
+    }
+    advanceQueue(nowMillis);
   }
 
   /** A connection to the peer was made. Either side may have missed writes. */
@@ -197,13 +219,17 @@ advanceQueue(nowMillis);
       }
     }
     settle(nowMillis);
-advanceQueue(nowMillis);
-if (!queue.isEmpty()) {
-if (queue.tick() * TICK_MILLIS >= DEADLINE_MILLIS) { answer(queue.takeAll(), NOT_CAUGHT_UP); } else { sendProbes(); }
-}
-}
+    advanceQueue(nowMillis);
+    if (!queue.isEmpty()) {
+      if (queue.tick() * TICK_MILLIS >= DEADLINE_MILLIS) {
+        answer(queue.takeAll(), NOT_CAUGHT_UP);
+      } else {
+        sendProbes();
+      }
+    }
+  }
 
-/** True at the founder of a cluster, and if every copy was lost. */
+  /** True at the founder of a cluster, and if every copy was lost. */
   private boolean noHolderHasCatalog() {
     Set<NodeId> holders = host.holders();
     return !holders.isEmpty()

@@ -107,6 +107,11 @@ public final class Doubles {
     return value;
   }
 
+  /** The work of reading a number, in units of about 100 ns. */
+  public static int parseUnits(byte[] text) {
+    return 5 + text.length / 16;
+  }
+
   /** A double in RESP3 and a bulk string in RESP2. */
   public static Reply.Scalar reply(double value) {
     return new Reply.Scalar(Reply.Scalar.Kind.DOUBLE, format(value));

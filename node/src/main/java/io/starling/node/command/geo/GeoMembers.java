@@ -36,6 +36,8 @@ final class GeoMembers {
     List<byte[]> zadd =
         new ArrayList<>(arguments.subList(0, arguments.size() - reader.remaining()));
     while (reader.hasNext()) {
+      int next = arguments.size() - reader.remaining();
+      GeoText.chargeParsing(view, arguments.subList(next, next + 2));
       zadd.add(
           Integers.format(GeoCell.of(GeoText.readPoint(reader), GeoCell.BITS_MAX).firstScore()));
       zadd.add(reader.next());

@@ -56,6 +56,7 @@ final class GeoSearch {
   private boolean storesDistances;
 
   private GeoSearch(SegmentView view, List<byte[]> arguments, int sourceIndex) {
+    GeoText.chargeParsing(view, arguments);
     reader = new ArgumentReader(arguments, sourceIndex);
     set = SortedSetValue.read(view, Key.of(reader.next()));
     results = new SearchResults(view);

@@ -1,5 +1,6 @@
 package io.starling.node.command.geo;
 
+import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Doubles;
 import io.starling.node.command.argument.RefusedException;
@@ -7,6 +8,7 @@ import io.starling.node.command.reply.Reply;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 
 /** Positions, units and distances in arguments and replies. */
@@ -19,6 +21,10 @@ final class GeoText {
   private static final int COORDINATE_DECIMALS = 17;
 
   private GeoText() {}
+
+  static void chargeParsing(SegmentView view, List<byte[]> arguments) {
+    arguments.forEach(text -> view.charge(Doubles.parseUnits(text)));
+  }
 
   static GeoPoint readPoint(ArgumentReader reader) {
     double longitude = Doubles.parse(reader.next());

@@ -92,6 +92,17 @@ public final class PagedValue {
     return ByteBuffer.wrap(head).position(1);
   }
 
+  /**
+   * A value with the same numbers and expiry, and empty trees. Saving it replaces this one, whose
+   * pages are then freed in the background.
+   */
+  public PagedValue successor() {
+    PagedValue next = replacing(view, key, type);
+    next.numbers = numbers.clone();
+    next.expireAtMillis = expireAtMillis;
+    return next;
+  }
+
   /** See {@link SegmentView#charge}. */
   public void charge(long units) {
     view.charge(units);
@@ -120,6 +131,11 @@ public final class PagedValue {
 
   int pageBytes() {
     return file.pageBytes();
+  }
+
+  /** Unlike {@link #tree}, adds no empty root to the head. */
+  public int treeSize(int index) {
+    return index < trees.size() ? trees.get(index).size() : 0;
   }
 
   /** One of its numbers, counted from 0; zero until it is set. */

@@ -21,6 +21,7 @@ final class Claim {
   private static final long COUNT_DEFAULT = 100;
   private static final long COUNT_MAX = Long.MAX_VALUE / 16;
   private static final long EXAMINED_PER_COUNT = 10;
+  private static final long PARSE_UNITS = 3;
 
   private final long nowMillis;
   private final byte[] consumerName;
@@ -38,6 +39,7 @@ final class Claim {
   private @Nullable GroupConsumer consumer;
 
   private Claim(SegmentView view, List<byte[]> arguments, String command) {
+    view.charge(PARSE_UNITS * arguments.size());
     nowMillis = view.nowMillis();
     deliveredAtMillis = nowMillis;
     consumerName = arguments.get(3);

@@ -41,7 +41,7 @@ final class StreamWrites {
     }
     StreamId id = requested.resolve(stream.lastGeneratedId(), view.nowMillis());
     stream.append(new StreamEntry(id, reader.rest()));
-    int trimmed = trimming.apply(stream.entries(), view.services());
+    int trimmed = trimming.apply(stream, view.services());
     stream.save("xadd");
     if (trimmed > 0) {
       stream.emit("xtrim");
@@ -62,7 +62,7 @@ final class StreamWrites {
     if (stream == null) {
       return Reply.number(0);
     }
-    int trimmed = trimming.apply(stream.entries(), view.services());
+    int trimmed = trimming.apply(stream, view.services());
     if (trimmed > 0) {
       stream.save("xtrim");
     }

@@ -7,6 +7,7 @@ import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.stream.value.EntryLog;
 import io.starling.node.command.stream.value.StreamId;
+import io.starling.node.command.stream.value.StreamValue;
 import org.jspecify.annotations.Nullable;
 
 /** The options {@code MAXLEN|MINID [=|~] threshold [LIMIT count]} of XADD and XTRIM. */
@@ -49,16 +50,19 @@ final class Trimming {
   }
 
   /** Returns how many entries it removed. */
-  int apply(EntryLog entries, CommandServices services) {
+  int apply(StreamValue stream, CommandServices services) {
     if (!hasStrategy()) {
       return 0;
     }
+    EntryLog entries = stream.entries();
     long excess =
         idMin == null ? Math.max(0, entries.size() - lengthMax) : entries.countBelow(idMin);
     if (approximate && limit != 0) {
       excess = Math.min(excess, limit == ABSENT ? defaultLimit(services) : limit);
     }
-    return entries.trim((int) excess, approximate);
+    int count = approximate ? entries.inWholeRuns((int) excess) : (int) excess;
+    stream.removeOldest(count);
+    return count;
   }
 
   private static long defaultLimit(CommandServices services) {

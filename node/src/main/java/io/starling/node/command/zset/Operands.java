@@ -17,6 +17,7 @@ import java.util.function.DoubleBinaryOperator;
 final class Operands {
   private static final int COLLECT_UNITS = 3;
   private static final int LOOKUP_UNITS = 4;
+  private static final int LOOKUP_BYTES_PER_UNIT = 256;
   private static final int COLLECT_BYTES_PER_UNIT = 64;
 
   private record Input(ScoredMembers members, double weight) {}
@@ -43,15 +44,17 @@ final class Operands {
   /** Reads WEIGHTS or AGGREGATE; anything else is a syntax error. */
   void readOption(ArgumentReader reader) {
     if (reader.take("weights", inputs.size())) {
-      inputs.replaceAll(
-          input ->
-              new Input(
-                  input.members(), Doubles.parse(reader.next(), "weight value is not a float")));
+      inputs.replaceAll(input -> new Input(input.members(), weight(reader.next())));
     } else if (reader.take("aggregate")) {
       aggregate = readAggregate(reader);
     } else {
       throw RefusedException.syntaxError();
     }
+  }
+
+  private double weight(byte[] text) {
+    view.charge(Doubles.parseUnits(text));
+    return Doubles.parse(text, "weight value is not a float");
   }
 
   /** Unlike {@link Math#min}, these ignore a NaN and keep the first of two zeros. */
@@ -133,7 +136,7 @@ final class Operands {
   }
 
   private double lookUp(ScoredMembers input, byte[] member) {
-    view.charge(LOOKUP_UNITS);
+    view.charge(LOOKUP_UNITS + member.length / LOOKUP_BYTES_PER_UNIT);
     return input.score(member);
   }
 

@@ -32,20 +32,21 @@ enum RangeKind {
 
   /** ZCOUNT and ZLEXCOUNT. */
   Reply count(SegmentView view, List<byte[]> arguments) {
-    Bounds bounds = parse(arguments.get(2), arguments.get(3));
+    Bounds bounds = parse(view, arguments.get(2), arguments.get(3));
     return Reply.number(bounds.in(SortedSetValue.read(view, Key.of(arguments.get(1)))).count());
   }
 
   /** ZREMRANGEBYRANK, ZREMRANGEBYSCORE and ZREMRANGEBYLEX. */
   Reply remove(SegmentView view, List<byte[]> arguments) {
-    Bounds bounds = parse(arguments.get(2), arguments.get(3));
+    Bounds bounds = parse(view, arguments.get(2), arguments.get(3));
     SortedSetValue set = SortedSetValue.open(view, Key.of(arguments.get(1)));
     RankRange ranks = bounds.in(set);
     set.removeAndSave(view, ranks, removalEvent);
     return Reply.number(ranks.count());
   }
 
-  Bounds parse(byte[] min, byte[] max) {
+  Bounds parse(SegmentView view, byte[] min, byte[] max) {
+    view.charge((long) Doubles.parseUnits(min) + Doubles.parseUnits(max));
     return switch (this) {
       case RANK -> indexes(Integers.parse(min), Integers.parse(max));
       case SCORE -> between(scoreBound(min, false), scoreBound(max, true));

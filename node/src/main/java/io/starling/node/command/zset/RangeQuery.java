@@ -56,7 +56,7 @@ final class RangeQuery {
     byte[] to = reader.next();
     readOptions(reader);
     RangeKind.Bounds bounds =
-        reverse && kind != RangeKind.RANK ? kind.parse(to, from) : kind.parse(from, to);
+        reverse && kind != RangeKind.RANK ? kind.parse(view, to, from) : kind.parse(view, from, to);
     SortedSetValue set = SortedSetValue.read(view, key);
     RankRange ranks = select(bounds.in(set), set.size());
     if (form == Form.STORE) {

@@ -10,7 +10,6 @@ import java.util.List;
 
 /** One ZADD or ZINCRBY. */
 public final class ScoreUpdate {
-  private static final long PARSE_UNITS = 5;
 
   private boolean onlyNew;
   private boolean onlyExisting;
@@ -39,8 +38,8 @@ public final class ScoreUpdate {
     List<byte[]> pairs = reader.rest();
     checkOptions(pairs.size());
     double[] scores = new double[pairs.size() / 2];
-    view.charge(PARSE_UNITS * scores.length);
     for (int i = 0; i < scores.length; i++) {
+      view.charge(Doubles.parseUnits(pairs.get(2 * i)));
       scores[i] = Doubles.parse(pairs.get(2 * i));
     }
     SortedSetValue set = SortedSetValue.open(view, Key.of(arguments.get(1)));

@@ -8,10 +8,12 @@ import io.starling.node.command.element.ElementScan;
 import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
+import io.starling.node.command.paged.TreeSlice;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.ObjDoubleConsumer;
 import org.jspecify.annotations.Nullable;
@@ -191,11 +193,31 @@ public final class SortedSetValue implements ScoredMembers {
       view.notify(EventClass.GENERIC, "del", value.key());
       return;
     }
+    List<TreeSlice> kept =
+        List.of(
+            new TreeSlice(order, 0, ranks.first()),
+            TreeSlice.startingAt(order, ranks.first() + ranks.count()));
+    if (TreeSlice.isWorthCopying(kept, ranks.count())) {
+      successorWith(kept).save(view, event);
+      return;
+    }
     if (!isCompact()) {
       forEach(ranks, false, (member, score) -> index.remove(member));
     }
     order.removeRange(ranks.first(), ranks.count());
     save(view, event);
+  }
+
+  private SortedSetValue successorWith(List<TreeSlice> kept) {
+    SortedSetValue next = new SortedSetValue(value.successor());
+    for (TreeSlice slice : kept) {
+      slice.forEach(
+          (key, empty) -> {
+            next.order.put(key, empty);
+            next.index.put(key);
+          });
+    }
+    return next;
   }
 
   /** Saves the changes and emits the event. An empty set is deleted. */

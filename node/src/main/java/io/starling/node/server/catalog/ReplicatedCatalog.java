@@ -53,7 +53,6 @@ import org.slf4j.LoggerFactory;
 public final class ReplicatedCatalog implements Catalog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedCatalog.class);
   private static final int UPDATES_MAX = 4_096;
-  
 
   /** What a queued message is charged beyond its bytes. */
   private static final int MESSAGE_OVERHEAD_BYTES = 1_024;
@@ -159,8 +158,10 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
 
   private void applyUpdates() {
     List<CatalogReplica.Update> batch = new ArrayList<>();
-if (updates.drainTo(batch) > 0) { replica.update(batch, System.currentTimeMillis(), nowMillis()); }
-}
+    if (updates.drainTo(batch) > 0) {
+      replica.update(batch, System.currentTimeMillis(), nowMillis());
+    }
+  }
 
   /** Drops the part if too much is queued; its sender repeats it. */
   private void enqueue(NodeId from, ByteBuf payload) {

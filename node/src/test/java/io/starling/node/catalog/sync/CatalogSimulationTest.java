@@ -1,7 +1,5 @@
 package io.starling.node.catalog.sync;
 
-import java.util.function.Function;
-import java.util.concurrent.atomic.AtomicReference;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,6 +24,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -60,7 +60,7 @@ class CatalogSimulationTest {
 
     private final Random random;
     private VersionVector acknowledged = VersionVector.EMPTY;
-private double loss;
+    private double loss;
     private long now;
     private long tickets;
 
@@ -181,30 +181,33 @@ private double loss;
         CompletableFuture<Reply> reply = new CompletableFuture<>();
         unanswered++;
         VersionVector earlier = acknowledged;
-AtomicReference<VersionVector> written = new AtomicReference<>();
-Function<CatalogSnapshot, List<CatalogChange>> edit = content -> {
-// Runs right after this step, before any other event.
-events.add(new Event(now, -1, () -> written.set(stored())));
-return List.of(change);
-};
-replica.update(List.of(new CatalogReplica.Update(edit, reply::complete)),
-            now + skewMillis,
-            now);
+        AtomicReference<VersionVector> written = new AtomicReference<>();
+        Function<CatalogSnapshot, List<CatalogChange>> edit =
+            content -> {
+              // Runs right after this step, before any other event.
+              events.add(new Event(now, -1, () -> written.set(stored())));
+              return List.of(change);
+            };
+        replica.update(
+            List.of(new CatalogReplica.Update(edit, reply::complete)), now + skewMillis, now);
         reply
-            .thenAccept(outcome -> after(0, () -> check(outcome, earlier, written.get(), onAcknowledged)))
+            .thenAccept(
+                outcome -> after(0, () -> check(outcome, earlier, written.get(), onAcknowledged)))
             .thenRun(() -> unanswered--);
       }
 
-      private void check(Reply outcome, VersionVector earlier, VersionVector written, Runnable onAcknowledged) {
+      private void check(
+          Reply outcome, VersionVector earlier, VersionVector written, Runnable onAcknowledged) {
         outcomes.add(outcome instanceof Reply.Failure failure ? failure.code().name() : "OK");
         if (outcome.equals(Reply.OK)) {
           assertTrue(
               2 * hosts.stream().filter(host -> host.stored().coversAll(written)).count()
                   > hosts.size(),
               "acknowledged without a majority");
-          assertTrue(written.coversAll(earlier), "edited a copy that lacked an acknowledged change");
-acknowledged = acknowledged.with(written.stamps());
-onAcknowledged.run();
+          assertTrue(
+              written.coversAll(earlier), "edited a copy that lacked an acknowledged change");
+          acknowledged = acknowledged.with(written.stamps());
+          onAcknowledged.run();
         }
       }
 

@@ -1,5 +1,6 @@
 package io.starling.node.command.stream;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -74,5 +75,47 @@ class StreamCostTest {
   @Test
   void fieldNamesAreNotRepeated() {
     assertTrue(filled(1_000).pages().storedBytes() < 1_000L * FIELD.length());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 150})
+  void trimmingNearlyAllCostsWhatIsKept(int kept) {
+    FakeSegment segment = filled(SIZE);
+    segment.evaluate("pexpire", "k", "500");
+    segment.evaluate("xgroup", "create", "k", "g", "0");
+    segment.evaluate("xreadgroup", "group", "g", "c", "count", "3", "streams", "k", ">");
+    String pending = Words.show(segment.evaluate("xpending", "k", "g"));
+    String newest = Words.show(segment.evaluate("xrange", "k", "" + (SIZE - kept + 1), "+"));
+    long work = segment.work();
+
+    assertEquals(Reply.number(SIZE - kept), segment.evaluate("xtrim", "k", "maxlen", "" + kept));
+
+    assertTrue(segment.work() - work < 2_000);
+    assertEquals(newest, Words.show(segment.evaluate("xrange", "k", "-", "+")));
+    assertEquals(pending, Words.show(segment.evaluate("xpending", "k", "g")));
+    assertEquals(Reply.number(500), segment.evaluate("pttl", "k"));
+    assertEquals(
+        Words.show(Reply.Bulk.of(SIZE + "-1")),
+        Words.show(segment.evaluate("xadd", "k", "*", "f", "v")));
+  }
+
+  @Test
+  void laterWritesFreeWhatALargeGroupLeaves() {
+    FakeSegment segment = withPendingEntries();
+    long withoutGroup = filled(SIZE).pages().count();
+
+    assertEquals(Reply.number(1), segment.evaluate("xgroup", "destroy", "k", "g"));
+
+    assertTrue(segment.pages().count() > withoutGroup + 100);
+    assertEquals(Reply.EMPTY_ARRAY, segment.evaluate("xinfo", "groups", "k"));
+    segment.evaluate("xgroup", "create", "k", "g", "0");
+    assertEquals(Reply.number(0), segment.evaluate("xack", "k", "g", "24000"));
+    segment.evaluate("xreadgroup", "group", "g", "c", "count", "1", "streams", "k", ">");
+    for (int i = 0; i < 500; i++) {
+      segment.evaluate("xsetid", "k", "" + SIZE);
+    }
+    // The list of free pages remains.
+    assertTrue(segment.pages().count() < withoutGroup + 60);
+    assertEquals(Reply.number(1), segment.evaluate("xack", "k", "g", "1"));
   }
 }

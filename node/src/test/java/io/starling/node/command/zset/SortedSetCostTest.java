@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.FakeSegment;
 import io.starling.node.command.Pages;
+import io.starling.node.command.Words;
 import io.starling.node.command.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,5 +68,49 @@ class SortedSetCostTest {
   @Test
   void aLongMemberIsStoredOnce() {
     assertTrue(filled(1_000, 500).pages().storedBytes() < 1_000 * 650);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {12, 200})
+  void removingNearlyAllCostsWhatIsKept(int memberBytes) {
+    FakeSegment segment = filled(3_000, memberBytes);
+    segment.evaluate("pexpire", "k", "500");
+    segment.evaluate("zrangestore", "low", "k", "0", "4");
+    segment.evaluate("zrangestore", "high", "k", "-5", "-1");
+    long work = segment.work();
+
+    assertEquals(Reply.number(2_990), segment.evaluate("zremrangebyrank", "k", "5", "-6"));
+
+    assertTrue(segment.work() - work < 1_000);
+    assertEquals(
+        Words.show(segment.evaluate("zunion", "2", "low", "high", "withscores")),
+        Words.show(segment.evaluate("zrange", "k", "0", "-1", "withscores")));
+    assertEquals(Reply.number(5), segment.evaluate("zintercard", "2", "high", "k"));
+    assertEquals(Reply.number(500), segment.evaluate("pttl", "k"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "zadd k # m",
+        "zcount k # 2",
+        "zrangebyscore k 0 #",
+        "zunion 1 k weights #",
+        "geoadd k 1 # m",
+        "geosearch k fromlonlat 1 1 byradius # m"
+      })
+  void aLongNumberIsChargedByItsLength(String command) {
+    FakeSegment segment = new FakeSegment(0);
+    segment.evaluate(command.replace("#", "1." + "0".repeat(160_000)).split(" ", -1));
+    assertTrue(segment.work() > 10_000);
+  }
+
+  @Test
+  void eachLookupOfALongMemberIsCharged() {
+    FakeSegment segment = new FakeSegment(0);
+    segment.evaluate("zadd", "k", "1", "m".repeat(256_000));
+    segment.evaluate("sadd", "s", "other");
+    segment.evaluate(("zdiff 101 k" + " s".repeat(100)).split(" ", -1));
+    assertTrue(segment.work() > 100_000);
   }
 }

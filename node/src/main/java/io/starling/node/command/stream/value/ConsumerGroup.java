@@ -54,7 +54,7 @@ public final class ConsumerGroup {
   }
 
   public void destroy() {
-    stream.section(number).clear();
+    stream.discardGroup(number);
     stream.groupDirectory().remove(name);
   }
 

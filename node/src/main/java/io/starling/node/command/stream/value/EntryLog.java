@@ -5,6 +5,7 @@ import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
+import io.starling.node.command.paged.TreeSlice;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -109,7 +110,8 @@ public final class EntryLog {
   private boolean beginsRun(int entryBytes, CommandServices services) {
     long entriesMax = services.encoding(EncodingParameter.STREAM_NODE_MAX_ENTRIES);
     long bytesMax = services.encoding(EncodingParameter.STREAM_NODE_MAX_BYTES);
-    return value.number(RUN_ENTRIES) == 0
+    return runs.size() == 0
+        || value.number(RUN_ENTRIES) == 0
         || (entriesMax > 0 && value.number(RUN_ENTRIES) >= entriesMax)
         || (bytesMax > 0 && value.number(RUN_BYTES) + entryBytes >= bytesMax);
   }
@@ -125,17 +127,25 @@ public final class EntryLog {
     return true;
   }
 
-  /** Removes at most {@code count} of the oldest entries, and returns how many. */
-  public int trim(int count, boolean wholeRunsOnly) {
-    if (count == 0) {
-      return 0;
-    }
-    int wholeRuns =
-        count == size() ? runs.size() : runOf(StreamId.ofKey(entries.at(count).key())).rank();
-    int removed = wholeRunsOnly ? entriesBeforeRun(wholeRuns) : count;
-    entries.removeRange(0, removed);
+  /** How many of the oldest entries, at most {@code count}, form whole runs. */
+  public int inWholeRuns(int count) {
+    return count == 0 ? 0 : entriesBeforeRun(runsWithin(count));
+  }
+
+  void removeOldest(int count) {
+    int wholeRuns = runsWithin(count);
+    entries.removeRange(0, count);
     removeRuns(0, wholeRuns);
-    return removed;
+  }
+
+  /** What {@link #removeOldest} would leave of each tree, in their order. */
+  List<TreeSlice> withoutOldest(int count) {
+    return List.of(
+        TreeSlice.startingAt(entries, count), TreeSlice.startingAt(runs, runsWithin(count)));
+  }
+
+  private int runsWithin(int oldest) {
+    return oldest == size() ? runs.size() : runOf(StreamId.ofKey(entries.at(oldest).key())).rank();
   }
 
   private void removeRuns(int first, int count) {

@@ -41,7 +41,14 @@ final class Section {
   }
 
   void clear() {
-    tree.removeRange(tree.rankOf(prefix), size());
+    removeAtMost(Integer.MAX_VALUE);
+  }
+
+  /** Returns how many keys it removed. */
+  int removeAtMost(int limit) {
+    int count = Math.min(limit, size());
+    tree.removeRange(tree.rankOf(prefix), count);
+    return count;
   }
 
   /** The key with an existing rank. */

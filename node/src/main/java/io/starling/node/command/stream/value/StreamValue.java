@@ -4,9 +4,13 @@ import io.starling.node.command.EventClass;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.paged.PageExtent;
 import io.starling.node.command.paged.PagedValue;
+import io.starling.node.command.paged.Tree;
+import io.starling.node.command.paged.TreeSlice;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,16 +23,25 @@ public final class StreamValue {
   private static final int MAX_DELETED_ID = 5;
   private static final int LAST_NUMBER = 7;
 
+  private static final int DESTROYED_GROUPS = 8;
   private static final int GROUP_TREE = 2;
 
+  /** Lists the numbers of destroyed groups that still have items. */
+  private static final long DESTROYED_SECTION = Long.MAX_VALUE;
+
+  private static final int FREED_AT_ONCE = 20_000;
+  private static final int FREED_PER_WRITE = 64;
+
   private final SegmentView view;
-  private final PagedValue value;
-  private final EntryLog entries;
+  private final int groupItemsWhenOpened;
+  private PagedValue value;
+  private EntryLog entries;
 
   private StreamValue(SegmentView view, PagedValue value) {
     this.view = view;
     this.value = value;
     this.entries = new EntryLog(value);
+    this.groupItemsWhenOpened = value.treeSize(GROUP_TREE);
   }
 
   /** Null if the key is missing. Refuses another type with WRONGTYPE. */
@@ -98,6 +111,28 @@ public final class StreamValue {
     }
   }
 
+  /**
+   * Removes existing entries. An earlier result of {@link #entries} must not be used afterwards.
+   */
+  public void removeOldest(int count) {
+    if (count == 0) {
+      return;
+    }
+    if (count > entries.size() / 2) {
+      List<TreeSlice> kept = new ArrayList<>(entries.withoutOldest(count));
+      kept.add(TreeSlice.startingAt(value.tree(GROUP_TREE), 0));
+      if (TreeSlice.isWorthCopying(kept, count)) {
+        value = value.successor();
+        entries = new EntryLog(value);
+        for (int tree = 0; tree < kept.size(); tree++) {
+          kept.get(tree).forEach(value.tree(tree)::put);
+        }
+        return;
+      }
+    }
+    entries.removeOldest(count);
+  }
+
   public int groupCount() {
     return groupDirectory().size();
   }
@@ -118,6 +153,7 @@ public final class StreamValue {
   }
 
   public void save() {
+    freeDestroyedGroups();
     value.save();
   }
 
@@ -129,6 +165,27 @@ public final class StreamValue {
   /** Emits a keyspace notification. */
   public void emit(String event) {
     view.notify(EventClass.STREAM, event, value.key());
+  }
+
+  /** Frees the items of a destroyed group. Later writes free what is too much for one request. */
+  void discardGroup(long number) {
+    if (section(number).removeAtMost(FREED_AT_ONCE) == FREED_AT_ONCE) {
+      section(DESTROYED_SECTION).put(SortableNumbers.encode(number), Tree.EMPTY);
+      value.setNumber(DESTROYED_GROUPS, value.number(DESTROYED_GROUPS) + 1);
+    }
+  }
+
+  /** Frees more items than this command has added, so that leftovers cannot pile up. */
+  private void freeDestroyedGroups() {
+    int left = FREED_PER_WRITE + Math.max(0, value.treeSize(GROUP_TREE) - groupItemsWhenOpened);
+    while (left > 0 && value.number(DESTROYED_GROUPS) > 0) {
+      byte[] first = section(DESTROYED_SECTION).keyAt(0);
+      left -= section(SortableNumbers.read(ByteBuffer.wrap(first))).removeAtMost(left);
+      if (left > 0) {
+        section(DESTROYED_SECTION).remove(first);
+        value.setNumber(DESTROYED_GROUPS, value.number(DESTROYED_GROUPS) - 1);
+      }
+    }
   }
 
   Section groupDirectory() {
