@@ -69,6 +69,7 @@ public final class ReplyEstimate {
           "getex",
           "getdel",
           "getset",
+          "dump",
           "hgetall",
           "hkeys",
           "hvals",

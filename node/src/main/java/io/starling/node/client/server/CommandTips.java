@@ -29,7 +29,7 @@ final class CommandTips {
       case "mget" -> List.of(TO_SHARDS_OF_KEYS);
       case "mset" -> List.of(TO_SHARDS_OF_KEYS, ALL_SUCCEEDED);
       case "del", "unlink", "exists", "touch" -> List.of(TO_SHARDS_OF_KEYS, SUM);
-      case "ttl", "pttl", "time", "client|info", "client|list" -> List.of(VARIES);
+      case "dump", "ttl", "pttl", "time", "client|info", "client|list" -> List.of(VARIES);
       case "cluster|info", "cluster|nodes", "cluster|slots", "cluster|shards" -> List.of(VARIES);
       case "cluster|getkeysinslot" -> List.of(VARIES);
       case "command", "command|docs", "command|info", "command|list" -> List.of(ORDER_VARIES);

@@ -69,7 +69,16 @@ public final class CommandRecorder {
   public static boolean isRejection(ErrorCode code) {
     return switch (code) {
       case NOPERM -> true;
-      case EXECABORT, NOSCRIPT, NOTBUSY, NOGROUP, BUSYGROUP, UNBLOCKED, INVALIDOBJ, CUSTOM -> false;
+      case EXECABORT,
+          NOSCRIPT,
+          NOTBUSY,
+          NOGROUP,
+          BUSYGROUP,
+          BUSYKEY,
+          UNBLOCKED,
+          INVALIDOBJ,
+          CUSTOM ->
+          false;
       case MOVED, ASK, CROSSSLOT, CLUSTERDOWN, OOM, DISKFULL, NOREPLICAS, BUSY -> true;
       case ERR, WRONGTYPE, NOAUTH, WRONGPASS, NOPROTO, TRYAGAIN, UNKNOWN -> false;
     };

@@ -19,7 +19,7 @@ public final class Dictionary {
   private static final int PACKED_MAX = 128;
 
   /** Bounds the one scan step of a small dictionary. */
-  private static final int PACKED_ITEM_BYTES_MAX = 16 << 10;
+  private static final int PACKED_ITEM_BYTES_MAX = 65 << 10;
 
   private static final long HASH_MAX = 0xffff_ffffL;
 

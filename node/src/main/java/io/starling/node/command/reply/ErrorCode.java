@@ -45,6 +45,8 @@ public enum ErrorCode {
   NOGROUP,
   /** The consumer group exists already. */
   BUSYGROUP,
+  /** The key to restore exists already. */
+  BUSYKEY,
   /** A blocking command was ended before its timeout. */
   UNBLOCKED,
   /** A HyperLogLog is corrupt. */

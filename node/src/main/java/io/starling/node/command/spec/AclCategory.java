@@ -63,7 +63,7 @@ public enum AclCategory {
   private static List<AclCategory> bySubject(Command command) {
     return switch (command.name().split("\\|", 2)[0]) {
       case "asking", "command", "readonly", "readwrite", "wait" -> List.of(CONNECTION);
-      case "flushall", "flushdb", "swapdb", "keys" -> List.of(KEYSPACE, DANGEROUS);
+      case "flushall", "flushdb", "swapdb", "restore", "keys" -> List.of(KEYSPACE, DANGEROUS);
       case "sort", "sort_ro" -> List.of(SET, SORTEDSET, LIST, DANGEROUS);
       case "dbsize" -> List.of(KEYSPACE);
       case "info" -> List.of(DANGEROUS);

@@ -74,7 +74,7 @@ public enum KeyUsage {
       case "hdel", "lrem", "ltrim", "srem" -> TRIM;
       case "zrem", "zremrangebylex", "zremrangebyrank", "zremrangebyscore" -> TRIM;
       case "xautoclaim", "xdel", "xtrim", "xgroup|destroy", "xgroup|delconsumer" -> TRIM;
-      case "mset", "setex", "psetex", "bitop", "sdiffstore", "sunionstore" -> OVERWRITE;
+      case "mset", "setex", "psetex", "restore", "bitop", "sdiffstore", "sunionstore" -> OVERWRITE;
       case "zdiffstore", "zinterstore", "zunionstore", "zrangestore", "geosearchstore" -> OVERWRITE;
       case "setnx", "msetnx" -> CREATE;
       case "del", "unlink" -> REMOVE;
@@ -87,7 +87,7 @@ public enum KeyUsage {
 
   static KeyUsage ofOtherKeys(Command command) {
     return switch (command.name()) {
-      case "copy", "rename", "sort", "georadius", "georadiusbymember" -> OVERWRITE;
+      case "copy", "rename", "restore", "sort", "georadius", "georadiusbymember" -> OVERWRITE;
       case "renamenx" -> CREATE;
       case "lmove", "blmove", "rpoplpush", "brpoplpush", "smove" -> INSERT;
       case "bitop", "pfmerge" -> READ;

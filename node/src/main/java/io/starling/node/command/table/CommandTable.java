@@ -6,6 +6,7 @@ import io.starling.node.command.ExecutionScope.BySegment;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.bitmap.BitmapCommands;
 import io.starling.node.command.blocking.BlockingAttempts;
+import io.starling.node.command.dump.DumpCommands;
 import io.starling.node.command.geo.GeoCommands;
 import io.starling.node.command.hash.HashCommands;
 import io.starling.node.command.hyperloglog.HyperLogLogCommands;
@@ -47,6 +48,7 @@ public final class CommandTable {
               StreamCommands.ROWS,
               KeyspaceCommands.ROWS,
               SortCommands.ROWS,
+              DumpCommands.ROWS,
               TransactionCommands.ROWS,
               ScriptCommands.rows(NestedCommands.EVALUATOR),
               ConnectionCommands.ROWS));

@@ -78,6 +78,11 @@ public final class ConsumerGroup {
     return stored == null ? null : GroupConsumer.decode(consumerName, stored);
   }
 
+  /** The consumer with an existing rank. */
+  public GroupConsumer consumerAt(int rank) {
+    return Objects.requireNonNull(consumer(stream.section(number, CONSUMERS).keyAt(rank)));
+  }
+
   public byte[] ownerName(PendingEntry entry) {
     return Objects.requireNonNull(
         stream.section(number, CONSUMER_NAMES).get(SortableNumbers.encode(entry.consumer())));
@@ -86,16 +91,25 @@ public final class ConsumerGroup {
   /** Records that a consumer was seen, and creates it if it is new. */
   public GroupConsumer touchConsumer(byte[] consumerName, long nowMillis) {
     GroupConsumer old = consumer(consumerName);
-    GroupConsumer seen =
-        new GroupConsumer(consumerName, old == null ? stream.newNumber() : old.number(), nowMillis);
-    stream.section(number, CONSUMERS).put(consumerName, seen.encode());
     if (old == null) {
-      stream
-          .section(number, CONSUMER_NAMES)
-          .put(SortableNumbers.encode(seen.number()), consumerName);
       stream.emit("xgroup-createconsumer");
+      return addConsumer(consumerName, nowMillis);
     }
-    return seen;
+    return store(new GroupConsumer(consumerName, old.number(), nowMillis));
+  }
+
+  /** Adds a consumer with an unused name. Emits no event. */
+  public GroupConsumer addConsumer(byte[] consumerName, long seenAtMillis) {
+    GroupConsumer added = store(new GroupConsumer(consumerName, stream.newNumber(), seenAtMillis));
+    stream
+        .section(number, CONSUMER_NAMES)
+        .put(SortableNumbers.encode(added.number()), consumerName);
+    return added;
+  }
+
+  private GroupConsumer store(GroupConsumer consumer) {
+    stream.section(number, CONSUMERS).put(consumer.name(), consumer.encode());
+    return consumer;
   }
 
   /** Returns how many pending entries were removed with it. */

@@ -48,6 +48,18 @@ public final class EntryLog {
     return runs.size();
   }
 
+  /** The IDs that belong to the run with an existing rank. */
+  public IdRange idsOfRun(int rank) {
+    return idsFrom(runs.at(rank));
+  }
+
+  /** Moves the cursor on to the next run. */
+  private static IdRange idsFrom(Cursor run) {
+    StreamId start = StreamId.ofKey(run.key());
+    run.next();
+    return new IdRange(start, run.isValid() ? StreamId.ofKey(run.key()).previous() : StreamId.MAX);
+  }
+
   /** The lowest ID; 0-0 if there is no entry. */
   public StreamId firstId() {
     return size() == 0 ? StreamId.MIN : StreamId.ofKey(entries.at(0).key());
@@ -180,11 +192,8 @@ public final class EntryLog {
     private List<byte[]> namesAt(StreamId id) {
       if (!covered.contains(id)) {
         Cursor run = runOf(id);
-        StreamId first = StreamId.ofKey(run.key());
         names = EntryCodec.decode(run.value(), List.of());
-        run.next();
-        covered =
-            new IdRange(first, run.isValid() ? StreamId.ofKey(run.key()).previous() : StreamId.MAX);
+        covered = idsFrom(run);
       }
       return names;
     }

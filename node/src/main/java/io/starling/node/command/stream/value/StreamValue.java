@@ -12,6 +12,7 @@ import io.starling.storage.entry.ValueType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A stream, opened for one command. Unlike other collections it may exist and be empty. */
@@ -145,6 +146,11 @@ public final class StreamValue {
   public @Nullable ConsumerGroup group(byte[] name) {
     byte[] stored = groupDirectory().get(name);
     return stored == null ? null : ConsumerGroup.decode(this, name, stored);
+  }
+
+  /** The group with an existing rank. */
+  public ConsumerGroup groupAt(int rank) {
+    return Objects.requireNonNull(group(groupDirectory().keyAt(rank)));
   }
 
   /** Adds a group with an unused name. */

@@ -1,0 +1,99 @@
+package io.starling.node.command.dump;
+
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandGroup;
+import io.starling.node.command.EventClass;
+import io.starling.node.command.KeyRange;
+import io.starling.node.command.SegmentView;
+import io.starling.node.command.argument.ArgumentReader;
+import io.starling.node.command.argument.Limits;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.rdb.DumpPayload;
+import io.starling.node.rdb.RdbException;
+import io.starling.node.rdb.RdbInput;
+import io.starling.node.rdb.ValuePart;
+import io.starling.node.rdb.ValueReader;
+import io.starling.node.rdb.ValueWriter;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** DUMP and RESTORE. */
+public final class DumpCommands {
+  private static final CommandGroup GENERIC = new CommandGroup("generic");
+
+  public static final List<Command> ROWS =
+      List.of(
+          GENERIC
+              .row("dump", 2, CommandGroup.READ, KeyRange.ONE, DumpCommands::dump)
+              .since("2.6.0", "Returns a value as a payload for RESTORE."),
+          GENERIC
+              .row("restore", -4, CommandGroup.GROW, KeyRange.ONE, DumpCommands::restore)
+              .since("2.6.0", "Sets a key to the value in a payload of DUMP."));
+
+  /** To copy bytes into the payload and checksum them. */
+  private static final int BYTES_PER_UNIT = 24;
+
+  private DumpCommands() {}
+
+  private static Reply dump(SegmentView view, List<byte[]> arguments) {
+    Key key = Key.of(arguments.get(1));
+    Entry head = view.get(key);
+    view.countLookup(head != null);
+    if (head == null) {
+      return Reply.NIL;
+    }
+    // The work limit stops a payload soon after it has passed the reply limit.
+    Consumer<ValuePart> charge = part -> view.charge(1 + part.weight() / BYTES_PER_UNIT);
+    byte[] payload =
+        DumpPayload.write(
+            out -> {
+              out.unsignedByte(ValueWriter.typeCode(head.header().type()));
+              StoredValues.visit(view, key, head, charge.andThen(new ValueWriter(out)));
+            });
+    Limits.checkReply(payload.length);
+    return Reply.bulkOrNil(payload);
+  }
+
+  private static Reply restore(SegmentView view, List<byte[]> arguments) {
+    RestoreOptions options = RestoreOptions.parse(new ArgumentReader(arguments, 4));
+    Key key = Key.of(arguments.get(1));
+    boolean existed = view.header(key) != null;
+    if (existed && !options.replace()) {
+      throw new RefusedException(ErrorCode.BUSYKEY, "Target key name already exists.");
+    }
+    long deadline = options.expireAtMillis(arguments.get(2), view.nowMillis());
+    if (deadline != EntryHeader.NEVER && deadline <= view.nowMillis()) {
+      // A bad payload must not delete the old value, and only loading finds every fault.
+      int savepoint = view.savepoint();
+      load(view, key, arguments.get(3), EntryHeader.NEVER);
+      view.rollBackTo(savepoint);
+      view.release(savepoint);
+      if (existed) {
+        view.delete(key);
+        view.notify(EventClass.GENERIC, "del", key);
+      }
+    } else {
+      load(view, key, arguments.get(3), deadline);
+      view.notify(EventClass.GENERIC, "restore", key);
+    }
+    return Reply.OK;
+  }
+
+  private static void load(SegmentView view, Key key, byte[] payload, long deadline) {
+    try {
+      RdbInput in = DumpPayload.open(payload, view::charge);
+      ValueLoader loader = new ValueLoader(view, key);
+      ValueReader.read(in.unsignedByte(), in, loader);
+      in.requireEnd();
+      RdbException.require(loader.save(deadline), "a collection is empty");
+    } catch (RdbException refused) {
+      throw new RefusedException(Objects.requireNonNull(refused.getMessage()));
+    }
+  }
+}

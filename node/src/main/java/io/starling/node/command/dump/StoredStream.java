@@ -1,0 +1,102 @@
+package io.starling.node.command.dump;
+
+import io.starling.node.command.stream.value.ConsumerGroup;
+import io.starling.node.command.stream.value.EntryLog;
+import io.starling.node.command.stream.value.GroupConsumer;
+import io.starling.node.command.stream.value.IdRange;
+import io.starling.node.command.stream.value.PendingEntry;
+import io.starling.node.command.stream.value.StreamId;
+import io.starling.node.command.stream.value.StreamValue;
+import io.starling.node.rdb.ValuePart;
+import io.starling.node.rdb.ValuePart.Delivery;
+import io.starling.node.rdb.ValuePart.Group;
+import io.starling.node.rdb.ValuePart.GroupMember;
+import io.starling.node.rdb.ValuePart.ItemId;
+import io.starling.node.rdb.ValuePart.Ownership;
+import io.starling.node.rdb.ValuePart.Start;
+import io.starling.node.rdb.ValuePart.StreamItem;
+import io.starling.node.rdb.ValuePart.StreamNode;
+import io.starling.node.rdb.ValuePart.StreamState;
+import io.starling.storage.entry.ValueType;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Visits a stored stream. Each of its runs becomes a node. */
+final class StoredStream {
+  private static final int PENDING_STEP = 256;
+
+  private final Walk<StreamValue> walk;
+
+  StoredStream(Walk<StreamValue> walk) {
+    this.walk = walk;
+  }
+
+  void visit() {
+    int runs = walk.value().entries().runCount();
+    walk.emit(new Start(ValueType.STREAM, runs));
+    for (int run = 0; run < runs; run++) {
+      walk.emit(new StreamNode());
+      EntryLog entries = walk.value().entries();
+      entries.forEach(
+          entries.idsOfRun(run),
+          false,
+          Long.MAX_VALUE,
+          entry -> walk.emit(new StreamItem(id(entry.id()), entry.fields())));
+    }
+    StreamValue stream = walk.value();
+    int groups = stream.groupCount();
+    walk.emit(
+        new StreamState(
+            id(stream.lastGeneratedId()),
+            id(stream.maxDeletedId()),
+            stream.entriesAdded(),
+            groups));
+    for (int rank = 0; rank < groups; rank++) {
+      group(rank);
+    }
+  }
+
+  private void group(int rank) {
+    ConsumerGroup group = walk.value().groupAt(rank);
+    byte[] name = group.name();
+    int consumers = group.consumerCount();
+    walk.emit(
+        new Group(
+            name,
+            id(group.position().lastDelivered()),
+            group.position().entriesRead(),
+            group.pending().size(),
+            consumers));
+    pending(
+        rank,
+        null,
+        entry -> new Delivery(name, id(entry.id()), entry.deliveredAtMillis(), entry.deliveries()));
+    for (int i = 0; i < consumers; i++) {
+      group = walk.value().groupAt(rank);
+      GroupConsumer consumer = group.consumerAt(i);
+      walk.emit(
+          new GroupMember(
+              name, consumer.name(), consumer.seenAtMillis(), group.pending().countOf(consumer)));
+      pending(rank, consumer, entry -> new Ownership(name, consumer.name(), id(entry.id())));
+    }
+  }
+
+  private void pending(
+      int groupRank, @Nullable GroupConsumer owner, Function<PendingEntry, ValuePart> toPart) {
+    IdRange rest = IdRange.ALL;
+    while (true) {
+      List<PendingEntry> step =
+          walk.value().groupAt(groupRank).pending().list(owner, rest, PENDING_STEP);
+      step.forEach(entry -> walk.emit(toPart.apply(entry)));
+      if (step.size() < PENDING_STEP || step.getLast().id().equals(StreamId.MAX)) {
+        return;
+      }
+      rest = IdRange.after(step.getLast().id());
+    }
+  }
+
+  private static ItemId id(StreamId id) {
+    return new ItemId(id.millis(), id.sequence());
+  }
+}

@@ -1,0 +1,149 @@
+package io.starling.node.rdb;
+
+import io.starling.storage.entry.Entry;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.function.LongConsumer;
+
+/** Reads the numbers and strings of the RDB format from untrusted bytes. It never reads ahead. */
+public final class RdbInput {
+  static final int BYTES_PER_UNIT = 32;
+  static final int LENGTH_32_BITS = 0x80;
+  static final int LENGTH_64_BITS = 0x81;
+  private static final int INTEGER_8_BITS = 0xC0;
+  private static final int COMPRESSED = 0xC3;
+  private static final String TRUNCATED = "the data ends early";
+
+  private final InputStream in;
+  private final LongConsumer work;
+  private long remaining;
+
+  /**
+   * @param length how much may be read; {@link Long#MAX_VALUE} if that is unknown
+   * @param work is told of work before it is done, in units of about 100 ns, and may throw to stop
+   *     it
+   */
+  public RdbInput(InputStream in, long length, LongConsumer work) {
+    this.in = in;
+    this.remaining = length;
+    this.work = work;
+  }
+
+  public long remaining() {
+    return remaining;
+  }
+
+  public void requireEnd() {
+    RdbException.require(remaining == 0, "there are bytes after the end");
+  }
+
+  public int unsignedByte() {
+    consume(1);
+    try {
+      int octet = in.read();
+      RdbException.require(octet >= 0, TRUNCATED);
+      return octet;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** An unsigned number of up to eight bytes. */
+  public long littleEndian(int width) {
+    return Long.reverseBytes(bigEndian(width)) >>> (Long.SIZE - Byte.SIZE * width);
+  }
+
+  long bigEndian(int width) {
+    long number = 0;
+    for (int i = 0; i < width; i++) {
+      number = (number << Byte.SIZE) | unsignedByte();
+    }
+    return number;
+  }
+
+  /** A signed little-endian number, as text. */
+  byte[] integer(int width) {
+    return decimal(Long.reverseBytes(bigEndian(width)) >> (Long.SIZE - Byte.SIZE * width));
+  }
+
+  byte[] decimal(long number) {
+    work.accept(1);
+    return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** Any 64 bits in the encoding of lengths. */
+  public long number() {
+    return numberFrom(unsignedByte());
+  }
+
+  /** A {@link #number} that is not negative. */
+  public long count() {
+    long count = number();
+    RdbException.require(count >= 0, "a count is out of range");
+    return count;
+  }
+
+  private long numberFrom(int first) {
+    work.accept(1);
+    if (first < LENGTH_32_BITS) {
+      return first < 0x40 ? first : ((first & 0x3fL) << 8) | unsignedByte();
+    }
+    RdbException.require(first <= LENGTH_64_BITS, "unknown length encoding");
+    return bigEndian(first == LENGTH_32_BITS ? Integer.BYTES : Long.BYTES);
+  }
+
+  /**
+   * At most the bytes of one element. Memory is taken as they arrive, not as they are announced.
+   */
+  public byte[] bytes(long count) {
+    consume(count);
+    if (count > Entry.VALUE_LENGTH_MAX) {
+      throw RdbException.tooLong("an element", count, Entry.VALUE_LENGTH_MAX);
+    }
+    work.accept(1 + count / BYTES_PER_UNIT);
+    try {
+      byte[] bytes = in.readNBytes((int) count);
+      RdbException.require(bytes.length == count, TRUNCATED);
+      return bytes;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public byte[] string() {
+    RdbInput content = openString();
+    return content.bytes(content.remaining);
+  }
+
+  /**
+   * The content of a string of any length. It must be read to its end before this input is used
+   * again.
+   */
+  public RdbInput openString() {
+    int first = unsignedByte();
+    if (first == COMPRESSED) {
+      long compressed = count();
+      long length = count();
+      RdbException.require(length > 0, "a compressed string is empty");
+      return new RdbInput(new LzfStream(slice(compressed), length), length, work);
+    }
+    if (first >= INTEGER_8_BITS && first < COMPRESSED) {
+      byte[] text = integer(1 << (first - INTEGER_8_BITS));
+      return new RdbInput(new ByteArrayInputStream(text), text.length, work);
+    }
+    return slice(numberFrom(first));
+  }
+
+  private RdbInput slice(long length) {
+    consume(length);
+    return new RdbInput(in, length, work);
+  }
+
+  private void consume(long count) {
+    RdbException.require(count >= 0 && count <= remaining, TRUNCATED);
+    remaining -= count;
+  }
+}
