@@ -52,6 +52,7 @@ public final class Simulation {
   private static final Duration REST_MAX = Duration.ofMinutes(30);
 
   private final RunSetup setup;
+  private final long horizonNanos;
   private final Trace trace;
   private final Digest digest = new Digest();
   private final EventQueue queue = new EventQueue(digest);
@@ -67,7 +68,8 @@ public final class Simulation {
   private final StepView view;
   private List<String> undecided = List.of();
 
-  private Simulation(RunSetup setup) {
+  private Simulation(RunSetup setup, long horizonNanos) {
+    this.horizonNanos = horizonNanos;
     this.setup = setup;
     this.trace = new Trace(setup.detail());
     SplittableRandom random = new SplittableRandom(setup.seed());
@@ -99,7 +101,12 @@ public final class Simulation {
 
   /** Runs what is set up. */
   public static RunReport run(RunSetup setup) {
-    return new Simulation(setup).run();
+    return runUpTo(setup, Long.MAX_VALUE);
+  }
+
+  /** Runs until a virtual time at the latest. A run that is cut short reports no failure. */
+  public static RunReport runUpTo(RunSetup setup, long horizonNanos) {
+    return new Simulation(setup, horizonNanos).run();
   }
 
   private RunReport run() {
@@ -107,6 +114,8 @@ public final class Simulation {
     int concerned = InvariantViolatedException.NO_SEGMENT;
     try {
       live();
+    } catch (HorizonReachedException reached) {
+      return report(null, List.of());
     } catch (InvariantViolatedException violated) {
       String what = trace.named(String.valueOf(violated.getMessage()));
       failure = new Failure(violated.invariant(), what);
@@ -227,6 +236,9 @@ public final class Simulation {
   }
 
   private void step() {
+    if (queue.nowNanos() > horizonNanos) {
+      throw new HorizonReachedException();
+    }
     queue.step();
     view.look();
   }
@@ -262,5 +274,9 @@ public final class Simulation {
             Invariant.I4, cluster.character().layout().segmentOfKey(key), wrong.excerpt());
       }
     }
+  }
+
+  private static final class HorizonReachedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
   }
 }

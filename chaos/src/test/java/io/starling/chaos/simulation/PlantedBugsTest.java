@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The simulator is worth something only if it finds bugs. Two proposals in one ballot take it
  * hundreds of seeds, and {@code starling simulate-faults --planted} finds them; the others that are
  * left out here are brought about on purpose in {@link ScenarioTest}, {@link
- * BlackoutSimulationTest} or {@link AbsentMemberTest}.
+ * BlackoutSimulationTest}, {@code CooldownTest} or {@link AbsentMemberTest}.
  */
 class PlantedBugsTest {
   private static final int SEEDS_MAX = 1_000;
@@ -22,6 +22,9 @@ class PlantedBugsTest {
       names = {
         "TWO_PROPOSALS_IN_A_BALLOT",
         "FORGOTTEN_LEASE",
+        "FORGOTTEN_MOVE",
+        "FORGOTTEN_PROMISE",
+        "LEARNERS_COUNT",
         "INCOMPLETE_SOURCE",
         "MAP_BEFORE_JOURNAL",
         "FORGOTTEN_GAP",

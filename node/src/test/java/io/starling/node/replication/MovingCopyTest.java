@@ -19,17 +19,17 @@ class MovingCopyTest {
   /** With one more on its way to a learner alone, its writer waits for it. */
   private static final int CROWD = WRITES_MAX / 16 - 1;
 
-  private final Ensemble ensemble = new Ensemble("abcd", "a/abc", small());
+  private final Ensemble ensemble = new Ensemble("abcd", "a/abc", small(1 << 20));
 
   /** Frames of few entries, of which one is on its way at a time. */
-  private static ReplicaSettings small() {
+  static ReplicaSettings small(long heldBackBytesMax) {
     ReplicaSettings usual = TestGroup.bounded(WRITES_MAX, 4);
     return new ReplicaSettings(
         usual.lease(),
         usual.chain(),
         usual.rankStep(),
         usual.resendAfter(),
-        new SyncSettings(400, 1, 1 << 20, 5_000_000_000L, 16, 1 << 20),
+        new SyncSettings(400, 1, 1 << 20, 5_000_000_000L, 16, heldBackBytesMax),
         usual.sealMax(),
         usual.handovers(),
         usual.learnerTimeout(),

@@ -121,13 +121,21 @@ public record RunCharacter(
    * memory suffices, and which moves nothing for the sake of balance.
    */
   public RunCharacter ofSize(int replicaCount, int machineCount, SegmentLayout segments) {
+    return ofSize(replicaCount, machineCount, segments, null);
+  }
+
+  RunCharacter ofSize(
+      int replicaCount,
+      int machineCount,
+      SegmentLayout segments,
+      @Nullable LoadCharacter balanced) {
     return new RunCharacter(
         replicaCount,
         /* zones= */ 0,
         machineCount,
         machineCount,
         /* restless= */ false,
-        /* load= */ null,
+        balanced,
         segments,
         syncsEachWrite,
         replica,

@@ -21,6 +21,10 @@ final class Minimiser {
 
   private final RunSetup failing;
   private final TreeSet<Incident> leftOut = new TreeSet<>();
+
+  /** A candidate that has not failed in twice the time of the original is given up. */
+  private final long horizonNanos;
+
   private RunReport last;
   private int runs;
 
@@ -30,6 +34,7 @@ final class Minimiser {
   Minimiser(RunSetup failing, RunReport report) {
     this.failing = failing;
     this.last = report;
+    this.horizonNanos = 2 * report.virtualNanos();
     if (report.failure() == null) {
       throw new IllegalArgumentException("seed " + failing.seed() + " does not fail");
     }
@@ -68,7 +73,7 @@ final class Minimiser {
       return false;
     }
     runs++;
-    RunReport report = Simulation.run(failing.without(more));
+    RunReport report = Simulation.runUpTo(failing.without(more), horizonNanos);
     boolean fails = isSame(last.failure(), report.failure());
     if (fails) {
       leftOut.addAll(part);
