@@ -343,6 +343,11 @@ public final class SegmentCopy {
     return entries.store().header(key);
   }
 
+  /** See {@link SegmentStore#range}. */
+  public byte[] range(Key key, int from, int to) {
+    return entries.store().range(key, from, to);
+  }
+
   /** A key is about to be read or written: see {@link SegmentStore#prefetch}. */
   public void prefetch(Key key, boolean toWrite, Prefetch group) {
     if (toWrite) {

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -140,8 +141,9 @@ public final class AccessControl {
   }
 
   /** See {@link io.starling.node.command.CommandServices#scriptDenial}. */
-  public @Nullable String scriptDenial(String user, Command command, List<byte[]> arguments) {
-    Denial denial = users.check(user, command, arguments);
+  public @Nullable String scriptDenial(
+      String user, Command command, List<byte[]> arguments, LongConsumer work) {
+    Denial denial = users.check(user, command, arguments, work);
     if (denial == null) {
       return null;
     }

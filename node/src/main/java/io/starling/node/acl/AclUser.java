@@ -24,8 +24,7 @@ public record AclUser(
   }
 
   /** Returns null if the call, whose arity is valid, is allowed. */
-  @Nullable Denial check(Command command, List<byte[]> arguments) {
-    MatchBudget budget = new MatchBudget();
+  @Nullable Denial check(Command command, List<byte[]> arguments, MatchBudget budget) {
     Denial denial = selectors.getFirst().check(command, arguments, budget);
     for (int i = 1; denial != null && i < selectors.size(); i++) {
       Denial next = selectors.get(i).check(command, arguments, budget);

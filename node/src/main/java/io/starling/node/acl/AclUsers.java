@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -116,25 +117,39 @@ public final class AclUsers {
    * authenticate.
    */
   public @Nullable Denial check(String name, Command command, List<byte[]> arguments) {
+    return check(name, command, arguments, units -> {});
+  }
+
+  /** The same, and charges the pattern matching to {@code work}. */
+  public @Nullable Denial check(
+      String name, Command command, List<byte[]> arguments, LongConsumer work) {
     if (defaultIsUnrestricted && DEFAULT.equals(name)) {
       return null;
     }
     AclUser user = get(name);
-    return user == null
-        ? AclSelector.NONE.check(command, arguments, new MatchBudget())
-        : user.check(command, arguments);
+    MatchBudget budget = new MatchBudget();
+    Denial denial =
+        user == null
+            ? AclSelector.NONE.check(command, arguments, budget)
+            : user.check(command, arguments, budget);
+    work.accept(budget.spentUnits());
+    return denial;
   }
 
   /** Whether one selector allows both this call and reading every key. */
-  public boolean mayReadAllKeys(String name, List<byte[]> arguments) {
+  public boolean mayReadAllKeys(String name, List<byte[]> arguments, LongConsumer work) {
     AclUser user = get(name);
     Command command = CommandTable.find(arguments.getFirst());
     MatchBudget budget = new MatchBudget();
-    return user != null
-        && command != null
-        && user.selectors().stream()
-            .anyMatch(
-                selector ->
-                    selector.readsAllKeys() && selector.check(command, arguments, budget) == null);
+    boolean allowed =
+        user != null
+            && command != null
+            && user.selectors().stream()
+                .anyMatch(
+                    selector ->
+                        selector.readsAllKeys()
+                            && selector.check(command, arguments, budget) == null);
+    work.accept(budget.spentUnits());
+    return allowed;
   }
 }

@@ -23,7 +23,11 @@ final class MatchBudget {
     } catch (RefusedException spent) {
       return false;
     } finally {
-      stepsLeft -= glob.steps() + 1;
+      stepsLeft -= glob.steps() + Glob.STEPS_PER_TRY;
     }
+  }
+
+  long spentUnits() {
+    return Glob.unitsOf(STEPS_MAX - stepsLeft);
   }
 }

@@ -197,6 +197,10 @@ final class ClientConnection implements ReplyStream.Listener {
     sendSoon();
   }
 
+  TurnBudget.Work work() {
+    return turns.work();
+  }
+
   private void takeTurn() {
     awaitsTurn = false;
     decode();

@@ -29,6 +29,7 @@ import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.InfoReport;
 import io.starling.node.client.server.KeyspaceCensus;
+import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.command.reply.Reply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -80,13 +81,14 @@ public final class ClientPorts implements AutoCloseable {
    * @param random for RANDOMKEY; any thread
    */
   public ClientPorts(
+      CommandStatistics commands,
       ServedNode node,
       IoEventLoopGroup loops,
       Supplier<ConnectionSettings> settings,
       RandomGenerator random) {
     this.loops = loops;
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
-    this.statistics = new ClientStatistics(node.metrics(), node.facts());
+    this.statistics = new ClientStatistics(node.metrics(), node.facts(), commands);
     InfoReport info = new InfoReport(node.facts(), statistics);
     ScanCoverage scans =
         new ScanCoverage(

@@ -10,6 +10,7 @@ import io.starling.node.client.connection.QueuedDispatch;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.limits.ConnectionSettings;
+import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.ReplyMode;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.server.ClientStatistics;
@@ -198,5 +199,10 @@ record ConnectionHandle(
   public @Nullable Reply recheck(List<byte[]> arguments) {
     Command command = Objects.requireNonNull(CommandCatalogue.resolve(arguments));
     return port.dispatch().refusal(this, command, arguments, /* atExec= */ false);
+  }
+
+  @Override
+  public TurnBudget.Work work() {
+    return connection.work();
   }
 }

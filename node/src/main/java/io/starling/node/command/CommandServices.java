@@ -5,14 +5,18 @@ import io.starling.node.command.engine.Programs;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a node provides to the commands that one of its event loops evaluates. */
+/**
+ * What a node provides to the commands that one of its event loops evaluates. A {@code work}
+ * parameter receives the cost of pattern matching, as {@link SegmentView#charge} does.
+ */
 public interface CommandServices {
   CommandServices DEFAULT = new CommandServices() {};
 
   /** About how many clients a publication will reach. */
-  default long subscriberEstimate(byte[] channel, boolean sharded) {
+  default long subscriberEstimate(byte[] channel, boolean sharded, LongConsumer work) {
     return 0;
   }
 
@@ -48,18 +52,23 @@ public interface CommandServices {
    * Why the user may not run a command that a script calls, as the text of an ERR reply; null if it
    * may. Records a denial in the ACL log. The command's arity must have been checked.
    */
-  default @Nullable String scriptDenial(String user, Command command, List<byte[]> arguments) {
+  default @Nullable String scriptDenial(
+      String user, Command command, List<byte[]> arguments, LongConsumer work) {
     return null;
   }
 
   /** Whether the user may run this command on any key, as the patterns of SORT require. */
-  default boolean mayReadAllKeys(String user, List<byte[]> arguments) {
+  default boolean mayReadAllKeys(String user, List<byte[]> arguments, LongConsumer work) {
     return true;
   }
 
   /** As {@link #scriptDenial}, without a record in the ACL log. */
-  default boolean permits(String user, Command command, List<byte[]> arguments) {
+  default boolean permits(String user, Command command, List<byte[]> arguments, LongConsumer work) {
     return true;
+  }
+
+  default ScriptStatistics scriptStatistics() {
+    return ScriptStatistics.NONE;
   }
 
   default SegmentLayout layout() {

@@ -22,6 +22,9 @@ public final class Glob {
   /** Steps that one instance takes before it refuses to go on: some tenths of a second. */
   static final long STEPS_MAX = 100_000_000;
 
+  /** What it costs to try one of many patterns, even if it fails at once. */
+  public static final int STEPS_PER_TRY = 4;
+
   /** Element: one byte, whichever. */
   static final int ANY = -1;
 
@@ -81,6 +84,11 @@ public final class Glob {
         view.charge(glob.steps / STEPS_PER_UNIT - paid);
       }
     };
+  }
+
+  /** Steps in the units of {@link SegmentView#charge}. */
+  public static long unitsOf(long steps) {
+    return steps / STEPS_PER_UNIT;
   }
 
   /** Starts counting steps anew, with another limit. */

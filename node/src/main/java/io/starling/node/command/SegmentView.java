@@ -6,7 +6,9 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,13 @@ public interface SegmentView {
 
   /** Like {@link #get}, without reading the value. */
   @Nullable EntryHeader header(Key key);
+
+  /**
+   * The bytes from {@code from} to before {@code to} of an entry whose {@link #header} shows them.
+   */
+  default byte[] range(Key key, int from, int to) {
+    return Arrays.copyOfRange(Objects.requireNonNull(get(key)).value(), from, to);
+  }
 
   /**
    * Sets a key to a string. The pages of the value that it replaces are freed later.

@@ -3,6 +3,7 @@ package io.starling.node.forwarding;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.command.argument.Integers;
+import io.starling.node.command.argument.RankRange;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.SegmentRequest;
@@ -73,9 +74,13 @@ public record RequestCost(long workBytes, long replyBytes, Kind kind) {
     if (own + storedBytes < LARGE_BYTES) {
       return SMALL;
     }
+    if (arguments.size() == 4 && (name.equals("getrange") || name.equals("substr"))) {
+      long range = rangeBytes(arguments, (int) storedBytes);
+      return new RequestCost(Math.max(own, range), range >= LARGE_BYTES ? range : 0, Kind.OTHER);
+    }
     boolean returnsValues =
         switch (name) {
-          case "get", "mget", "getex", "getdel", "getset", "getrange", "substr" -> true;
+          case "get", "mget", "getex", "getdel", "getset" -> true;
           case "set" -> arguments.stream().skip(3).anyMatch(RequestCost::isGetOption);
           default -> request.command() != null && TransactionRequests.isExec(request.command());
         };
@@ -88,6 +93,16 @@ public record RequestCost(long workBytes, long replyBytes, Kind kind) {
         work,
         returnsValues && storedBytes >= LARGE_BYTES ? storedBytes : 0,
         edits ? Kind.EDIT : Kind.OTHER);
+  }
+
+  private static long rangeBytes(List<byte[]> arguments, int length) {
+    try {
+      return RankRange.of(
+              Integers.parse(arguments.get(2)), Integers.parse(arguments.get(3)), length)
+          .count();
+    } catch (RefusedException notANumber) {
+      return 0;
+    }
   }
 
   private static boolean isGetOption(byte[] option) {

@@ -103,6 +103,11 @@ public final class CommandView implements SegmentView {
   }
 
   @Override
+  public byte[] range(Key key, int from, int to) {
+    return entries.range(storedKey(context.database(), key), from, to);
+  }
+
+  @Override
   public void set(Key key, byte[] value, long expireAtMillis) {
     Key stored = storedKey(context.database(), key);
     heads.beforeWrite(stored);

@@ -8,6 +8,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,14 @@ final class Overlay {
   @Nullable EntryHeader header(Key key) {
     budget.chargeAccess(key.length());
     return peek(key);
+  }
+
+  byte[] range(Key key, int from, int to) {
+    budget.chargeAccess((long) key.length() + to - from);
+    Change change = find(key);
+    return change == null
+        ? copy.range(key, from, to)
+        : Arrays.copyOfRange(change.preview().value(), from, to);
   }
 
   /** Like {@link #header}, free of charge. */

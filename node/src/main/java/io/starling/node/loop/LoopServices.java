@@ -6,6 +6,7 @@ import io.starling.node.command.Effect;
 import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.LimitExceededException;
+import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.engine.Programs;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.ErrorCode;
@@ -13,6 +14,7 @@ import io.starling.node.forwarding.AdmissionQueue;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What one event loop provides to the commands that it evaluates. */
@@ -22,6 +24,7 @@ final class LoopServices implements CommandServices {
 
   private final NodeServices node;
   private final Executor loop;
+  private final ScriptStatistics scriptStatistics;
   private final RequestDeadline deadline;
   private @Nullable AdmissionQueue admission;
 
@@ -29,6 +32,7 @@ final class LoopServices implements CommandServices {
     this.deadline = deadline;
     this.node = node;
     this.loop = loop;
+    this.scriptStatistics = node.scriptStatistics().apply(loop);
   }
 
   @Override
@@ -57,18 +61,19 @@ final class LoopServices implements CommandServices {
   }
 
   @Override
-  public @Nullable String scriptDenial(String user, Command command, List<byte[]> arguments) {
-    return node.access().scriptDenial(user, command, arguments);
+  public @Nullable String scriptDenial(
+      String user, Command command, List<byte[]> arguments, LongConsumer work) {
+    return node.access().scriptDenial(user, command, arguments, work);
   }
 
   @Override
-  public boolean mayReadAllKeys(String user, List<byte[]> arguments) {
-    return node.access().users().mayReadAllKeys(user, arguments);
+  public boolean mayReadAllKeys(String user, List<byte[]> arguments, LongConsumer work) {
+    return node.access().users().mayReadAllKeys(user, arguments, work);
   }
 
   @Override
-  public boolean permits(String user, Command command, List<byte[]> arguments) {
-    return node.access().users().check(user, command, arguments) == null;
+  public boolean permits(String user, Command command, List<byte[]> arguments, LongConsumer work) {
+    return node.access().users().check(user, command, arguments, work) == null;
   }
 
   /** The queue is created after the shard, which needs these services. */
@@ -95,12 +100,17 @@ final class LoopServices implements CommandServices {
   }
 
   @Override
-  public long subscriberEstimate(byte[] channel, boolean sharded) {
-    return node.publisher().localReceivers(channel, sharded);
+  public long subscriberEstimate(byte[] channel, boolean sharded, LongConsumer work) {
+    return node.publisher().localReceivers(channel, sharded, work);
   }
 
   @Override
   public void publish(List<Effect> effects, @Nullable Runnable delivered) {
     node.publisher().publish(effects, delivered == null ? null : () -> loop.execute(delivered));
+  }
+
+  @Override
+  public ScriptStatistics scriptStatistics() {
+    return scriptStatistics;
   }
 }

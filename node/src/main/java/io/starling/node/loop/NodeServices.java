@@ -3,11 +3,14 @@ package io.starling.node.loop;
 import io.starling.node.acl.AccessControl;
 import io.starling.node.catalog.Catalog;
 import io.starling.node.command.EncodingParameter;
+import io.starling.node.command.ScriptStatistics;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.pubsub.EffectPublisher;
 import io.starling.node.script.Scripting;
 import io.starling.storage.id.SegmentLayout;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * What the commands of all event loops share. Any thread.
@@ -22,4 +25,5 @@ public record NodeServices(
     Scripting scripting,
     WakeUps wakeUps,
     EffectPublisher publisher,
+    Function<Executor, ScriptStatistics> scriptStatistics,
     Map<EncodingParameter, Long> encodings) {}

@@ -3,14 +3,17 @@ package io.starling.node.pubsub;
 import io.starling.node.command.Effect;
 import io.starling.node.command.EventClass;
 import java.util.List;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Pub/sub as the segments use it. Any thread. */
 public interface EffectPublisher {
   boolean notifies(EventClass eventClass);
 
-  /** The receivers that a publication would have on this node. */
-  int localReceivers(byte[] channel, boolean sharded);
+  /**
+   * The receivers that a publication would have on this node. Charges the matching to {@code work}.
+   */
+  int localReceivers(byte[] channel, boolean sharded, LongConsumer work);
 
   /**
    * Publishes the messages and keyspace events of a committed request.

@@ -32,24 +32,41 @@ public final class PubSub {
       long atNanos,
       Consumer<SubscriberCounts> asker) {}
 
+  private record Own(Publication publication, LongConsumer publisher) {}
+
+  private record Received(NodeId from, Batch batch) {}
+
   private final long incarnation;
   private final BiConsumer<NodeId, PubSubMessage> network;
   private final Subscriptions subscriptions = new Subscriptions();
   private final Reception reception = new Reception(subscriptions);
   private final Broadcast broadcast;
+  private final DeliveryQueue<Own> own;
+  private final DeliveryQueue<Received> received;
 
   /** At most one for each client connection. */
   private final Map<Long, OpenQuery> queries = new LinkedHashMap<>();
 
   private long lastQuery;
+  private long overflows;
 
   /**
    * @param network delivers in order and at most once
    */
   public PubSub(long incarnation, BiConsumer<NodeId, PubSubMessage> network, long nowNanos) {
+    this(incarnation, network, nowNanos, DeliveryQueue.TURN_UNITS);
+  }
+
+  PubSub(
+      long incarnation, BiConsumer<NodeId, PubSubMessage> network, long nowNanos, long turnUnits) {
     this.incarnation = incarnation;
     this.network = network;
     this.broadcast = new Broadcast(incarnation, network, nowNanos);
+    this.own =
+        new DeliveryQueue<>(subscriptions, turnUnits, (item, limit, now) -> deliverOwn(item, now));
+    this.received =
+        new DeliveryQueue<>(
+            subscriptions, turnUnits, (item, limit, now) -> deliverReceived(item, limit));
   }
 
   public Subscriptions subscriptions() {
@@ -57,17 +74,39 @@ public final class PubSub {
   }
 
   public Totals totals() {
-    return new Totals(broadcast.published(), broadcast.timeouts(), reception.gaps());
+    return new Totals(broadcast.published(), broadcast.timeouts(), reception.gaps() + overflows);
   }
 
   /** Whether so much is unacknowledged that clients should not publish more. */
   public boolean isBacklogged() {
-    return broadcast.isBacklogged();
+    return broadcast.isBacklogged() || own.bytes() > DeliveryQueue.BYTES_MAX / 4;
+  }
+
+  /** Whether deliveries wait for another {@link #flush}. */
+  public boolean hasUndelivered() {
+    return own.bytes() + received.bytes() > 0;
   }
 
   /** Publishes, and later tells the number of receivers on the responsive nodes. */
   public void publish(Publication publication, LongConsumer publisher, long nowNanos) {
-    broadcast.publish(publication, subscriptions.deliver(publication), publisher, nowNanos);
+    own.add(new Own(publication, publisher), List.of(publication), nowNanos);
+    if (own.bytes() > DeliveryQueue.BYTES_MAX) {
+      overflows++;
+      subscriptions.reportLoss("messages are published faster than this node can deliver them");
+      own.drainTo(item -> broadcast.publish(item.publication(), 0, item.publisher(), nowNanos));
+    }
+  }
+
+  private boolean deliverOwn(Own item, long nowNanos) {
+    int receivers = subscriptions.deliver(item.publication());
+    broadcast.publish(item.publication(), receivers, item.publisher(), nowNanos);
+    return true;
+  }
+
+  private boolean deliverReceived(Received item, long workLimit) {
+    Ack ack = reception.onBatch(item.from(), item.batch(), workLimit);
+    network.accept(item.from(), ack);
+    return !Reception.holds(item.batch(), ack.next());
   }
 
   /**
@@ -91,7 +130,12 @@ public final class PubSub {
   public void receive(NodeId from, PubSubMessage message, long nowNanos) {
     broadcast.see(from, nowNanos);
     switch (message) {
-      case Batch batch -> network.accept(from, reception.onBatch(from, batch));
+      case Batch batch -> {
+        // A batch that finds no room is sent again, like a lost one.
+        if (received.bytes() < DeliveryQueue.BYTES_MAX) {
+          received.add(new Received(from, batch), batch.publications(), nowNanos);
+        }
+      }
       case Ack ack -> broadcast.onAck(from, ack, nowNanos);
       case Query query -> {
         broadcast.heartbeat(from);
@@ -126,8 +170,13 @@ public final class PubSub {
     broadcast.tick(nowNanos);
   }
 
-  /** Sends the new publications in batches, and gives the answers that are due. */
+  /**
+   * Continues deliveries, sends the new publications in batches, and gives the answers that are
+   * due.
+   */
   public void flush(long nowNanos) {
+    own.nextTurn(nowNanos);
+    received.nextTurn(nowNanos);
     for (Iterator<OpenQuery> each = queries.values().iterator(); each.hasNext(); ) {
       OpenQuery open = each.next();
       if (open.awaited().isEmpty() || nowNanos - open.atNanos() >= Broadcast.DEADLINE_NANOS) {

@@ -39,7 +39,8 @@ final class Reception {
     return gaps;
   }
 
-  Ack onBatch(NodeId from, Batch batch) {
+  /** Stops when the work reaches the limit; a later call with the same batch goes on. */
+  Ack onBatch(NodeId from, Batch batch, long workLimit) {
     Source source = new Source(from, batch.incarnation());
     long next = nextBySource.getOrDefault(source, 0L);
     if (subscriptions.isEmpty()) {
@@ -50,7 +51,7 @@ final class Reception {
       next = batch.end();
     }
     List<Integer> receivers = new ArrayList<>();
-    for (; next >= batch.first() && next - batch.first() < batch.publications().size(); next++) {
+    for (; holds(batch, next) && subscriptions.workUnits() < workLimit; next++) {
       receivers.add(subscriptions.deliver(batch.publications().get((int) (next - batch.first()))));
     }
     heard.add(from);
@@ -59,5 +60,9 @@ final class Reception {
       nextBySource.pollFirstEntry();
     }
     return new Ack(batch.incarnation(), next, receivers, next < batch.first());
+  }
+
+  static boolean holds(Batch batch, long number) {
+    return number >= batch.first() && number - batch.first() < batch.publications().size();
   }
 }

@@ -39,6 +39,7 @@ public final class Subscriptions {
   private final Map<Key, Glob> globs = new LinkedHashMap<>();
   private long bytes;
   private long delivered;
+  private long matchSteps;
 
   public boolean hasRoomFor(SubscriptionKind kind, List<Key> names) {
     return bytes + names.stream().mapToLong(name -> bytesOf(kind, name)).sum() <= BYTES_MAX;
@@ -78,6 +79,11 @@ public final class Subscriptions {
   /** Messages passed to subscribers since the start. */
   public long delivered() {
     return delivered;
+  }
+
+  /** The work of matching and delivering since the start, in units of about 100 ns. */
+  public long workUnits() {
+    return Glob.unitsOf(matchSteps) + delivered;
   }
 
   /** Passes a publication to its subscribers, and returns their number. */
@@ -174,6 +180,7 @@ public final class Subscriptions {
         each.remove();
       }
       stepsLeft -= glob.steps();
+      matchSteps += glob.steps() + Glob.STEPS_PER_TRY;
     }
     return matching;
   }

@@ -25,6 +25,7 @@ import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.pubsub.PubSubService;
 import io.starling.node.client.script.ScriptExtension;
 import io.starling.node.client.server.Parameter;
+import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.controlloop.NodeParts;
@@ -127,6 +128,7 @@ public final class Node implements RunningNode {
         Passwords.ofSetting(settings.security().password(), settings.security().legacyPassword());
     AccessControl access =
         AccessControl.following(catalog, configured, InstantSource.system(), random::nextLong);
+    CommandStatistics commands = new CommandStatistics();
     this.services =
         new NodeServices(
             disk.level(),
@@ -136,6 +138,7 @@ public final class Node implements RunningNode {
             ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
             new WakeUps(disk.nodeId(), transport),
             broker,
+            commands::ofScripts,
             new ConcurrentHashMap<>());
     this.loops = makeLoops();
     turning.are(loops);
@@ -197,6 +200,7 @@ public final class Node implements RunningNode {
     parameters.add(pubSub.parameter());
     this.clients =
         new ClientPorts(
+            commands,
             new ServedNode(
                 disk.level(),
                 loops.router(),
@@ -248,6 +252,7 @@ public final class Node implements RunningNode {
   private BlockedClients blockedClients(LiveClusterView cluster) {
     BlockedClients blocked = new BlockedClients(loops.router(), cluster, random.nextLong());
     services.wakeUps().deliverTo(blocked::wake);
+    services.access().onChange(blocked::usersChanged);
     blocked.followEpochs(eventLoops.next());
     return blocked;
   }

@@ -3,6 +3,8 @@ package io.starling.node.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.admin.AdminClient;
+import io.starling.node.server.LineClient;
 import io.starling.node.server.RealNode;
 import io.starling.node.settings.Setting;
 import java.io.IOException;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +25,12 @@ import redis.clients.jedis.params.SetParams;
 
 /** Subscribers on one real node, and the publisher on another. */
 class PubSubIT {
+  private static final Map<Setting, String> SETTINGS =
+      Map.of(Setting.LOOPS, "2", Setting.WARM_UP, "0s", Setting.RAMP, "0s");
+
+  /** The keys and channels with the tag b. */
+  private static final int SEGMENT_OF_B = 0;
+
   @TempDir static Path data;
   private static RealNode first;
   private static RealNode second;
@@ -30,9 +39,10 @@ class PubSubIT {
 
   @BeforeAll
   static void start() throws Exception {
-    first = RealNode.found(data.resolve("1"), Map.of(Setting.LOOPS, "2"));
-    second = first.join(data.resolve("2"), Map.of(Setting.LOOPS, "2"));
+    first = RealNode.found(data.resolve("1"), SETTINGS);
+    second = first.join(data.resolve("2"), SETTINGS);
     second.await(status -> status.ready() && status.nodes().size() == 2);
+    new AdminClient(first.admin()).act("cluster/pause-moves", Map.of(), null);
   }
 
   @AfterAll
@@ -139,6 +149,95 @@ class PubSubIT {
       }
       RealNode.await(
           "the close", () -> operator.info("clients"), text -> text.contains("pubsub_clients:0"));
+    }
+  }
+
+  @Test
+  void subscribersOfTheClusterPortCarryOnThroughMoves() throws Exception {
+    publisher.configSet("notify-keyspace-events", "K$");
+    try (LineClient atFirst = new LineClient(first.clusterPort());
+        LineClient atSecond = new LineClient(second.clusterPort());
+        LineClient sender = new LineClient(first.clusterPort())) {
+      List<LineClient> listeners = List.of(atFirst, atSecond);
+      for (LineClient listener : listeners) {
+        assertTrue(listener.call("ssubscribe a b").startsWith("CROSSSLOT"));
+        assertEquals(
+            "ssubscribe b 1",
+            listener.call("subscribe b", "psubscribe __keyspace@0__:{b}*", "ssubscribe b"));
+      }
+      assertEquals("b 1", sender.call("pubsub shardnumsub b"));
+      for (RealNode primary : List.of(first, second, first)) {
+        FutureTask<Void> move =
+            new FutureTask<>(
+                () -> {
+                  primary.takeOver(SEGMENT_OF_B);
+                  return null;
+                });
+        Thread.startVirtualThread(move);
+        while (!move.isDone()) {
+          publishEveryKind(sender, listeners);
+        }
+        move.get();
+        publishEveryKind(sender, listeners);
+      }
+    }
+  }
+
+  private void publishEveryKind(LineClient sender, List<LineClient> listeners) throws IOException {
+    long round = publisher.incr("{b}round");
+    expectAll(listeners, "pmessage __keyspace@0__:{b}* __keyspace@0__:{b}round incrby");
+    assertEquals("2", sender.call("publish b " + round));
+    expectAll(listeners, "message b " + round);
+    assertEquals("2", sender.call("spublish b " + round));
+    expectAll(listeners, "smessage b " + round);
+    publisher.eval("redis.call('spublish', KEYS[1], 'script')", 1, "b");
+    expectAll(listeners, "smessage b script");
+  }
+
+  private static void expectAll(List<LineClient> listeners, String message) throws IOException {
+    for (LineClient listener : listeners) {
+      assertEquals(message, listener.read());
+    }
+  }
+
+  @Test
+  void aWaitOnTheClusterPortBeginsAtThePrimaryAndOutlivesAMove() throws Exception {
+    first.takeOver(SEGMENT_OF_B);
+    try (LineClient popper = new LineClient(first.clusterPort());
+        LineClient reader = new LineClient(first.clusterPort());
+        LineClient atFirst = new LineClient(first.clusterPort());
+        LineClient atSecond = new LineClient(second.clusterPort())) {
+      assertTrue(popper.call("blpop a b 0").startsWith("CROSSSLOT"));
+      assertTrue(popper.call("xread block 0 streams a b $ $").startsWith("CROSSSLOT"));
+      popper.send("blmove {b}jobs {b}taken left left 0");
+      reader.send("xread block 0 streams {b}log $");
+      atFirst.awaitBlocked(2);
+
+      second.takeOver(SEGMENT_OF_B);
+      assertEquals("1-0", atSecond.call("rpush {b}jobs x", "xadd {b}log 1 f v"));
+      assertEquals("x", popper.read());
+      assertEquals("{b}log 1-0 f v", reader.read());
+      assertEquals("MOVED 3300 127.0.0.1:" + second.clusterPort(), popper.call("blpop {b}taken 0"));
+      assertEquals("{b}taken x", atSecond.call("blpop {b}jobs {b}taken 0"));
+    }
+  }
+
+  @Test
+  void aBurstAgainstManyPatternsArrivesInOrder() throws IOException {
+    String channel = "c".repeat(200);
+    try (LineClient listener = new LineClient(second.clusterPort())) {
+      for (int i = 0; i < 300; i++) {
+        listener.call("psubscribe *x" + i);
+      }
+      listener.call("subscribe " + channel);
+      try (Pipeline pipeline = publisher.pipelined()) {
+        for (int i = 0; i < 500; i++) {
+          pipeline.publish(channel, "" + i);
+        }
+      }
+      for (int i = 0; i < 500; i++) {
+        assertEquals("message " + channel + " " + i, listener.read());
+      }
     }
   }
 }

@@ -8,6 +8,7 @@ import io.starling.node.client.limits.ClientParameters;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.Credentials;
 import io.starling.node.client.server.ParameterTable;
+import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
@@ -59,6 +60,7 @@ final class TestPort implements AutoCloseable {
     ParameterTable parameters = new ParameterTable(ClientParameters.of(settings));
     ports =
         new ClientPorts(
+            new CommandStatistics(),
             new ServedNode(
                 node.level, node, node, node, parameters, metrics, clusterPort, List.of()),
             loops,

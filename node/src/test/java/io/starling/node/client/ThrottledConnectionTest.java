@@ -16,6 +16,7 @@ import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.ParameterTable;
+import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.level.NodeLevel;
@@ -65,7 +66,7 @@ class ThrottledConnectionTest {
                 keys,
                 new WholeKeyspace(node, node.layout(), keys, new Random(7), NodeLevel.inMemory(2))),
             () -> settings,
-            new ClientStatistics(metrics, node),
+            new ClientStatistics(metrics, node, new CommandStatistics()),
             metrics,
             new ClientDirectory(),
             new MemoryBudget(Long.MAX_VALUE),

@@ -207,4 +207,11 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
     assertEquals(List.of(1L), connectionsServed());
     assertFalse(queue.isOverrun());
   }
+
+  @Test
+  void aRangeOfALargeValueCostsItsOwnLength() {
+    assertFalse(RequestCost.of(request(1, "getrange large 5 9"), 8_000_000).isLarge());
+    assertEquals(
+        50_000, RequestCost.of(request(1, "getrange large -50000 -1"), 8_000_000).replyBytes());
+  }
 }

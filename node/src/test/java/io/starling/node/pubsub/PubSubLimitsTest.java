@@ -78,4 +78,42 @@ class PubSubLimitsTest implements Subscriptions.Listener {
     core.subscriptions().remove(SubscriptionKind.PATTERN, name, this);
     assertTrue(core.subscriptions().hasRoomFor(SubscriptionKind.PATTERN, many));
   }
+
+  private void subscribeToManyPatterns(PubSub node) {
+    for (int i = 0; i < 300; i++) {
+      node.subscriptions().add(SubscriptionKind.PATTERN, Key.of("*b" + i), this);
+    }
+    node.subscriptions().add(SubscriptionKind.PATTERN, Key.of("*"), this);
+  }
+
+  @Test
+  void spreadsOwnAndReceivedBurstsOverTurns() {
+    PubSub node = new PubSub(1, (to, message) -> {}, 0);
+    subscribeToManyPatterns(node);
+    List<Publication> burst =
+        Collections.nCopies(500, new Publication(new byte[100], new byte[1], false));
+    burst.forEach(each -> node.publish(each, answers::add, 0));
+    node.receive(PEER, new Batch(2, 0, 0, burst.size(), burst), 0);
+    for (int turn = 1; turn <= 20; turn++) {
+      assertTrue(heard.size() <= 110 * turn);
+      assertEquals(heard.size() < 1000, node.hasUndelivered());
+      node.flush(0);
+    }
+    assertEquals(Collections.nCopies(1000, "message"), heard);
+  }
+
+  @Test
+  void closesSubscribersAndAnswersPublishersWhenDeliveryFallsTooFarBehind() {
+    PubSub node = new PubSub(1, (to, message) -> {}, 0, 1);
+    node.subscriptions().add(SubscriptionKind.PATTERN, Key.of("*"), this);
+    Publication large = new Publication(new byte[1], new byte[1 << 20], false);
+    for (int i = 0; i < 65; i++) {
+      assertEquals(i > 16, node.isBacklogged());
+      node.publish(large, answers::add, 0);
+    }
+    node.flush(0);
+    assertEquals(
+        List.of("message", "messages are published faster than this node can deliver them"), heard);
+    assertEquals(65, answers.size());
+  }
 }

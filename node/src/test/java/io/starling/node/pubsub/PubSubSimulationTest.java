@@ -83,6 +83,10 @@ class PubSubSimulationTest {
   private static final class Run {
     final Random random;
     final Faults faults;
+
+    /** Whether a turn has room for only two deliveries. */
+    final boolean shortTurns;
+
     final Map<NodeId, Host> hosts = new TreeMap<>();
     final Map<List<NodeId>, Queue<byte[]>> links = new LinkedHashMap<>();
     int step;
@@ -93,6 +97,7 @@ class PubSubSimulationTest {
     Run(long seed, Faults faults) {
       this.random = new Random(seed);
       this.faults = faults;
+      this.shortTurns = seed % 2 == 1;
     }
 
     long now() {
@@ -107,7 +112,7 @@ class PubSubSimulationTest {
 
     void play() {
       IDS.forEach(id -> hosts.put(id, new Host(id)));
-      for (; step < FAULTY_STEPS + 100; step++) {
+      for (; step < FAULTY_STEPS + (shortTurns ? 500 : 100); step++) {
         if (strikes(Faults.PARTITIONS, 400)) {
           isolatedUntilStep = Math.min(FAULTY_STEPS, step + random.nextInt(1400));
         }
@@ -161,7 +166,8 @@ class PubSubSimulationTest {
                     links
                         .computeIfAbsent(List.of(id, to), link -> new ArrayDeque<>())
                         .add(PubSubCodec.encode(message)),
-                now());
+                now(),
+                shortTurns ? 2 : DeliveryQueue.TURN_UNITS);
         core.tick(others, now());
         core.query(
             NameFilter.listing(SubscriptionKind.CHANNEL, List.of()),
@@ -190,7 +196,7 @@ class PubSubSimulationTest {
         assertTrue(
             unansweredSince.isEmpty()
                 || now() - unansweredSince.peek()
-                    <= Broadcast.DEADLINE_NANOS + PubSub.TICK.toNanos(),
+                    <= Broadcast.DEADLINE_NANOS + PubSub.TICK.toNanos() * (shortTurns ? 2 : 1),
             "a publisher waits too long");
       }
 

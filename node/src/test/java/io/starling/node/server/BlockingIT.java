@@ -8,6 +8,7 @@ import io.starling.node.admin.StatusReport;
 import io.starling.node.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -97,6 +98,22 @@ class BlockingIT {
     assertEquals("1", other.call("client unblock " + id + " error"));
     assertTrue(waiter.read().startsWith("UNBLOCKED"));
     assertEquals("0", other.call("client unblock " + id));
+  }
+
+  @Test
+  void aWaitEndsWhenItsUserLosesThePermission() throws Exception {
+    for (String rule : List.of("-blpop", "resetkeys ~b")) {
+      other.call("del a", "acl setuser worker reset on nopass ~* +@all");
+      waiter.call("auth worker x");
+      block("blpop a 0");
+      other.call("acl setuser worker -get", "rpush a x");
+      assertEquals("a x", waiter.read());
+
+      block("blpop a 0");
+      other.call("acl setuser worker " + rule, "rpush a x");
+      assertTrue(waiter.read().startsWith("NOPERM"));
+      assertEquals("1", other.call("llen a"));
+    }
   }
 
   @Test

@@ -11,18 +11,18 @@ import java.net.Socket;
 import java.util.stream.Collectors;
 
 /** Sends inline commands, and reads replies when asked to. */
-final class LineClient implements AutoCloseable {
+public final class LineClient implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
 
-  LineClient(int port) throws IOException {
+  public LineClient(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setSoTimeout(RealNode.CLIENT_MILLIS);
     socket.setTcpNoDelay(true);
     in = new BufferedInputStream(socket.getInputStream());
   }
 
-  void send(String... lines) throws IOException {
+  public void send(String... lines) throws IOException {
     socket.getOutputStream().write((String.join("\r\n", lines) + "\r\n").getBytes(UTF_8));
   }
 
@@ -31,12 +31,12 @@ final class LineClient implements AutoCloseable {
   }
 
   /** The texts in the next reply, separated by spaces. */
-  String read() throws IOException {
+  public String read() throws IOException {
     return flat(readTyped());
   }
 
   /** Sends a pipeline and returns its last reply. */
-  String call(String... lines) throws IOException {
+  public String call(String... lines) throws IOException {
     send(lines);
     for (int i = 1; i < lines.length; i++) {
       read();
@@ -50,7 +50,7 @@ final class LineClient implements AutoCloseable {
         : reply.items().stream().map(LineClient::flat).collect(Collectors.joining(" "));
   }
 
-  void awaitBlocked(int clients) throws InterruptedException {
+  public void awaitBlocked(int clients) throws InterruptedException {
     RealNode.await(
         clients + " blocked clients",
         () -> call("info clients"),

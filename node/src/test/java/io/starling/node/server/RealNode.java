@@ -111,7 +111,7 @@ public final class RealNode implements AutoCloseable {
     return settings.network().port();
   }
 
-  int clusterPort() {
+  public int clusterPort() {
     return settings.network().clusterPort();
   }
 
@@ -146,6 +146,21 @@ public final class RealNode implements AutoCloseable {
       throws InterruptedException {
     AdminClient client = new AdminClient(admin());
     return await(action, () -> client.act(action, parameters, null), wanted);
+  }
+
+  /** Makes this node the primary of a segment, if it is not yet. */
+  public void takeOver(int segment) throws InterruptedException {
+    AdminClient client = new AdminClient(admin());
+    await(
+        "the move",
+        () -> {
+          StatusReport status = client.status(true);
+          return status.segments().get(segment).primary().equals(status.nodeId())
+              ? "moved"
+              : client.act(
+                  "cluster/move", Map.of("segment", "" + segment, "to", status.nodeId()), null);
+        },
+        "moved"::equals);
   }
 
   public interface Look<T> {

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +71,40 @@ class ScriptsIT {
       pipeline.incr(tag + "p");
     }
     assertEquals(List.of(1L, 1L, 2L, 1L, 2L, 1L, 2L, 1L, 2L), pipeline.syncAndReturnAll());
+  }
+
+  @Test
+  void countsTheCommandsOfAScriptAndEachErrorOnce() {
+    onEveryNode(Jedis::configResetStat);
+    String script =
+        "redis.call('set', KEYS[1], 1) redis.pcall('hget') redis.pcall('llen', KEYS[1]) redis.call('llen', KEYS[1])";
+    assertFails("WRONGTYPE", () -> client.eval(script, 1, "counted"));
+
+    String info = onEveryNode(node -> node.info("commandstats") + node.info());
+    assertEquals(1, sum(info, "cmdstat_set:calls="));
+    assertEquals(1, sum(info, "cmdstat_hget:calls=0.*rejected_calls="));
+    assertEquals(2, sum(info, "cmdstat_llen:calls=2.*failed_calls="));
+    assertEquals(2, sum(info, "errorstat_WRONGTYPE:count="));
+    assertEquals(1, sum(info, "errorstat_ERR:count="));
+    assertEquals(3, sum(info, "total_error_replies:"));
+  }
+
+  private static String onEveryNode(Function<Jedis, String> command) {
+    StringBuilder replies = new StringBuilder();
+    for (RealNode node : NODES) {
+      try (Jedis each = node.client()) {
+        replies.append(command.apply(each));
+      }
+    }
+    return replies.toString();
+  }
+
+  private static int sum(String info, String field) {
+    return Pattern.compile(field + "([0-9]+)")
+        .matcher(info)
+        .results()
+        .mapToInt(match -> Integer.parseInt(match.group(1)))
+        .sum();
   }
 
   @Test

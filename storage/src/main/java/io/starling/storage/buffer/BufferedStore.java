@@ -88,6 +88,12 @@ final class BufferedStore implements SegmentStore {
     return hidesMap() ? null : map.header(key);
   }
 
+  @Override
+  public byte[] range(Key key, int from, int to) {
+    boolean buffered = (hasOpen && open.find(key) != ABSENT) || findSealed(key) != ABSENT;
+    return buffered ? SegmentStore.super.range(key, from, to) : map.range(key, from, to);
+  }
+
   private int findSealed(Key key) {
     return hasSealed && !openClears ? sealed.find(key) : ABSENT;
   }

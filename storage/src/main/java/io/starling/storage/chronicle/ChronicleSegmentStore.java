@@ -88,6 +88,22 @@ public final class ChronicleSegmentStore implements SegmentStore {
     }
   }
 
+  /** Reads only the parts in the range. If one is unsound, the hash of the whole value decides. */
+  @Override
+  public byte[] range(Key key, int from, int to) {
+    checkUsable();
+    try {
+      ValueParts at = parts;
+      byte[] range =
+          at != null && lookUp(key) != null && held.intact() && held.inParts()
+              ? at.range(held.partsId(), held.valueLength(), from, to)
+              : null;
+      return range == null ? SegmentStore.super.range(key, from, to) : range;
+    } catch (InternalError e) {
+      throw failed(e);
+    }
+  }
+
   @Override
   public void prefetch(Key key, Prefetch group) {
     if (isUsable()) {

@@ -91,6 +91,27 @@ final class ValueParts {
     return value;
   }
 
+  /** A range of that value, or null if a part in it is missing or fails its checksum. */
+  byte @Nullable [] range(long id, int length, int from, int to) {
+    byte[] range = new byte[to - from];
+    byte[] part = new byte[PART_LENGTH];
+    for (int at = from - from % PART_LENGTH; at < to; at += PART_LENGTH) {
+      int wanted = Math.min(PART_LENGTH, length - at);
+      StoredValue found = table.find(keyBytes, setKey(id, at / PART_LENGTH));
+      if (found == null || found.valueLength() != PartRecords.CHECKSUM_LENGTH + wanted) {
+        return null;
+      }
+      found.read(0, checksum, 0, checksum.length);
+      found.read(checksum.length, part, 0, wanted);
+      if (RecordLayout.getInt(checksum, 0) != records.checksum(keyBytes, part, 0, wanted)) {
+        return null;
+      }
+      int start = Math.max(from, at);
+      System.arraycopy(part, start - at, range, start - from, Math.min(to, at + wanted) - start);
+    }
+    return range;
+  }
+
   void remove(long id, int length) {
     for (int at = 0; at < length; at += PART_LENGTH) {
       setKey(id, at / PART_LENGTH);

@@ -4,6 +4,8 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.Prefetch;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,11 @@ public interface SegmentStore extends AutoCloseable {
 
   /** The header of what a key maps to, without reading the value; null if nothing. */
   @Nullable EntryHeader header(Key key);
+
+  /** The bytes from {@code from} to before {@code to} of a value that exists and has them. */
+  default byte[] range(Key key, int from, int to) {
+    return Arrays.copyOfRange(Objects.requireNonNull(get(key)).value(), from, to);
+  }
 
   /** Has a group fetch what a look-up of this key will need; a hint, and changes nothing. */
   default void prefetch(Key key, Prefetch group) {}

@@ -1,6 +1,7 @@
 package io.starling.storage.chronicle;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -392,7 +394,14 @@ final class ChronicleSegmentStoreTest {
   }
 
   private void overwrite(byte[] before, byte[] after) throws IOException {
-    Path path = files().getFirst();
+    int found = 0;
+    for (Path path : files()) {
+      found += overwrite(path, before, after);
+    }
+    assertEquals(1, found);
+  }
+
+  private static int overwrite(Path path, byte[] before, byte[] after) throws IOException {
     byte[] content = Files.readAllBytes(path);
     int found = 0;
     for (int i = 0; i + before.length <= content.length; i++) {
@@ -404,7 +413,7 @@ final class ChronicleSegmentStoreTest {
         found++;
       }
     }
-    assertEquals(1, found);
+    return found;
   }
 
   private static byte[] littleEndian(long value) {
@@ -435,5 +444,24 @@ final class ChronicleSegmentStoreTest {
     byte[] value = new byte[length];
     Arrays.fill(value, (byte) sequence);
     return Entry.of(new Version(1, sequence), EntryHeader.NEVER, 0, value);
+  }
+
+  @Test
+  void readsAndVerifiesOnlyThePartsOfARange() throws IOException {
+    openNew();
+    Key key = Key.of("large");
+    byte[] value = new byte[200_000];
+    new Random(1).nextBytes(value);
+    store.put(key, Entry.of(new Version(1, 1), 0, 0, value));
+    store.sync();
+    overwrite(Arrays.copyOfRange(value, 100, 116), new byte[16]);
+
+    int part = PartRecords.PART_LENGTH;
+    for (int from : new int[] {part, part + 1, 2 * part - 1}) {
+      for (int to : new int[] {from, from + 1, 2 * part, 2 * part + 1, value.length}) {
+        assertArrayEquals(Arrays.copyOfRange(value, from, to), store.range(key, from, to));
+      }
+    }
+    assertThrows(DamagedEntryException.class, () -> store.range(key, part - 1, part + 1));
   }
 }

@@ -67,7 +67,7 @@ public final class AclExtension implements ConnectionExtension, ConnectionExtens
 
   @Override
   public @Nullable Reply refusal(Connection connection, Command command, List<byte[]> arguments) {
-    Denial denial = access.users().check(userOf(connection), command, arguments);
+    Denial denial = access.users().check(userOf(connection), command, arguments, connection.work());
     if (denial == null) {
       return null;
     }
@@ -78,7 +78,7 @@ public final class AclExtension implements ConnectionExtension, ConnectionExtens
   @Override
   public @Nullable Reply refusalAtExec(
       Connection connection, Command command, List<byte[]> arguments) {
-    Denial denial = access.users().check(userOf(connection), command, arguments);
+    Denial denial = access.users().check(userOf(connection), command, arguments, connection.work());
     if (denial == null) {
       return null;
     }

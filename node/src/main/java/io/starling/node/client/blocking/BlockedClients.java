@@ -1,5 +1,6 @@
 package io.starling.node.client.blocking;
 
+import io.starling.node.acl.AclUsers;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
@@ -22,6 +23,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -29,6 +31,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The blocking commands of a node's clients, at most one for each connection, and CLIENT UNBLOCK.
@@ -101,6 +104,7 @@ public final class BlockedClients implements ConnectionExtension {
     ClientWait wait =
         new ClientWait(
             connection,
+            call.arguments(),
             router,
             driver -> new BlockedCommand(call, first, cluster.layout()::segmentOfKey, driver));
     byNumber.put(number, wait);
@@ -125,6 +129,12 @@ public final class BlockedClients implements ConnectionExtension {
     if (wait != null) {
       wait.post(command -> command.wake(number));
     }
+  }
+
+  /** Ends the waits that are no longer permitted, ahead of any later wake-up; any thread. */
+  public void usersChanged(AclUsers before, AclUsers after) {
+    Predicate<String> changed = user -> !Objects.equals(before.get(user), after.get(user));
+    byNumber.values().forEach(wait -> wait.post(command -> wait.recheck(changed)));
   }
 
   /** Has waiters register with each new primary, until the executor stops. */

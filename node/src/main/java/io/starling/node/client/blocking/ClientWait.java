@@ -10,11 +10,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Drives the {@link BlockedCommand} of one connection, in its event loop. */
 final class ClientWait implements BlockedCommand.Driver {
   private final Connection connection;
+  private final List<byte[]> arguments;
   private final SegmentRouter router;
   private final BlockedCommand command;
   private final long startedNanos;
@@ -24,9 +26,11 @@ final class ClientWait implements BlockedCommand.Driver {
 
   ClientWait(
       Connection connection,
+      List<byte[]> arguments,
       SegmentRouter router,
       Function<BlockedCommand.Driver, BlockedCommand> command) {
     this.connection = connection;
+    this.arguments = arguments;
     this.router = router;
     this.startedNanos = connection.nanoTime();
     this.command = command.apply(this);
@@ -85,6 +89,18 @@ final class ClientWait implements BlockedCommand.Driver {
   public void blocked() {
     blocked = true;
     connection.setBlocked(true);
+    // The user may have changed during the first pass.
+    recheck(user -> true);
+  }
+
+  /** Ends the wait if its user is among the changed ones and may no longer run the command. */
+  void recheck(Predicate<String> changedUsers) {
+    if (blocked && changedUsers.test(connection.session().context().user())) {
+      Reply refusal = connection.recheck(arguments);
+      if (refusal != null) {
+        command.interrupt(refusal);
+      }
+    }
   }
 
   @Override

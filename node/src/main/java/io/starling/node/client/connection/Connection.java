@@ -5,6 +5,7 @@ import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
 import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.limits.ConnectionSettings;
+import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.ReplyMode;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.command.Access;
@@ -44,6 +45,9 @@ public interface Connection {
   @Nullable Reply misrouting(List<byte[]> keys, Access access);
 
   QueuedDispatch queued();
+
+  /** Where checks charge their work. Shared by the connections of the loop. */
+  TurnBudget.Work work();
 
   /** The held request begins or ends a wait, which counts as neither latency nor idle time. */
   void setBlocked(boolean blocked);

@@ -2,6 +2,7 @@ package io.starling.node.client.limits;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 
 /**
  * How many pipelined requests one event loop takes before it does anything else.
@@ -32,6 +33,8 @@ public final class TurnBudget {
   private final ArrayDeque<Runnable> line = new ArrayDeque<>();
 
   private final RequestWindows windows = new RequestWindows();
+  private final Work work = new Work();
+  private long workAtRenewal;
   private int taken;
   private boolean renewalDue;
 
@@ -51,7 +54,7 @@ public final class TurnBudget {
    * @return false if the connection has to {@link #await} its turn
    */
   public boolean spend(int before, boolean moreFollows) {
-    if (isSpent() && moreFollows && before % REQUESTS_IN_A_ROW == 0) {
+    if (isSpent() && moreFollows && (before % REQUESTS_IN_A_ROW == 0 || isOverworked())) {
       return false;
     }
     if (++taken >= REQUESTS_MAX / 2) {
@@ -74,7 +77,15 @@ public final class TurnBudget {
   }
 
   private boolean isSpent() {
-    return taken >= REQUESTS_MAX;
+    return taken >= REQUESTS_MAX || isOverworked();
+  }
+
+  private boolean isOverworked() {
+    return work.fillsTurnSince(workAtRenewal);
+  }
+
+  public Work work() {
+    return work;
   }
 
   /** Has a connection go on after those that wait already; only after a refusal. */
@@ -92,6 +103,7 @@ public final class TurnBudget {
   private void renew() {
     renewalDue = false;
     taken = 0;
+    workAtRenewal = work.units();
     try {
       while (!isSpent() && !line.isEmpty()) {
         line.remove().run();
@@ -100,6 +112,32 @@ public final class TurnBudget {
       if (!line.isEmpty()) {
         renewSoon();
       }
+    }
+  }
+
+  /** Counts what requests cost beyond their number and size, in units of about 100 ns. */
+  public final class Work implements LongConsumer {
+    private static final long TURN_UNITS = 50_000;
+
+    private long units;
+
+    private Work() {}
+
+    @Override
+    public void accept(long more) {
+      units += more;
+      if (isOverworked()) {
+        renewSoon();
+      }
+    }
+
+    public long units() {
+      return units;
+    }
+
+    /** Whether the work since an earlier value of {@link #units} is enough for one turn. */
+    public boolean fillsTurnSince(long earlier) {
+      return units - earlier >= TURN_UNITS;
     }
   }
 }

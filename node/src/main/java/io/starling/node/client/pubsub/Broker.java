@@ -40,6 +40,9 @@ import org.slf4j.LoggerFactory;
 public final class Broker implements EffectPublisher {
   private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
 
+  /** Between turns of a long delivery. The lock is not fair, and other loops wait for it. */
+  private static final long PAUSE_MILLIS = 1;
+
   private final PeerTransport transport;
   private final NodeLevel level;
   private final ScheduledExecutorService loop;
@@ -118,6 +121,10 @@ public final class Broker implements EffectPublisher {
   private synchronized void flush() {
     flushScheduled = false;
     core.flush(System.nanoTime());
+    if (core.hasUndelivered() && !loop.isShutdown()) {
+      flushScheduled = true;
+      loop.schedule(this::flush, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    }
   }
 
   /** Returns false, and publishes nothing, while too much is unacknowledged. */
@@ -164,8 +171,12 @@ public final class Broker implements EffectPublisher {
   }
 
   @Override
-  public synchronized int localReceivers(byte[] channel, boolean sharded) {
-    return core.subscriptions().receiverCount(channel, sharded);
+  public synchronized int localReceivers(byte[] channel, boolean sharded, LongConsumer work) {
+    Subscriptions subscriptions = core.subscriptions();
+    long before = subscriptions.workUnits();
+    int count = subscriptions.receiverCount(channel, sharded);
+    work.accept(subscriptions.workUnits() - before);
+    return count;
   }
 
   @Override

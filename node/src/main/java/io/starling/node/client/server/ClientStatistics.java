@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class ClientStatistics {
   private final NodeMetrics metrics;
   private final ServerFacts facts;
-  private final CommandStatistics commands = new CommandStatistics();
+  private final CommandStatistics commands;
   private final AtomicInteger connected = new AtomicInteger();
   private final AtomicInteger blocked = new AtomicInteger();
   private final LongAdder accepted = new LongAdder();
@@ -21,7 +21,8 @@ public final class ClientStatistics {
   private volatile Counts atReset = Counts.NONE;
   private volatile KeyEvents keyEventsAtReset = new KeyEvents(0, 0, 0, 0);
 
-  public ClientStatistics(NodeMetrics metrics, ServerFacts facts) {
+  public ClientStatistics(NodeMetrics metrics, ServerFacts facts, CommandStatistics commands) {
+    this.commands = commands;
     this.facts = facts;
     this.metrics = metrics;
     metrics.gauge("clients.connected", "Open client connections.", connected::get);
@@ -127,7 +128,9 @@ public final class ClientStatistics {
         accepted.sum(),
         rejected.sum(),
         metrics.sum(LoopMetrics::commands),
-        metrics.sum(LoopMetrics::failures) + metrics.sum(LoopMetrics::unknowns),
+        metrics.sum(LoopMetrics::failures)
+            + metrics.sum(LoopMetrics::unknowns)
+            + commands.handledErrors(),
         metrics.sum(LoopMetrics::inputBytes),
         metrics.sum(LoopMetrics::outputBytes));
   }

@@ -1,6 +1,7 @@
 package io.starling.node.client.stats;
 
 import io.starling.node.command.Command;
+import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.metrics.LoopCounter;
@@ -31,6 +32,11 @@ public final class CommandStatistics {
 
   LoopStatistics of(Executor loop) {
     return loops.computeIfAbsent(loop, unused -> new LoopStatistics());
+  }
+
+  /** For the scripts that run in this loop. */
+  public ScriptStatistics ofScripts(Executor loop) {
+    return new ScriptRecorder(of(loop));
   }
 
   /** The commands used since the last reset, in the order of the command table. */
@@ -85,6 +91,11 @@ public final class CommandStatistics {
     commands().forEach((command, counters) -> baseline.of(command.id()).merge(counters, 1));
     scriptErrors.clear();
     errorsByCode().forEach((code, count) -> baseline.errors(code).add(count));
+  }
+
+  /** Errors that scripts got and did not pass on, since the start. */
+  public long handledErrors() {
+    return sum(LoopStatistics::handledErrors);
   }
 
   /** Keyspace hits that replies have shown since the start. */

@@ -12,6 +12,7 @@ import java.util.Objects;
 final class LoopStatistics {
   private final CommandCounters[] commands = new CommandCounters[CommandTable.byId().size()];
   private final Map<ErrorCode, LoopCounter> errors = new EnumMap<>(ErrorCode.class);
+  private final LoopCounter handledErrors = new LoopCounter();
   private final LoopCounter hits = new LoopCounter();
   private final LoopCounter misses = new LoopCounter();
 
@@ -36,5 +37,9 @@ final class LoopStatistics {
 
   LoopCounter misses() {
     return misses;
+  }
+
+  LoopCounter handledErrors() {
+    return handledErrors;
   }
 }

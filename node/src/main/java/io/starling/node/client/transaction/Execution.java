@@ -22,6 +22,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,12 +51,14 @@ final class Execution implements ReplyReceiver {
   private final ReplyReceiver receiver;
   private final long arrivedNanos;
   private final boolean needsSegment;
+  private final Iterator<CommandQueue.Queued> unplanned;
   private final List<Step> steps = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
   private Iterator<Reply> fromSegment = Collections.emptyIterator();
   private long localReplyBytes;
   private int started;
   private boolean merging;
+  private boolean paused;
 
   Execution(
       Connection connection,
@@ -70,9 +74,7 @@ final class Execution implements ReplyReceiver {
             || commands.stream()
                 .anyMatch(
                     queued -> !(queued.command().scope() instanceof ExecutionScope.ByConnection));
-    for (CommandQueue.Queued queued : commands) {
-      steps.add(plan(queued.command(), queued.arguments()));
-    }
+    this.unplanned = commands.iterator();
   }
 
   private Step plan(Command command, List<byte[]> arguments) {
@@ -96,12 +98,41 @@ final class Execution implements ReplyReceiver {
         : cause;
   }
 
+  /** Checks the commands again, over several turns of the loop if that is costly, and runs them. */
   void start(SegmentRouter router, SegmentLayout layout) {
+    long workBefore = connection.work().units();
+    while (unplanned.hasNext()) {
+      if (connection.work().fillsTurnSince(workBefore)) {
+        paused = true;
+        connection.holdUntilAnswered();
+        Future<?> unused =
+            connection.loop().schedule(() -> resume(router, layout), 0, TimeUnit.NANOSECONDS);
+        return;
+      }
+      CommandQueue.Queued queued = unplanned.next();
+      Step step = plan(queued.command(), queued.arguments());
+      Reply refusal = step.refusal();
+      if (paused && refusal != null) {
+        // The earlier commands may have passed under other permissions.
+        fail(aborted(refusal));
+        return;
+      }
+      steps.add(step);
+    }
+
     if (needsSegment) {
       send(router, layout);
     } else {
       announce();
       merge();
+    }
+  }
+
+  private void resume(SegmentRouter router, SegmentLayout layout) {
+    if (connection.isOpen()) {
+      start(router, layout);
+    } else {
+      fail(aborted(Arguments.error("the connection was closed")));
     }
   }
 

@@ -66,7 +66,8 @@ final class BitFields {
   private static Reply run(SegmentView view, Key key, List<Operation> operations) {
     view.charge((long) UNITS_PER_OPERATION * operations.size());
     int length = operations.stream().mapToInt(Operation::lengthNeeded).max().orElse(0);
-    StringValue value = length == 0 ? StringValue.lookUp(view, key) : StringValue.open(view, key);
+    StringValue value =
+        length == 0 ? StringValue.lookUpRanges(view, key) : StringValue.open(view, key);
     boolean changed = value.growTo(length);
     List<Reply> replies = new ArrayList<>(operations.size());
     for (Operation operation : operations) {

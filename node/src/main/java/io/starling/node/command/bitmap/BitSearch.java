@@ -41,7 +41,7 @@ final class BitSearch {
   private BitSearch() {}
 
   static Reply bitcount(SegmentView view, List<byte[]> arguments) {
-    StringValue value = StringValue.lookUp(view, Key.of(arguments.get(1)));
+    StringValue value = StringValue.lookUpRanges(view, Key.of(arguments.get(1)));
     if (!value.exists() || arguments.size() == 2) {
       return Reply.number(count(value, Range.of(value, 0, -1, 1)));
     }
@@ -61,7 +61,7 @@ final class BitSearch {
     if (bit != 0 && bit != 1) {
       throw new RefusedException("The bit argument must be 1 or 0.");
     }
-    StringValue value = StringValue.lookUp(view, Key.of(arguments.get(1)));
+    StringValue value = StringValue.lookUpRanges(view, Key.of(arguments.get(1)));
     if (!value.exists()) {
       return Reply.number(bit == 1 ? -1 : 0);
     }

@@ -18,7 +18,7 @@ final class Bits {
 
   static Reply getbit(SegmentView view, List<byte[]> arguments) {
     long offset = parseOffset(arguments.get(2), 1);
-    return Reply.number(read(StringValue.lookUp(view, Key.of(arguments.get(1))), offset, 1));
+    return Reply.number(read(StringValue.lookUpRanges(view, Key.of(arguments.get(1))), offset, 1));
   }
 
   static Reply setbit(SegmentView view, List<byte[]> arguments) {

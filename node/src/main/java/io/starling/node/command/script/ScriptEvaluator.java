@@ -45,6 +45,7 @@ record ScriptEvaluator(NestedEvaluator nested, Lookup lookup, boolean readOnly)
     if (full != null && program.declaresWrites()) {
       return full;
     }
+    SegmentHost host = new SegmentHost(view, nested, mayWrite, full);
     ClientContext caller = view.context();
     Reply reply =
         program
@@ -54,7 +55,8 @@ record ScriptEvaluator(NestedEvaluator nested, Lookup lookup, boolean readOnly)
                     program.name(),
                     arguments.subList(FIRST_KEY, keysEnd),
                     arguments.subList(keysEnd, arguments.size())),
-                new SegmentHost(view, nested, mayWrite, full));
+                host);
+    host.finish(reply);
     view.setContext(caller);
     return reply;
   }

@@ -6,6 +6,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.NestedEvaluator;
+import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.engine.ScriptHost;
@@ -27,6 +28,10 @@ final class SegmentHost implements ScriptHost {
   private final SegmentView view;
   private final NestedEvaluator nested;
   private final boolean mayWrite;
+  private final ScriptStatistics statistics;
+
+  /** The latest error, not yet counted. */
+  private Reply.@Nullable Failure lastError;
 
   /** Dropped at the first write, as in Redis, so that a script is not cut off halfway. */
   private @Nullable Reply memoryRefusal;
@@ -34,6 +39,7 @@ final class SegmentHost implements ScriptHost {
   SegmentHost(
       SegmentView view, NestedEvaluator nested, boolean mayWrite, @Nullable Reply memoryRefusal) {
     this.view = view;
+    this.statistics = view.services().scriptStatistics();
     this.nested = nested;
     this.mayWrite = mayWrite;
     this.memoryRefusal = memoryRefusal;
@@ -42,8 +48,23 @@ final class SegmentHost implements ScriptHost {
   @Override
   public Reply call(List<byte[]> arguments) {
     Reply reply = evaluate(arguments);
+    if (reply instanceof Reply.Failure failure) {
+      if (lastError != null) {
+        statistics.handled(lastError.code());
+      }
+      lastError = failure;
+    }
     charge(reply instanceof Reply.Failure ? FAILURE_UNITS : 0);
     return reply;
+  }
+
+  /** The script has ended. An error that it passes on is counted by its client's node. */
+  void finish(Reply reply) {
+    if (lastError != null
+        && !(reply instanceof Reply.Failure failure
+            && failure.line().startsWith(lastError.line()))) {
+      statistics.handled(lastError.code());
+    }
   }
 
   private Reply evaluate(List<byte[]> arguments) {
@@ -53,18 +74,23 @@ final class SegmentHost implements ScriptHost {
     }
     String refusal = refusal(command, arguments);
     if (refusal != null) {
+      statistics.rejected(command);
       return Reply.failure(ErrorCode.ERR, refusal);
     }
     if (command.scope() instanceof ExecutionScope.BySegment) {
       command.keys().keysOf(arguments).forEach(this::requireLocal);
     }
     if (memoryRefusal != null && command.is(CommandFlag.DENYOOM)) {
+      statistics.rejected(command);
       return memoryRefusal;
     }
     if (command.is(CommandFlag.WRITE)) {
       memoryRefusal = null;
     }
-    return nested.evaluate(view, command, arguments);
+    statistics.started();
+    Reply reply = nested.evaluate(view, command, arguments);
+    statistics.evaluated(command, reply instanceof Reply.Failure);
+    return reply;
   }
 
   private @Nullable String refusal(Command command, List<byte[]> arguments) {
@@ -79,7 +105,8 @@ final class SegmentHost implements ScriptHost {
         return ((Reply.Failure) Limits.argumentTooLong(argument.length)).text();
       }
     }
-    String denial = view.services().scriptDenial(view.context().user(), command, arguments);
+    String denial =
+        view.services().scriptDenial(view.context().user(), command, arguments, view::charge);
     if (denial != null) {
       return denial;
     }
@@ -105,7 +132,8 @@ final class SegmentHost implements ScriptHost {
         .map(
             command ->
                 command.accepts(arguments.size())
-                    && view.services().permits(view.context().user(), command, arguments));
+                    && view.services()
+                        .permits(view.context().user(), command, arguments, view::charge));
   }
 
   @Override

@@ -55,7 +55,7 @@ final class Sort {
 
   private Reply evaluate(List<byte[]> arguments) {
     if (options.patternOption() != null
-        && !view.services().mayReadAllKeys(view.context().user(), arguments)) {
+        && !view.services().mayReadAllKeys(view.context().user(), arguments, view::charge)) {
       throw new RefusedException(
           options.patternOption() + " option of SORT denied due to insufficient ACL permissions.");
     }

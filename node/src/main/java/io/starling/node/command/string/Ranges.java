@@ -37,7 +37,7 @@ final class Ranges {
   static Reply getrange(SegmentView view, List<byte[]> arguments) {
     long start = Integers.parse(arguments.get(2));
     long end = Integers.parse(arguments.get(3));
-    StringValue value = StringValue.lookUp(view, Key.of(arguments.get(1)));
+    StringValue value = StringValue.lookUpRanges(view, Key.of(arguments.get(1)));
     if (start < 0 && end < 0 && start > end) {
       return new Reply.Bulk(EMPTY);
     }

@@ -12,6 +12,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.id.FeatureLevel;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,12 +30,30 @@ public final class StringValue {
   private static final int READ_BYTES_PER_UNIT = 128;
   private static final int WRITTEN_BYTES_PER_UNIT = 16;
 
+  /** The store verifies about this much to read any range of an entry. */
+  private static final int RANGE_OVERHEAD_BYTES = 32 << 10;
+
+  private static final int RANGE_UNITS = 64;
+
   private final SegmentView view;
   private final Key key;
   private final boolean exists;
   private final long expireAtMillis;
   private byte[] flat = Tree.EMPTY;
   private @Nullable Chunks chunks;
+
+  /** The length of a one-entry string that is still in the store only; otherwise 0. */
+  private int unloadedLength;
+
+  private long rangeCostBytes;
+
+  private StringValue(SegmentView view, Key key, long expireAtMillis, int unloadedLength) {
+    this.view = view;
+    this.key = key;
+    this.exists = true;
+    this.expireAtMillis = expireAtMillis;
+    this.unloadedLength = unloadedLength;
+  }
 
   private StringValue(SegmentView view, Key key, @Nullable Entry entry) {
     this.view = view;
@@ -60,6 +79,18 @@ public final class StringValue {
     return value;
   }
 
+  /** Like {@link #lookUp}, for a command that changes nothing and may need only a few ranges. */
+  public static StringValue lookUpRanges(SegmentView view, Key key) {
+    EntryHeader header = view.header(key);
+    view.countLookup(header != null);
+    if (header == null) {
+      return new StringValue(view, key, null);
+    }
+    return header.type() == ValueType.STRING && !header.isPaged()
+        ? new StringValue(view, key, header.expireAtMillis(), header.valueLength())
+        : open(view, key);
+  }
+
   /** An empty string without an expiry that replaces whatever the key holds when it is saved. */
   public static StringValue replacing(SegmentView view, Key key) {
     return new StringValue(view, key, null);
@@ -76,11 +107,12 @@ public final class StringValue {
   }
 
   public int length() {
-    return chunks == null ? flat.length : chunks.length();
+    return chunks == null ? Math.max(flat.length, unloadedLength) : chunks.length();
   }
 
   /** The whole string, which must not be modified. Refused beyond the reply limit. */
   public byte[] bytes() {
+    load();
     return chunks == null ? flat : read(0, length());
   }
 
@@ -88,6 +120,12 @@ public final class StringValue {
   public byte[] read(int offset, int count) {
     Limits.checkReply(count);
     view.charge(1 + count / READ_BYTES_PER_UNIT);
+    rangeCostBytes += RANGE_OVERHEAD_BYTES + count;
+    // Many ranges cost more than the whole.
+    if (rangeCostBytes < unloadedLength / 2) {
+      return readUnloaded(offset, count);
+    }
+    load();
     byte[] range = new byte[count];
     if (chunks != null) {
       chunks.read(offset, range);
@@ -97,6 +135,22 @@ public final class StringValue {
     return range;
   }
 
+  private byte[] readUnloaded(int offset, int count) {
+    if (offset >= unloadedLength) {
+      return new byte[count];
+    }
+    view.charge(RANGE_UNITS);
+    byte[] range = view.range(key, offset, Math.min(offset + count, unloadedLength));
+    return range.length == count ? range : Arrays.copyOf(range, count);
+  }
+
+  private void load() {
+    if (unloadedLength > 0) {
+      flat = Objects.requireNonNull(view.get(key)).value();
+      unloadedLength = 0;
+    }
+  }
+
   /** Skips bytes that are known to be zero. The result is at least the length if all are. */
   public int skipHole(int offset) {
     return chunks == null || offset >= length() ? offset : chunks.skipHole(offset);
@@ -104,6 +158,7 @@ public final class StringValue {
 
   /** Overwrites a range, and pads the string with zeros up to it. */
   public void write(long offset, byte[] bytes) {
+    load();
     Limits.check(key, bytes.length);
     int length = checkedLength(Math.min(offset, Long.MAX_VALUE - bytes.length) + bytes.length);
     view.charge(1 + bytes.length / WRITTEN_BYTES_PER_UNIT);
@@ -132,6 +187,7 @@ public final class StringValue {
 
   /** Stores the string with the expiry that it had. Emits no event. */
   public void save() {
+    load();
     if (chunks == null) {
       Limits.check(key, flat.length);
       view.set(key, flat, expireAtMillis);

@@ -114,6 +114,7 @@ public final class NestedCommands implements NestedEvaluator {
         PUBLICATION_UNITS
             + (arguments.get(1).length + arguments.get(2).length) / PUBLISHED_BYTES_PER_UNIT);
     view.emit(new Effect.Publication(arguments.get(1), arguments.get(2), sharded));
-    return Reply.number(view.services().subscriberEstimate(arguments.get(1), sharded));
+    return Reply.number(
+        view.services().subscriberEstimate(arguments.get(1), sharded, view::charge));
   }
 }

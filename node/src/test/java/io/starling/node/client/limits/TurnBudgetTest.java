@@ -86,4 +86,14 @@ class TurnBudgetTest {
     turns.remove().run();
     assertEquals(List.of("next"), wentOn);
   }
+
+  @Test
+  void costlyChecksInterruptAPipelineAtOnce() {
+    budget.work().accept(49_999);
+    assertTrue(budget.spend(1, /* moreFollows= */ true));
+    budget.work().accept(1);
+    assertFalse(budget.spend(2, /* moreFollows= */ true));
+    turns.remove().run();
+    assertTrue(beginsPipeline());
+  }
 }

@@ -1,0 +1,20 @@
+package io.starling.node.command;
+
+import io.starling.node.command.reply.ErrorCode;
+
+/** Counts the commands that scripts call in one event loop. */
+public interface ScriptStatistics {
+  ScriptStatistics NONE = new ScriptStatistics() {};
+
+  /** The evaluation of a command begins. Scripts do not nest. */
+  default void started() {}
+
+  /** The command that was last started has ended. */
+  default void evaluated(Command command, boolean failed) {}
+
+  /** A command was refused before its evaluation. */
+  default void rejected(Command command) {}
+
+  /** A script got an error that it did not pass on to its client. */
+  default void handled(ErrorCode error) {}
+}
