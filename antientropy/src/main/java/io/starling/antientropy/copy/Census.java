@@ -42,6 +42,7 @@ public final class Census {
   private long keysAdded;
   private long tombstoneCount;
   private long tombstoneBytes;
+  private long pagedValues;
   private long pagedStrings;
   private long pageCount;
   private long pageBytes;
@@ -50,6 +51,9 @@ public final class Census {
   Census() {}
 
   void replace(Key key, @Nullable EntryHeader old, @Nullable EntryHeader now) {
+    if (old != null && now != null && countAlike(old, now)) {
+      return;
+    }
     boolean wasHead = old != null && old.isHead();
     boolean isHead = now != null && now.isHead();
     if (old != null) {
@@ -62,6 +66,14 @@ public final class Census {
       place(key, isHead ? 1 : -1);
       keysAdded += isHead ? 1 : 0;
     }
+  }
+
+  private static boolean countAlike(EntryHeader old, EntryHeader now) {
+    return old.isHead()
+        && now.isHead()
+        && old.valueFlags() == now.valueFlags()
+        && old.valueLength() == now.valueLength()
+        && old.expireAtMillis() == now.expireAtMillis();
   }
 
   /** Notes the value of a system entry; null if it is gone. */
@@ -81,6 +93,7 @@ public final class Census {
     if (header.isHead()) {
       all.count(key, header, sign);
       spaceOf(key).tally.count(key, header, sign);
+      pagedValues += header.isPaged() ? sign : 0;
       pagedStrings += header.valueFlags() == EntryHeader.PAGED ? sign : 0;
       if (databases.isStored() && databases.databaseOf(StoredKeys.spaceOf(key)) >= 0) {
         mapped.count(key, header, sign);
@@ -130,6 +143,7 @@ public final class Census {
     reservedKeyCount = 0;
     tombstoneCount = 0;
     tombstoneBytes = 0;
+    pagedValues = 0;
     pagedStrings = 0;
     pageCount = 0;
     pageBytes = 0;
@@ -198,7 +212,7 @@ public final class Census {
   }
 
   public boolean hasPagedValues() {
-    return all.paged() > 0;
+    return pagedValues > 0;
   }
 
   public boolean hasPagedStrings() {

@@ -53,6 +53,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SegmentCopy {
   private final TrackedStore entries;
+
+  // Those of the entries, one cache miss nearer to every read.
+  private final SegmentStore store;
+  private final Census census;
+
   private final SegmentJournal journal;
   private final EntryWriter writer;
   private final PurgeSweep sweep;
@@ -63,6 +68,8 @@ public final class SegmentCopy {
 
   private SegmentCopy(TrackedStore entries, SegmentJournal journal, Version floor) {
     this.entries = entries;
+    this.store = entries.store();
+    this.census = entries.census();
     this.journal = journal;
     this.writer = new EntryWriter(entries, journal);
     this.sweep = new PurgeSweep(entries);
@@ -129,7 +136,7 @@ public final class SegmentCopy {
       throw new IllegalStateException("bulk load is still in progress");
     }
     needsStoring = false;
-    entries.store().writeThrough(false);
+    store.writeThrough(false);
   }
 
   /**
@@ -227,7 +234,7 @@ public final class SegmentCopy {
   public void forgetDamaged(Collection<Key> keys) {
     for (Key key : keys) {
       journal.appendRemoval(key);
-      entries.store().remove(key);
+      store.remove(key);
     }
     entries.recount();
   }
@@ -335,12 +342,12 @@ public final class SegmentCopy {
 
   /** What a key maps to, tombstones and expired entries included; null if nothing. */
   public @Nullable Entry get(Key key) {
-    return entries.store().get(key);
+    return store.get(key);
   }
 
   /** Like {@link #get}, without reading the value. */
   public @Nullable EntryHeader header(Key key) {
-    return entries.store().header(key);
+    return store.header(key);
   }
 
   /** See {@link SegmentStore#range}. */
@@ -351,14 +358,14 @@ public final class SegmentCopy {
   /** A key is about to be read or written: see {@link SegmentStore#prefetch}. */
   public void prefetch(Key key, boolean toWrite, Prefetch group) {
     if (toWrite) {
-      entries.tree().prefetch(key);
+      entries.tree().prefetch(key, group);
     }
-    entries.store().prefetch(key, group);
+    store.prefetch(key, group);
   }
 
   /** See {@link SegmentStore#holdsOnlySmallValues}. */
   public boolean holdsOnlySmallValues() {
-    return entries.store().holdsOnlySmallValues();
+    return store.holdsOnlySmallValues();
   }
 
   /** Whether the entry of a key cannot be read; false if there is none. */
@@ -403,30 +410,30 @@ public final class SegmentCopy {
 
   /** Number of client keys in all databases, expired ones included. */
   public long keyCount() {
-    return entries.census().live().keys();
+    return census.live().keys();
   }
 
   /** How often a key without a value got one, those found by {@link #open} included. */
   public long keysAdded() {
-    return entries.census().keysAdded();
+    return census.keysAdded();
   }
 
   public long tombstoneCount() {
-    return entries.census().tombstoneCount();
+    return census.tombstoneCount();
   }
 
   /** Bytes of keys and overhead that tombstones take. */
   public long tombstoneBytes() {
-    return entries.census().tombstoneBytes();
+    return census.tombstoneBytes();
   }
 
   /** Number of keys that map to a value with a deadline, passed or not. */
   public long expiringCount() {
-    return entries.census().live().expiring();
+    return census.live().expiring();
   }
 
   public Census census() {
-    return entries.census();
+    return census;
   }
 
   /** One of the keys that {@link Census#reservedKeyCount} counts. Reads one leaf at most. */
@@ -439,12 +446,12 @@ public final class SegmentCopy {
    * next to nothing.
    */
   public long usedBytes() {
-    return entries.store().usedBytes() - entries.census().tombstoneBytes();
+    return store.usedBytes() - census.tombstoneBytes();
   }
 
   /** How much there is. */
   public StoreExtent extent() {
-    return entries.store().extent();
+    return store.extent();
   }
 
   /**

@@ -32,7 +32,10 @@ final class TrackedStore {
   private final MerkleTree tree = new MerkleTree();
   private final Census census = new Census();
   private final Deadlines deadlines = new Deadlines();
-  private Version highest = Version.ZERO;
+
+  // Not a Version: that of the last write has left the processor's cache by the next one.
+  private long highestEpoch;
+  private long highestSequence;
 
   TrackedStore(SegmentStore store) {
     this.store = store;
@@ -102,13 +105,14 @@ final class TrackedStore {
   }
 
   Version highest() {
-    return highest;
+    return new Version(highestEpoch, highestSequence);
   }
 
   /** Notes a version that leaves no entry of its own, such as that of a flush. */
   void saw(Version version) {
-    if (version.isAfter(highest)) {
-      highest = version;
+    if (version.isAfter(highest())) {
+      highestEpoch = version.epoch();
+      highestSequence = version.sequence();
     }
   }
 
@@ -196,7 +200,7 @@ final class TrackedStore {
 
   /** Removes every entry at or below a version. */
   void removeThrough(Version version) {
-    if (!highest.isAfter(version)) {
+    if (!highest().isAfter(version)) {
       clear();
       return;
     }

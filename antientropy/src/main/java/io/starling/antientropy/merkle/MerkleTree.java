@@ -5,6 +5,7 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
+import io.starling.storage.mapfile.Prefetch;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +28,12 @@ public final class MerkleTree {
 
   private long root;
 
-  /** Keeps the compiler from leaving out what {@link #prefetch} reads. */
-  @SuppressWarnings("UnusedVariable")
-  private long prefetched;
-
   /**
    * Has the processor fetch the leaf of a key that may be about to change, and does not wait for
    * it. The leaves of hundreds of copies are in no cache, and Java has no other way to ask.
    */
-  public void prefetch(Key key) {
-    prefetched = leaves[ScanOrder.leafOf(key.placementHash())];
+  public void prefetch(Key key, Prefetch group) {
+    group.add(leaves, ScanOrder.leafOf(key.placementHash()));
   }
 
   /**

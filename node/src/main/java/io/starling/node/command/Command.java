@@ -24,12 +24,24 @@ import org.jspecify.annotations.Nullable;
 public record Command(
     String name,
     int arity,
-    Set<CommandFlag> flags,
+    CommandFlags flags,
     KeyRange keys,
     ExecutionScope scope,
     Description description,
     List<Command> subcommands,
     int id) {
+
+  public Command(
+      String name,
+      int arity,
+      Set<CommandFlag> flags,
+      KeyRange keys,
+      ExecutionScope scope,
+      Description description,
+      List<Command> subcommands,
+      int id) {
+    this(name, arity, new CommandFlags(flags), keys, scope, description, subcommands, id);
+  }
 
   /**
    * What COMMAND DOCS tells.
@@ -45,7 +57,7 @@ public record Command(
   }
 
   public boolean is(CommandFlag flag) {
-    return flags.contains(flag);
+    return flags.has(flag);
   }
 
   /** Whether it runs a script that may write. As in Redis, such a row lacks the flag WRITE. */

@@ -10,17 +10,19 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of one future write, by stored key: those of a request, or of a queued group. */
 public final class ChangeSet {
-  /** Most requests make none. */
-  private Map<Key, Change> changes = Collections.emptyMap();
+  /** Never changed. Most requests need no table of their own. */
+  private static final ChangeTable NONE = new ChangeTable();
+
+  private ChangeTable changes = NONE;
 
   private boolean floor;
   private long bytes;
@@ -32,7 +34,7 @@ public final class ChangeSet {
 
   /** What this set does to a key; null if nothing. */
   public @Nullable Change find(Key key) {
-    if (changes.isEmpty()) {
+    if (size() == 0) {
       return floor ? Change.REMOVAL : null;
     }
     return changes.get(key);
@@ -40,8 +42,8 @@ public final class ChangeSet {
 
   /** Sets the change of a key, or takes it back if that is null. Returns the previous one. */
   @Nullable Change put(Key key, @Nullable Change change) {
-    if (changes.isEmpty()) {
-      changes = new LinkedHashMap<>(2);
+    if (size() == 0) {
+      changes = new ChangeTable();
     }
     Change before = change == null ? changes.remove(key) : changes.put(key, change);
     bytes += bytesOf(key, change) - bytesOf(key, before);
@@ -62,11 +64,13 @@ public final class ChangeSet {
     if (later.floor) {
       becomeFloor();
     }
-    later.changes.forEach(this::put);
+    for (int i = 0; i < later.size(); i++) {
+      put(later.keyAt(i), later.changeAt(i));
+    }
   }
 
   void clear() {
-    changes = Collections.emptyMap();
+    changes = NONE;
     floor = false;
     bytes = 0;
     databases = null;
@@ -85,12 +89,22 @@ public final class ChangeSet {
   }
 
   public boolean isEmpty() {
-    return !floor && changes.isEmpty();
+    return !floor && size() == 0;
   }
 
-  /** The changes themselves, in order: read only. */
-  public Map<Key, Change> byKey() {
-    return changes;
+  /** The keys have the positions below {@link #size}, in the order of their first change. */
+  public Key keyAt(int position) {
+    return changes.keyAt(position);
+  }
+
+  public Change changeAt(int position) {
+    return changes.changeAt(position);
+  }
+
+  public void forEach(BiConsumer<Key, Change> visitor) {
+    for (int i = 0; i < size(); i++) {
+      visitor.accept(keyAt(i), changeAt(i));
+    }
   }
 
   public int size() {
@@ -104,7 +118,8 @@ public final class ChangeSet {
 
   /** See {@link Write.Put#setsValue}. */
   boolean setsValue() {
-    return changes.values().stream()
+    return IntStream.range(0, size())
+        .mapToObj(this::changeAt)
         .anyMatch(change -> change.value() != null && change.type() != ValueType.SYSTEM);
   }
 
@@ -126,7 +141,7 @@ public final class ChangeSet {
   void addTo(KeyTally sum, long space, Below below) {
     if (talliesBySpace == null) {
       Map<Long, KeyTally> tallies = new TreeMap<>();
-      changes.forEach(
+      forEach(
           (key, change) -> {
             count(tallies, key, below.header(key), -1);
             count(tallies, key, change.preview().header(), 1);
@@ -159,12 +174,18 @@ public final class ChangeSet {
     if (floor) {
       return new Write.Floor(version);
     }
-    int flags = extraFlags | (changes.size() > 1 ? EntryHeader.BATCH : 0);
-    List<Write.KeyedEntry> entries = new ArrayList<>(changes.size());
-    for (Map.Entry<Key, Change> change : changes.entrySet()) {
-      entries.add(new Write.KeyedEntry(change.getKey(), change.getValue().toEntry(version, flags)));
+    if (size() == 1) {
+      return new Write.Put(version, List.of(entryAt(0, version, extraFlags)));
+    }
+    List<Write.KeyedEntry> entries = new ArrayList<>(size());
+    for (int i = 0; i < size(); i++) {
+      entries.add(entryAt(i, version, extraFlags | EntryHeader.BATCH));
     }
     return new Write.Put(version, entries);
+  }
+
+  private Write.KeyedEntry entryAt(int position, Version version, int flags) {
+    return new Write.KeyedEntry(keyAt(position), changeAt(position).toEntry(version, flags));
   }
 
   private static long bytesOf(Key key, @Nullable Change change) {

@@ -19,7 +19,6 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -326,7 +325,6 @@ public final class CommandView implements SegmentView {
   /** Shows the keys that were written or removed one by one; see {@link #replacedDatabases}. */
   public void forEachChangedKey(ChangedKeys visitor) {
     changes()
-        .byKey()
         .forEach(
             (stored, change) -> {
               int database = heads.databaseOf(stored);
@@ -410,9 +408,10 @@ public final class CommandView implements SegmentView {
    */
   public long replacedBytes() {
     long bytes = 0;
-    for (Map.Entry<Key, Change> each : changes().byKey().entrySet()) {
+    ChangeSet own = changes();
+    for (int i = 0; i < own.size(); i++) {
       EntryHeader stored =
-          each.getValue().type() != ValueType.STRING ? null : source.copy().header(each.getKey());
+          own.changeAt(i).type() != ValueType.STRING ? null : source.copy().header(own.keyAt(i));
       bytes += stored == null ? 0 : stored.valueLength();
     }
     return bytes;
@@ -437,6 +436,6 @@ public final class CommandView implements SegmentView {
           }
         };
     touched().forEach(ifHead);
-    changes().byKey().keySet().forEach(ifHead);
+    changes().forEach((key, change) -> ifHead.accept(key));
   }
 }

@@ -158,7 +158,7 @@ final class Overlay {
   void forEachChangedKey(Consumer<Key> visitor) {
     for (int i = afterLastFloor(); i <= queued.size(); i++) {
       budget.charge(layer(i).size());
-      layer(i).byKey().keySet().forEach(visitor);
+      layer(i).forEach((key, change) -> visitor.accept(key));
     }
   }
 

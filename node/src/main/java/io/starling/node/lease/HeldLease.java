@@ -68,7 +68,7 @@ public final class HeldLease {
   /** Whether a majority has lent the segment at this time. */
   public boolean isHeld(long nowNanos) {
     int holding = 0;
-    for (int i = 0; i < untilNanos.length; i++) {
+    for (int i = 0; holding < needed && i < untilNanos.length; i++) {
       if (granted[i] && nowNanos - untilNanos[i] < 0) {
         holding++;
       }

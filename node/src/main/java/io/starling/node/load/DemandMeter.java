@@ -119,8 +119,9 @@ public final class DemandMeter {
 
   private static long lengthOfAll(List<Reply> replies) {
     long length = 0;
-    for (Reply reply : replies) {
-      length += lengthOf(reply);
+    for (int i = 0; i < replies.size(); i++) {
+      Reply reply = replies.get(i);
+      length += reply instanceof Reply.Bulk bulk ? bulk.bytes().length : lengthOf(reply);
     }
     return length;
   }

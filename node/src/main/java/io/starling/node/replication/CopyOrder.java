@@ -17,6 +17,10 @@ final class CopyOrder {
   /** The copy is the state after this version; null if it is incomplete, or that is not known. */
   private @Nullable Version position;
 
+  // Its parts, if it is known. Reading them from the version costs each write a cache miss.
+  private long epoch;
+  private long sequence;
+
   CopyOrder(Replica replica) {
     this.replica = replica;
   }
@@ -49,8 +53,10 @@ final class CopyOrder {
 
   /** The copy equals its primary's state after this version, or a later one that it had reached. */
   void reached(Version version) {
-    if (isEnforced() && (position == null || version.isAfter(position))) {
+    if (isEnforced() && (position == null || version.isAfter(new Version(epoch, sequence)))) {
       position = version;
+      epoch = version.epoch();
+      sequence = version.sequence();
     }
   }
 

@@ -23,6 +23,11 @@ final class KeyObservers implements PrimaryState {
   private final WatchTable watches;
   private final WaitQueues waits;
 
+  /**
+   * Until a table is handed out both are empty, and looking at them would only cost cache misses.
+   */
+  private boolean inUse;
+
   KeyObservers(
       Replica replica,
       ReplicaContext context,
@@ -47,11 +52,13 @@ final class KeyObservers implements PrimaryState {
 
   @Override
   public WatchTable watches() {
+    inUse = true;
     return watches;
   }
 
   @Override
   public WaitQueues waits() {
+    inUse = true;
     return waits;
   }
 
@@ -63,7 +70,7 @@ final class KeyObservers implements PrimaryState {
   /** A command was evaluated. Its reply is held until {@link #afterWrite}. */
   void beforeWrite(CommandView view, boolean wrote, Waiter reply) {
     reply.expect();
-    if (wrote && !(watches.isEmpty() && waits.isEmpty())) {
+    if (wrote && inUse && !(watches.isEmpty() && waits.isEmpty())) {
       view.forEachChangedKey(
           (database, key, removed) -> {
             DatabaseKey changed = new DatabaseKey(database, key);
@@ -75,6 +82,10 @@ final class KeyObservers implements PrimaryState {
 
   /** Its changes, if any, are visible to later commands. */
   void afterWrite(CommandView view, boolean wrote, Waiter reply) {
+    if (!inUse) {
+      reply.committed();
+      return;
+    }
     int replaced = view.replacedDatabases();
     if (replaced != 0) {
       watches.replaced(replaced, key -> mayHold(key, header -> true));
@@ -104,7 +115,9 @@ final class KeyObservers implements PrimaryState {
   }
 
   void tick() {
-    watches.tick();
-    waits.tick();
+    if (inUse) {
+      watches.tick();
+      waits.tick();
+    }
   }
 }

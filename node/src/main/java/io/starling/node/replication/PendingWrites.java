@@ -24,6 +24,10 @@ final class PendingWrites {
   private final WriteQueue queue = new WriteQueue();
   private final PendingRing inOrder = new PendingRing();
   private final Map<Key, PendingWrite> uncommittedByKey = new LinkedHashMap<>();
+
+  /** The latest write while its keys are not in that map: most commit before anybody asks. */
+  private @Nullable PendingWrite unindexed;
+
   private @Nullable PendingWrite uncommittedFloor;
   private int uncommitted;
   private int size;
@@ -45,6 +49,20 @@ final class PendingWrites {
     size += pending.writes();
     bytes += pending.bytes();
     uncommitted++;
+    indexLatest();
+    // One that commits ahead of an earlier write must have replaced that one's keys.
+    unindexed = pending;
+    if (uncommitted > 1) {
+      indexLatest();
+    }
+  }
+
+  private void indexLatest() {
+    PendingWrite pending = unindexed;
+    if (pending == null) {
+      return;
+    }
+    unindexed = null;
     switch (pending.write()) {
       case Write.Put put -> {
         for (KeyedEntry entry : put.entries()) {
@@ -63,6 +81,7 @@ final class PendingWrites {
     if (uncommitted == 0) {
       return null;
     }
+    indexLatest();
     PendingWrite write = uncommittedByKey.get(key);
     PendingWrite floor = uncommittedFloor;
     return write == null || (floor != null && floor.sequence() > write.sequence()) ? floor : write;
@@ -144,7 +163,9 @@ final class PendingWrites {
 
   private void committed(PendingWrite pending) {
     uncommitted--;
-    if (pending.write() instanceof Write.Put put) {
+    if (unindexed == pending) {
+      unindexed = null;
+    } else if (pending.write() instanceof Write.Put put) {
       for (KeyedEntry entry : put.entries()) {
         uncommittedByKey.remove(entry.key(), pending);
       }
@@ -314,6 +335,7 @@ final class PendingWrites {
     inOrder.forEach(all::add);
     inOrder.clear();
     uncommittedByKey.clear();
+    unindexed = null;
     uncommitted = 0;
     size = 0;
     all.forEach(pending -> pending.abandon(reason));

@@ -28,7 +28,9 @@ final class WriteDelivery {
   private boolean throttling;
 
   /** The last write that was sent; after a handover, at first the last one of the epoch before. */
-  private Version previous;
+  private long previousEpoch;
+
+  private long previousSequence;
 
   WriteDelivery(
       Replica replica, ReplicaContext context, ProgressTracker followers, PendingWrites pending) {
@@ -38,17 +40,20 @@ final class WriteDelivery {
     this.followers = followers;
     this.pending = pending;
     Version inherited = replica.order().position();
-    this.previous = inherited != null ? inherited : new Version(configuration.epoch(), 0);
+    this.previousEpoch = inherited != null ? inherited.epoch() : configuration.epoch();
+    this.previousSequence = inherited != null ? inherited.sequence() : 0;
   }
 
   void send(PendingWrite write) {
     boolean consecutive =
-        previous.epoch() == configuration.epoch() && previous.sequence() == write.sequence() - 1;
+        previousEpoch == configuration.epoch() && previousSequence == write.sequence() - 1;
     if (!consecutive && replica.order().isEnforced()) {
-      write.follows(previous);
+      write.follows(new Version(previousEpoch, previousSequence));
     }
-    previous = write.write().version();
-    replica.order().reached(previous);
+    Version version = write.write().version();
+    previousEpoch = version.epoch();
+    previousSequence = version.sequence();
+    replica.order().reached(version);
     Append append = append(write);
     for (FollowerProgress follower : followers.all()) {
       if (follower.takesWrites()) {

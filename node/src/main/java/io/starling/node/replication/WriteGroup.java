@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes of consecutive commands that become one write, and the replies that wait for it. */
@@ -64,12 +64,12 @@ final class WriteGroup {
   boolean accepts(ChangeSet more, long replaced) {
     long growth = 0;
     int newKeys = 0;
-    for (Map.Entry<Key, Change> each : more.byKey().entrySet()) {
-      if (evicted.contains(each.getKey())) {
+    for (int i = 0; i < more.size(); i++) {
+      if (evicted.contains(more.keyAt(i))) {
         return false;
       }
-      Change old = changes.find(each.getKey());
-      growth += growth(each.getKey(), old, each.getValue());
+      Change old = changes.find(more.keyAt(i));
+      growth += growth(more.keyAt(i), old, more.changeAt(i));
       newKeys += old == null ? 1 : 0;
     }
     long size = bytes() + growth + (long) ENTRY_WORK_BYTES * (changes.size() + newKeys);
@@ -96,7 +96,10 @@ final class WriteGroup {
     if (evicted.isEmpty()) {
       evicted = new LinkedHashSet<>();
     }
-    removals.byKey().keySet().stream().filter(StoredKeys::isHead).forEach(evicted::add);
+    IntStream.range(0, removals.size())
+        .mapToObj(removals::keyAt)
+        .filter(StoredKeys::isHead)
+        .forEach(evicted::add);
     evictedBytes += freedBytes;
   }
 

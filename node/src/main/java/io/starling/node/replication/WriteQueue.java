@@ -20,13 +20,16 @@ final class WriteQueue {
   private final List<WriteGroup> groups = new ArrayList<>();
   private final List<ChangeSet> changes = new ArrayList<>();
 
+  /** The size of both lists. Every command asks, and they are rarely in the processor's cache. */
+  private int groupCount;
+
   boolean isEmpty() {
-    return groups.isEmpty();
+    return groupCount == 0;
   }
 
   /** The latest group that changes a key; null if none does. */
   @Nullable WriteGroup groupOf(Key key) {
-    for (int i = groups.size() - 1; i >= 0; i--) {
+    for (int i = groupCount - 1; i >= 0; i--) {
       if (groups.get(i).find(key) != null) {
         return groups.get(i);
       }
@@ -34,9 +37,9 @@ final class WriteQueue {
     return null;
   }
 
-  /** The changes of each group, for a view to read through. */
+  /** The changes of each group, for a view to read through until the queue changes. */
   List<ChangeSet> changes() {
-    return changes;
+    return isEmpty() ? List.of() : changes;
   }
 
   /** Holds a reply back until all that is queued now has committed. */
@@ -68,6 +71,7 @@ final class WriteQueue {
 
   private WriteGroup append(WriteGroup group) {
     groups.add(group);
+    groupCount++;
     changes.add(group.changes());
     return group;
   }
@@ -82,6 +86,7 @@ final class WriteQueue {
 
   void removeFirst() {
     groups.removeFirst();
+    groupCount--;
     changes.removeFirst();
   }
 
@@ -95,6 +100,7 @@ final class WriteQueue {
   void fail(Reply failure) {
     List<WriteGroup> dropped = List.copyOf(groups);
     groups.clear();
+    groupCount = 0;
     changes.clear();
     List<Waiter> writers =
         dropped.stream().flatMap(group -> group.writers().stream()).map(Writer::waiter).toList();
@@ -110,7 +116,7 @@ final class WriteQueue {
   }
 
   int groupCount() {
-    return groups.size();
+    return groupCount;
   }
 
   /** The number of queued commands. */
@@ -128,7 +134,7 @@ final class WriteQueue {
 
   private long sum(ToLongFunction<WriteGroup> measure) {
     long sum = 0;
-    for (int i = 0; i < groups.size(); i++) {
+    for (int i = 0; i < groupCount; i++) {
       sum += measure.applyAsLong(groups.get(i));
     }
     return sum;

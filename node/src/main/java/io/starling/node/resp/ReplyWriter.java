@@ -16,6 +16,7 @@ public final class ReplyWriter {
   private static final int CRLF = '\r' << 8 | '\n';
   private static final int LENGTH_LINE_MAX = 23;
   private static final int SHORT_NUMBER_MAX = 99_999;
+  private static final int MANY_ITEMS = 16;
 
   private ReplyWriter() {}
 
@@ -97,8 +98,21 @@ public final class ReplyWriter {
   private static void writeAll(
       char type, int count, List<Reply> items, RespVersion version, ByteBuf out) {
     writeNumber(type, count, out);
+    if (items.size() >= MANY_ITEMS) {
+      writeMany(items, version, out);
+      return;
+    }
     for (int i = 0; i < items.size(); i++) {
       write(items.get(i), version, out);
+    }
+  }
+
+  private static void writeMany(List<Reply> items, RespVersion version, ByteBuf out) {
+    ShortBulks bulks = new ShortBulks();
+    int next = bulks.write(items, 0, out);
+    while (next < items.size()) {
+      write(items.get(next), version, out);
+      next = bulks.write(items, next + 1, out);
     }
   }
 

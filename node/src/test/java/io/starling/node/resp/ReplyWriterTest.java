@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import java.util.List;
+import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -65,6 +66,21 @@ class ReplyWriterTest {
   void neverWritesMoreThanItsEstimate(@ForAll byte[] bytes, @ForAll long value) {
     Reply reply = array(new Reply.Bulk(bytes), Reply.number(value), array(Reply.NIL, Reply.OK));
     assertTrue(written(reply, RespVersion.RESP3).length() <= ReplyWriter.sizeOf(reply));
+  }
+
+  @Property(tries = 200)
+  void writesALongArrayAsItWritesEachItem(@ForAll long seed) {
+    Random random = new Random(seed);
+    Reply[] items = new Reply[random.nextInt(200)];
+    StringBuilder expected = new StringBuilder("*" + items.length + "\r\n");
+    for (int i = 0; i < items.length; i++) {
+      items[i] =
+          random.nextInt(40) == 0
+              ? Reply.NIL
+              : Reply.Bulk.of(Integer.toString(i % 10).repeat(random.nextInt(102)));
+      expected.append(written(items[i], RespVersion.RESP2));
+    }
+    assertEquals(expected.toString(), written(array(items), RespVersion.RESP2));
   }
 
   private static Reply array(Reply... items) {

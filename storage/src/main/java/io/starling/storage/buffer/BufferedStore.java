@@ -110,7 +110,11 @@ final class BufferedStore implements SegmentStore {
   @Override
   public void prefetch(Key key, Prefetch group) {
     if (hasOpen) {
-      open.prefetch(key);
+      open.prefetchSlot(key, group);
+      open.prefetchNextRecord(group);
+    }
+    if (hasSealed) {
+      sealed.prefetchSlot(key, group);
     }
     map.prefetch(key, group);
   }

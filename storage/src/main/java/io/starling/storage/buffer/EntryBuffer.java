@@ -4,6 +4,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
+import io.starling.storage.mapfile.Prefetch;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -60,15 +61,15 @@ final class EntryBuffer {
   private int count;
   private long largeBytes;
 
-  /** Keeps the compiler from leaving out what {@link #prefetch} reads. */
-  @SuppressWarnings("UnusedVariable")
-  private long prefetched;
+  /** The length of {@link #slots} less 1, known without waiting for the array's memory. */
+  private int mask = SLOTS_MIN - 1;
 
-  /** Has the processor fetch the slot of a key, and the place of the next record. */
-  void prefetch(Key key) {
-    prefetched =
-        slots[tag(key.placementHash()) & (slots.length - 1)]
-            + records[Math.min(end + KEY, records.length - 1)];
+  void prefetchSlot(Key key, Prefetch group) {
+    group.add(slots, tag(key.placementHash()) & mask);
+  }
+
+  void prefetchNextRecord(Prefetch group) {
+    group.add(records, end + KEY);
   }
 
   /** The record of a key, or {@link #ABSENT}. */
@@ -78,7 +79,7 @@ final class EntryBuffer {
 
   private int slotOf(Key key) {
     int tag = tag(key.placementHash());
-    int mask = slots.length - 1;
+
     int slot = tag & mask;
     while (slots[slot] != 0 && !(tag(slots[slot]) == tag && hasKey((int) slots[slot] - 1, key))) {
       slot = (slot + 1) & mask;
@@ -156,7 +157,7 @@ final class EntryBuffer {
   private void growSlots() {
     long[] old = slots;
     slots = new long[2 * old.length];
-    int mask = slots.length - 1;
+    mask = slots.length - 1;
     for (long each : old) {
       if (each != 0) {
         int slot = tag(each) & mask;
@@ -237,6 +238,7 @@ final class EntryBuffer {
     if (records.length > BYTES_MIN && records.length / OVERSIZE_FACTOR > end) {
       records = new byte[BYTES_MIN];
       slots = new long[SLOTS_MIN];
+      mask = SLOTS_MIN - 1;
     } else {
       Arrays.fill(slots, 0);
     }

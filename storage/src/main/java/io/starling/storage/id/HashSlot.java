@@ -9,6 +9,7 @@ public final class HashSlot {
   /** Number of slots in every cluster. */
   public static final int COUNT = 16_384;
 
+  /** At {@code 256 * n + b}: the CRC of byte b followed by n zeros, for four bytes a step. */
   private static final short[] CRC16 = crcTable();
 
   private HashSlot() {}
@@ -36,16 +37,24 @@ public final class HashSlot {
 
   private static int crc(byte[] bytes, int from, int to) {
     int crc = 0;
-    for (int i = from; i < to; i++) {
+    int i = from;
+    for (; i + 4 <= to; i += 4) {
+      crc =
+          CRC16[768 + (((crc >>> 8) ^ bytes[i]) & 0xff)]
+              ^ CRC16[512 + ((crc ^ bytes[i + 1]) & 0xff)]
+              ^ CRC16[256 + (bytes[i + 2] & 0xff)]
+              ^ CRC16[bytes[i + 3] & 0xff];
+    }
+    for (; i < to; i++) {
       crc = (crc << 8) ^ CRC16[((crc >>> 8) ^ bytes[i]) & 0xff];
     }
     return crc & 0xffff;
   }
 
   private static short[] crcTable() {
-    short[] table = new short[256];
+    short[] table = new short[4 * 256];
     for (int i = 0; i < table.length; i++) {
-      int crc = i << 8;
+      int crc = i < 256 ? i << 8 : table[i - 256];
       for (int bit = 0; bit < 8; bit++) {
         crc = (crc & 0x8000) != 0 ? (crc << 1) ^ 0x1021 : crc << 1;
       }

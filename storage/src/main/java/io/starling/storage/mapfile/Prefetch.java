@@ -23,10 +23,19 @@ public final class Prefetch {
   /** Of an entry: all of a small one. On a longer one the processor goes ahead by itself. */
   private static final int ENTRY_BYTES = 3 * CACHE_LINE;
 
+  /** The Merkle leaves and the indexes of two write buffers. */
+  private static final int TABLES_PER_KEY = 3;
+
   private final EntryFinder[] finders;
   private final long[] keyHashes;
   private final long[] addresses;
+  private final long[][] tables;
+  private final int[] tableIndexes;
+  private final byte[][] buffers;
+  private final int[] bufferOffsets;
   private int count;
+  private int tableCount;
+  private int bufferCount;
 
   /** Keeps the compiler from leaving out what is read only to have it in the cache. */
   @SuppressWarnings("UnusedVariable")
@@ -39,19 +48,40 @@ public final class Prefetch {
     finders = new EntryFinder[keysMax];
     keyHashes = new long[keysMax];
     addresses = new long[keysMax];
+    tables = new long[TABLES_PER_KEY * keysMax][];
+    tableIndexes = new int[tables.length];
+    buffers = new byte[keysMax][];
+    bufferOffsets = new int[keysMax];
   }
 
   /** A key is going to be looked for. */
   public void add(EntryFinder finder, long keyHash) {
     if (count < finders.length) {
       finders[count] = finder;
-      keyHashes[count] = keyHash;
-      addresses[count++] = finder.slotAddress(keyHash);
+      keyHashes[count++] = keyHash;
+    }
+  }
+
+  /** An element of a table is going to be used; the index must be valid. */
+  public void add(long[] table, int index) {
+    if (tableCount < tables.length) {
+      tables[tableCount] = table;
+      tableIndexes[tableCount++] = index;
+    }
+  }
+
+  /** A place in a buffer is going to be used; one beyond its end is passed over. */
+  public void add(byte[] buffer, int offset) {
+    if (bufferCount < buffers.length) {
+      buffers[bufferCount] = buffer;
+      bufferOffsets[bufferCount++] = offset;
     }
   }
 
   /** Fetches for the keys that were added, and forgets them. Changes nothing, and never fails. */
   public void run() {
+    findSlots();
+    readArrays();
     try {
       readSlots();
       readEntries(findEntries());
@@ -63,12 +93,34 @@ public final class Prefetch {
     }
   }
 
+  /** With hundreds of maps, their finders are not in the cache either. */
+  private void findSlots() {
+    for (int i = 0; i < count; i++) {
+      addresses[i] = finders[i].slotAddress(keyHashes[i]);
+    }
+  }
+
+  private void readArrays() {
+    int sum = 0;
+    for (int i = 0; i < tableCount; i++) {
+      sum += (int) tables[i][tableIndexes[i]];
+    }
+    for (int i = 0; i < bufferCount; i++) {
+      sum += bufferOffsets[i] < buffers[i].length ? buffers[i][bufferOffsets[i]] : 0;
+    }
+    read += sum;
+    Arrays.fill(tables, 0, tableCount, null);
+    Arrays.fill(buffers, 0, bufferCount, null);
+    tableCount = 0;
+    bufferCount = 0;
+  }
+
   private void readSlots() {
     int sum = 0;
     for (int i = 0; i < count; i++) {
       sum += MEMORY.readByte(addresses[i]);
     }
-    read = sum;
+    read += sum;
   }
 
   private int findEntries() {
@@ -92,6 +144,6 @@ public final class Prefetch {
               + MEMORY.readByte(entry + 2 * CACHE_LINE)
               + MEMORY.readByte(entry + ENTRY_BYTES - 1);
     }
-    read = sum;
+    read += sum;
   }
 }

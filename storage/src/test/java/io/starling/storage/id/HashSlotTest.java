@@ -55,6 +55,19 @@ final class HashSlotTest {
     assertTrue(segment >= 0 && segment < layout.segmentCount());
   }
 
+  @Property
+  void agreesWithTheCrcComputedBitByBit(@ForAll byte[] bytes) {
+    byte[] key = without(bytes);
+    int crc = 0;
+    for (byte each : key) {
+      crc ^= each << 8;
+      for (int bit = 0; bit < 8; bit++) {
+        crc = (crc << 1) ^ ((crc & 0x8000) == 0 ? 0 : 0x1021);
+      }
+    }
+    assertEquals(crc & (HashSlot.COUNT - 1), HashSlot.of(key));
+  }
+
   private static byte[] without(byte[] bytes) {
     byte[] copy = bytes.clone();
     for (int i = 0; i < copy.length; i++) {

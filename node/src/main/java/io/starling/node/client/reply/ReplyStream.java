@@ -118,7 +118,7 @@ public final class ReplyStream {
     }
     Reply reply = pending.reply();
     if (reply != null && waiting.isEmpty()) {
-      write(reply, pending);
+      write(reply, ReplyWriter.sizeOf(reply), pending);
       return;
     }
     if (reply != null) {
@@ -139,7 +139,7 @@ public final class ReplyStream {
     long size = ReplyWriter.sizeOf(answerOf(pending));
     replyBytesExpected = Math.max(Math.max(size, pending.requestBytes()), replyBytesExpected / 2);
     if (waiting.peek() == pending) {
-      writeHead();
+      writeHead(size);
     } else {
       queuedBytes += size;
       if (pendingBytes() > bytesMax.getAsLong()) {
@@ -150,7 +150,7 @@ public final class ReplyStream {
     listener.onProgress(pending);
   }
 
-  private void writeHead() {
+  private void writeHead(long firstSize) {
     boolean first = true;
     for (PendingReply head = waiting.peek();
         head != null && head.reply() != null;
@@ -158,9 +158,10 @@ public final class ReplyStream {
       waiting.remove();
       window.remove(head.keyCount(), head.requestBytes());
       Reply reply = answerOf(head);
-      queuedBytes -= first ? 0 : ReplyWriter.sizeOf(reply);
+      long size = first ? firstSize : ReplyWriter.sizeOf(reply);
+      queuedBytes -= first ? 0 : size;
       first = false;
-      write(reply, head);
+      write(reply, size, head);
     }
   }
 
@@ -172,12 +173,12 @@ public final class ReplyStream {
     return reply;
   }
 
-  private void write(Reply reply, PendingReply pending) {
+  private void write(Reply reply, long size, PendingReply pending) {
     pending.recordIn(recorder);
     if (released) {
       return;
     }
-    if (mayBeLarge(reply) && ReplyWriter.sizeOf(reply) + pendingBytes() > bytesMax.getAsLong()) {
+    if (mayBeLarge(reply) && size + pendingBytes() > bytesMax.getAsLong()) {
       listener.onOverflow();
       return;
     }

@@ -26,8 +26,9 @@ public final class ReplySize {
 
   private static long of(List<Reply> items) {
     long size = LENGTH_LINE_MAX;
-    for (Reply item : items) {
-      size += of(item);
+    for (int i = 0; i < items.size(); i++) {
+      Reply item = items.get(i);
+      size += item instanceof Reply.Bulk bulk ? bulk.bytes().length + LENGTH_LINE_MAX : of(item);
     }
     return size;
   }
