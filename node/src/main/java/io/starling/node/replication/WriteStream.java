@@ -5,6 +5,7 @@ import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.keyspace.Maintenance;
 import io.starling.node.replication.WriteGroup.Writer;
@@ -35,6 +36,9 @@ final class WriteStream {
   /** Expiry and eviction pause while this many groups are queued. */
   private static final int GROUPS_FOR_REMOVALS_MAX = 8;
 
+  /** A group with a large value may linger, which would only delay a sole member. */
+  private static final int HOT_BYTES_MAX = 8 << 10;
+
   private final Replica replica;
   private final ReplicaContext context;
   private final long epoch;
@@ -45,6 +49,8 @@ final class WriteStream {
   private long nextSequence = 1;
   private boolean sendScheduled;
   private boolean lingering;
+  private long lastKeyHash;
+  private long lastKeyAtNanos;
   private @Nullable PendingWrite passingBatch;
 
   WriteStream(
@@ -115,12 +121,33 @@ final class WriteStream {
 
   /**
    * A sole member commits at once, so nothing would ever queue. Waiting for the end of the turn
-   * lets the commands on one paged value share their head and pages.
+   * lets the commands on one paged value share their head and pages, and those on one hot key share
+   * its journal record.
    */
   private boolean gainsFromGroup(CommandView view) {
-    return view.changes().mayHavePagedValues()
+    return (view.changes().mayHavePagedValues() || rewritesLastKey(view.changes()))
         && replica.configuration().majority() == 1
         && !isBlocked();
+  }
+
+  /** Requests that are taken together share one reading of the clock. */
+  private boolean rewritesLastKey(ChangeSet changes) {
+    return lastKeyAtNanos == context.nanos()
+        && isOneSmallValue(changes)
+        && changes.keyAt(0).placementHash() == lastKeyHash;
+  }
+
+  private static boolean isOneSmallValue(ChangeSet changes) {
+    return changes.size() == 1
+        && changes.bytes() <= HOT_BYTES_MAX
+        && changes.changeAt(0).value() != null;
+  }
+
+  private void noteLastKey(ChangeSet written) {
+    if (isOneSmallValue(written)) {
+      lastKeyHash = written.keyAt(0).placementHash();
+      lastKeyAtNanos = context.nanos();
+    }
   }
 
   /**
@@ -143,6 +170,7 @@ final class WriteStream {
     }
     try {
       PendingWrite sent = send(toWrite(view), 1, view.changedBytes());
+      noteLastKey(view.changes());
       context.keyspace().countRemovals(view.expiredKeys(), 0);
       Announcements.afterCommit(view, pending, waiter);
       awaitLevel(sent, level, waiter);
