@@ -7,9 +7,12 @@ import io.starling.storage.entry.ValueType;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.Garbage;
 import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.EntrySize;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,8 @@ public final class Census {
   /** The spaces above 0 that have heads. */
   private final TreeMap<Long, Space> spaces = new TreeMap<>();
 
+  private final Set<TransactionRecord> intents = new LinkedHashSet<>();
+  private final Set<TransactionRecord> commitRecords = new LinkedHashSet<>();
   private Space spaceZero = new Space();
   private KeyTally all = new KeyTally();
 
@@ -106,9 +111,33 @@ public final class Census {
       pageCount += sign;
       highestFile = Math.max(highestFile, StoredKeys.isPage(key) ? StoredKeys.fileOf(key) : 0);
       pageBytes += sign * EntrySize.of(key, header);
-    } else if (sign < 0) {
+    } else {
+      countSystem(key, sign > 0);
+    }
+  }
+
+  private void countSystem(Key key, boolean present) {
+    TransactionRecord record = TransactionRecord.of(key);
+    if (record != null && present) {
+      records(record.kind()).add(record);
+    } else if (record != null) {
+      records(record.kind()).remove(record);
+    } else if (!present) {
       systemEntry(key, null);
     }
+  }
+
+  /** The stored records of transactions. Read only. */
+  public Set<TransactionRecord> records(TransactionRecord.Kind kind) {
+    return kind == TransactionRecord.Kind.INTENT ? intents : commitRecords;
+  }
+
+  public Set<TransactionRecord> intents() {
+    return intents;
+  }
+
+  public boolean hasTransactionRecords() {
+    return !intents.isEmpty() || !commitRecords.isEmpty();
   }
 
   private void place(Key head, int sign) {
@@ -135,6 +164,8 @@ public final class Census {
   void clear() {
     Arrays.fill(tombstonesByLeaf, 0);
     spaces.clear();
+    intents.clear();
+    commitRecords.clear();
     spaceZero = new Space();
     all = new KeyTally();
     reserved = new RankCounts();

@@ -2,6 +2,7 @@ package io.starling.node.command;
 
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -108,6 +109,27 @@ public interface SegmentView {
   /** Whether a key belongs to this segment. */
   default boolean holds(byte[] key) {
     return true;
+  }
+
+  /** Whether commands on the whole keyspace can be evaluated here. */
+  default boolean holdsAllKeys() {
+    return services().layout().segmentCount() == 1;
+  }
+
+  /** Evaluates a command within a transaction or script. */
+  default Reply evaluateNested(Command command, SegmentCommand evaluator, List<byte[]> arguments) {
+    return command.evaluate(
+        new ExecutionScope.BySegment(evaluator, ExecutionScope.Split.REFUSED), this, arguments);
+  }
+
+  /** Evaluates a step of a transaction across segments. */
+  default Reply takeStep(byte[] message) {
+    throw new RefusedException("only the primary takes part in transactions");
+  }
+
+  /** The error that a command which needs memory would get now; null if it may run. */
+  default @Nullable Reply memoryRefusal() {
+    return primary().memoryRefusal();
   }
 
   /** The database that all keys refer to, and the user. */

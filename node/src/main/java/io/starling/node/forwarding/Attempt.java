@@ -7,6 +7,8 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A request on its way to its one reply. Belongs to the loop of its segment. */
@@ -20,6 +22,7 @@ final class Attempt implements ReplyReceiver {
   private boolean resumes;
   private List<Reply> gathered = List.of();
   private @Nullable Line line;
+  private @Nullable Consumer<Attempt> handBack;
 
   /**
    * @param turn which request of the loop it is
@@ -133,6 +136,18 @@ final class Attempt implements ReplyReceiver {
     if (!answered) {
       answered = true;
       receiver.receive(reply);
+    }
+  }
+
+  /** Says what becomes of it if the primary that has taken it gives it back. */
+  void whenNotServed(Consumer<Attempt> action) {
+    handBack = action;
+  }
+
+  @Override
+  public void notServed() {
+    if (!answered) {
+      Objects.requireNonNull(handBack).accept(this);
     }
   }
 }

@@ -23,6 +23,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,7 @@ public final class RequestDispatcher {
   private final Deque<Attempt> returned = new ArrayDeque<>();
 
   private final PipelineOrder order = new PipelineOrder();
+  private final Consumer<Attempt> awaitAgain = order::await;
   private final Forwards forwarded;
   private final RejectedPipelines rejectedPipelines;
   private final AnswerSender answers;
@@ -155,7 +157,7 @@ public final class RequestDispatcher {
 
   private void attempt(Attempt attempt, Now now) {
     switch (context.submit(attempt.request(), attempt, now)) {
-      case Taken taken -> underWay.add(attempt);
+      case Taken taken -> underWay.add(attempt, awaitAgain);
       case NotServed notServed -> takeElsewhere(attempt, notServed, now);
     }
   }
@@ -293,7 +295,8 @@ public final class RequestDispatcher {
       return;
     }
     switch (context.submit(message.request(), attempt, now)) {
-      case Taken taken -> underWay.add(attempt);
+      case Taken taken ->
+          underWay.add(attempt, it -> refuseForwarded(from, message.id(), it.request(), now));
       case NotServed notServed -> sendBack(from, message.id(), notServed, attempt, now);
     }
   }

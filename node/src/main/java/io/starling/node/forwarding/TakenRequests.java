@@ -5,15 +5,21 @@ import io.starling.node.command.reply.Reply;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.function.Consumer;
 
 /** The requests that a primary here has evaluated, and whose replies wait for a majority. */
 final class TakenRequests {
   private final Deque<Attempt> attempts = new ArrayDeque<>();
 
-  /** Keeps it, unless it was answered at once. */
-  void add(Attempt attempt) {
+  /** Keeps it, unless it was answered at once. One that waits for a lock may be handed back. */
+  void add(Attempt attempt, Consumer<Attempt> handBack) {
     if (!attempt.isAnswered()) {
       attempts.addLast(attempt);
+      attempt.whenNotServed(
+          returned -> {
+            attempts.remove(returned);
+            handBack.accept(returned);
+          });
     }
   }
 

@@ -34,7 +34,7 @@ public record Change(byte @Nullable [] value, long expireAtMillis, int valueFlag
   }
 
   /** The entry as a command sees it. Commands use neither version nor hash, so it has none. */
-  Entry preview() {
+  public Entry preview() {
     return value == null
         ? Entry.tombstone(Version.ZERO, 0)
         : new Entry(

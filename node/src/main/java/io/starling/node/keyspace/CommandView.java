@@ -10,6 +10,7 @@ import io.starling.node.command.KeyActivity;
 import io.starling.node.command.Pages;
 import io.starling.node.command.PrimaryState;
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -23,8 +24,8 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,8 @@ public final class CommandView implements SegmentView {
   private final Overlay entries;
   private final Heads heads;
   private @Nullable PrimaryState primary;
+  private KeyGuard guard = KeyGuard.NONE;
+  private @Nullable Function<byte[], Reply> steps;
   private ClientContext context = ClientContext.DEFAULT;
   private @Nullable EntryPages pages;
   private @Nullable MissEvents missEvents;
@@ -83,7 +86,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public @Nullable Entry get(Key key) {
-    Key stored = storedKey(context.database(), key);
+    Key stored = accessed(key);
     Entry entry = heads.get(stored);
     if (entry == null && missEvents != null) {
       missEvents.missed(stored);
@@ -93,7 +96,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public @Nullable EntryHeader header(Key key) {
-    Key stored = storedKey(context.database(), key);
+    Key stored = accessed(key);
     EntryHeader header = heads.header(stored);
     if (header == null && missEvents != null) {
       missEvents.missed(stored);
@@ -103,12 +106,12 @@ public final class CommandView implements SegmentView {
 
   @Override
   public byte[] range(Key key, int from, int to) {
-    return entries.range(storedKey(context.database(), key), from, to);
+    return entries.range(accessed(key), from, to);
   }
 
   @Override
   public void set(Key key, byte[] value, long expireAtMillis) {
-    Key stored = storedKey(context.database(), key);
+    Key stored = accessed(key);
     heads.beforeWrite(stored);
     EntryHeader old = entries.mayHavePagedValues() ? entries.header(stored) : null;
     heads.replace(stored, old, new Change(value, expireAtMillis, 0));
@@ -116,14 +119,14 @@ public final class CommandView implements SegmentView {
 
   @Override
   public void update(Key key, byte[] value, long expireAtMillis, int valueFlags) {
-    Key stored = storedKey(context.database(), key);
+    Key stored = accessed(key);
     heads.beforeWrite(stored);
     entries.put(stored, new Change(value, expireAtMillis, valueFlags));
   }
 
   @Override
   public void delete(Key key) {
-    Key stored = storedKey(context.database(), key);
+    Key stored = accessed(key);
     EntryHeader old = heads.header(stored);
     if (old != null) {
       heads.replace(stored, old, Change.REMOVAL);
@@ -132,7 +135,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public void detach(Key key) {
-    entries.put(storedKey(context.database(), key), Change.REMOVAL);
+    entries.put(accessed(key), Change.REMOVAL);
   }
 
   @Override
@@ -146,6 +149,7 @@ public final class CommandView implements SegmentView {
   }
 
   private void flush(int databases) {
+    guard.checkAllKeys();
     charge(FLUSH_UNITS);
     for (int database = 0; database < DatabaseMap.DATABASES; database++) {
       if ((databases & (1 << database)) != 0 && tally(database).keys() > 0 && heads.hasSpaces()) {
@@ -158,6 +162,7 @@ public final class CommandView implements SegmentView {
   @Override
   public void swapDatabases(int first, int second) {
     heads.requireSpaces();
+    guard.checkAllKeys();
     if (first != second && tally(first).keys() + tally(second).keys() > 0) {
       store(entries.databases().swap(first, second));
       replacedDatabases |= (1 << first) | (1 << second);
@@ -175,14 +180,14 @@ public final class CommandView implements SegmentView {
   }
 
   private KeyTally tally(int database) {
-    sawWhole = true;
+    dependOnAllWrites();
     charge(1 + 2L * entries.own().size());
     return entries.tally(heads.spaceOf(database));
   }
 
   @Override
   public ScanStep scan(long cursor, int count, BiPredicate<Key, ValueType> wanted) {
-    sawWhole = true;
+    dependOnAllWrites();
     BiPredicate<Key, EntryHeader> filter =
         (key, header) ->
             header.isVisibleAt(nowMillis()) && wanted.test(heads.clientKey(key), header.type());
@@ -202,7 +207,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public @Nullable KeyActivity inspect(Key key) {
-    inspected = storedKey(context.database(), key);
+    inspected = accessed(key);
     // No version confirms this to a follower.
     sawWhole |= primary == null;
     return primary == null ? null : primary.activityOf(inspected);
@@ -211,7 +216,7 @@ public final class CommandView implements SegmentView {
   @Override
   public Pages pages() {
     if (pages == null) {
-      pages = new EntryPages(entries, services().pageBytes());
+      pages = new EntryPages(entries, services().pageBytes(), page -> {});
     }
     return pages;
   }
@@ -292,10 +297,7 @@ public final class CommandView implements SegmentView {
   /** A flush that leaves no key in any database becomes a floor, which frees everything at once. */
   @Override
   public void finish() {
-    if (replacedDatabases != 0
-        && (!heads.hasSpaces()
-            || IntStream.range(0, DatabaseMap.DATABASES)
-                .allMatch(database -> entries.tally(heads.spaceOf(database)).keys() == 0))) {
+    if (replacedDatabases != 0 && (!heads.hasSpaces() || entries.holdsOnlyGarbage())) {
       entries.own().becomeFloor();
       replacedDatabases = ALL_DATABASES;
     }
@@ -304,6 +306,43 @@ public final class CommandView implements SegmentView {
   /** Removals that no client asked for. */
   public Maintenance maintenance() {
     return new Maintenance(entries, heads);
+  }
+
+  public StoredEntries storedEntries() {
+    return new StoredEntries(entries);
+  }
+
+  /** A view of the same state whose changes are discarded. It reports the pages that it reads. */
+  public CommandView trial(Consumer<Key> pageRead) {
+    CommandView trial = new CommandView(source, nowMillis(), () -> false);
+    trial.segment = segment;
+    trial.pages = new EntryPages(trial.entries, services().pageBytes(), pageRead);
+    return trial;
+  }
+
+  public void guardWith(KeyGuard locks) {
+    guard = locks;
+  }
+
+  public void takeStepsWith(Function<byte[], Reply> participant) {
+    steps = participant;
+  }
+
+  @Override
+  public Reply takeStep(byte[] message) {
+    return steps == null ? SegmentView.super.takeStep(message) : steps.apply(message);
+  }
+
+  /** Makes the reply wait for every earlier write. */
+  public void dependOnAllWrites() {
+    guard.checkScan();
+    sawWhole = true;
+  }
+
+  private Key accessed(Key key) {
+    Key stored = storedKey(context.database(), key);
+    guard.checkKey(stored);
+    return stored;
   }
 
   /** Valid until the database is flushed or swapped. */

@@ -4,16 +4,18 @@ import io.starling.antientropy.copy.Census;
 import io.starling.node.command.Pages;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.keyspace.StoredKeys;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores pages as entries. Reading one adds nothing to wait for: each write of a page also writes
  * its head, so the commit of the head covers it.
  */
-record EntryPages(Overlay entries, int pageBytes) implements Pages {
+record EntryPages(Overlay entries, int pageBytes, Consumer<Key> onRead) implements Pages {
   /** A command keeps the pages that it has read. This lets it hold at most about 100 MB. */
   private static final int HELD_BYTES_PER_UNIT = 64;
 
@@ -37,7 +39,9 @@ record EntryPages(Overlay entries, int pageBytes) implements Pages {
   @Override
   public byte @Nullable [] read(long file, int page) {
 
-    Entry entry = entries.get(StoredKeys.page(file, page));
+    Key key = StoredKeys.page(file, page);
+    onRead.accept(key);
+    Entry entry = entries.get(key);
     if (entry == null) {
       return null;
     }

@@ -7,10 +7,12 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.keyspace.TransactionRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +149,19 @@ final class Overlay {
       layer(i).addTo(sum, space, key -> headerBelow(index, key));
     }
     return sum;
+  }
+
+  /** Whether no database has a key, and no transaction has a record. */
+  boolean holdsOnlyGarbage() {
+    return IntStream.range(0, DatabaseMap.DATABASES)
+            .allMatch(database -> tally(databases().spaceOf(database)).keys() == 0)
+        && !mayHaveTransactionRecords();
+  }
+
+  private boolean mayHaveTransactionRecords() {
+    boolean[] found = {copy.census().hasTransactionRecords()};
+    forEachChangedKey(key -> found[0] |= TransactionRecord.of(key) != null);
+    return found[0];
   }
 
   /** Whether a queued floor hides all that the copy holds. */

@@ -4,6 +4,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.argument.Limits;
+import io.starling.node.command.transaction.TransactionRequests;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -113,8 +114,11 @@ final class RequestBudget {
     return exceeded;
   }
 
+  /** A transaction's driver has checked its steps, and a committed one must not fail. */
   private boolean isLimited() {
-    return outermost != null && !BOUNDED_BY_SIZE.contains(outermost.name());
+    return outermost != null
+        && !TransactionRequests.isStep(outermost)
+        && !BOUNDED_BY_SIZE.contains(outermost.name());
   }
 
   private LimitExceededException exceed(String message) {

@@ -64,6 +64,7 @@ public final class NodeLoop {
   private final WriteBehind buffer;
   private final Shard shard;
   private final RequestDispatcher dispatcher;
+  private final LoopTransactions transactions;
   private final BugGuard bugs;
   private final Inbox inbox;
   private final AdmissionQueue admission;
@@ -114,6 +115,7 @@ public final class NodeLoop {
             place.loop() + place.loopCount() * (random.nextLong() >>> FIRST_ID_SHIFT),
             place.loopCount(),
             context.metrics().of(eventLoop).forwards());
+    this.transactions = new LoopTransactions(shard, services, context.clock(), random.nextLong());
     this.bugs = new BugGuard(place.loop());
     this.admission =
         new AdmissionQueue(new LoopAdmission(shard, dispatcher, eventLoop, this::admitDelayed));
@@ -168,6 +170,10 @@ public final class NodeLoop {
   /** The segments of this loop; to be looked at in the event loop only. */
   public Shard shard() {
     return shard;
+  }
+
+  LoopTransactions transactions() {
+    return transactions;
   }
 
   /** Serves a request; the reply comes in this loop. */
@@ -290,6 +296,7 @@ public final class NodeLoop {
       bugs.run(() -> shard.tick(now));
     }
     bugs.run(() -> dispatcher.tick(now));
+    bugs.run(() -> transactions.tick(now.monotonicNanos()));
     bugs.run(() -> buffer.tick(now.monotonicNanos()));
     bugs.run(
         () -> context.disk().maintainStores(place.loop(), place.loopCount(), now.monotonicNanos()));

@@ -17,6 +17,8 @@ import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.LeaseCodec;
 import io.starling.node.wire.PeerKind;
@@ -39,6 +41,7 @@ public final class NodeLoops {
 
   public NodeLoops(List<NodeLoop> loops) {
     this.loops = List.copyOf(loops);
+    loops.forEach(loop -> loop.transactions().routeWith(router()));
   }
 
   /** The loops, by index. */
@@ -140,6 +143,26 @@ public final class NodeLoops {
   /** Takes requests to their segments; replies come in the loop of the caller, if it is one. */
   public SegmentRouter router() {
     return this::route;
+  }
+
+  /** Runs transactions in the caller's loop, or from another thread in the first. */
+  public TransactionRunner transactions() {
+    return new TransactionRunner() {
+      @Override
+      public void run(Transaction transaction, Listener listener) {
+        drive(runner -> runner.run(transaction, listener));
+      }
+
+      @Override
+      public void atOneInstant(List<byte[]> command, Listener listener) {
+        drive(runner -> runner.atOneInstant(command, listener));
+      }
+    };
+  }
+
+  private void drive(Consumer<TransactionRunner> action) {
+    NodeLoop loop = loops.stream().filter(NodeLoop::isCurrent).findFirst().orElse(loops.getFirst());
+    loop.run(() -> action.accept(loop.transactions().runner()));
   }
 
   private void route(SegmentRequest request, SegmentRouter.ReplyReceiver reply) {

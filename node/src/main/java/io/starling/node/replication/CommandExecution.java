@@ -10,6 +10,7 @@ import io.starling.node.replication.protocol.Shortage;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.participant.LockWait;
 import io.starling.storage.entry.Key;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,7 @@ final class CommandExecution {
   private final ProgressTracker followers;
   private final PendingWrites pending;
   private final WriteStream stream;
+  private final SegmentLocks locks;
   private final KeyObservers observers;
 
   CommandExecution(
@@ -50,7 +52,9 @@ final class CommandExecution {
       ReplicaContext context,
       ProgressTracker followers,
       PendingWrites pending,
-      WriteStream stream) {
+      WriteStream stream,
+      SegmentLocks locks) {
+    this.locks = locks;
     this.replica = replica;
     this.context = context;
     this.followers = followers;
@@ -118,19 +122,27 @@ final class CommandExecution {
 
   /** Carries a command out. */
   Outcome carryOut(SegmentRequest request, ReplyReceiver receiver) {
+    if (!locks.isRestored()) {
+      return Outcome.DAMAGED;
+    }
     boolean mayWrite = request.is(CommandFlag.WRITE);
     CommandView view =
         replica.view(
             pending.queue().changes(),
             context.now().wallMillis(),
-            () -> mayRemoveExpired(mayWrite));
+            () -> mayRemoveExpired(mayWrite) && locks.mayExpireKeys(request));
 
     view.leadAs(observers);
+    LockWait wait = locks.attach(view, request, receiver);
     Optional<Reply> reply = replica.repair().soundly(() -> request.evaluate(view));
     if (reply.isEmpty()) {
       return Outcome.DAMAGED;
     }
 
+    if (wait != null && wait.isStopped()) {
+      locks.queue().add(wait);
+      return Outcome.TAKEN;
+    }
     ServedCommands.count(replica.demand(), request, reply.get(), mayWrite);
     if (!request.isMonitoring()) {
       context.keyspace().countLookups(view);
@@ -160,7 +172,12 @@ final class CommandExecution {
           return outcome;
         }
       }
-      observers.afterWrite(view, wrote, waiter);
+      boolean step = request.isTransactionStep();
+      if (step) {
+        locks.written(view.changes());
+      }
+      // A woken client may need locks that are released only after a step's reply.
+      observers.afterWrite(view, /* awaitWoken= */ wrote && !step, waiter);
     }
     return Outcome.TAKEN;
   }

@@ -12,6 +12,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.EntrySize;
 import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;
@@ -136,7 +137,12 @@ final class FollowerAppends {
       }
       Appended answer =
           new Appended(append.segment(), append.epoch(), version.sequence(), counts.getAsBoolean());
-      context.output().whenAcknowledgeable(position, () -> context.output().send(primary, answer));
+      Runnable acknowledge = () -> context.output().send(primary, answer);
+      if (TransactionRecord.requiresSync(append.write())) {
+        context.output().whenLogDurable(acknowledge);
+      } else {
+        context.output().whenAcknowledgeable(position, acknowledge);
+      }
     } catch (StoreUnavailableException unavailable) {
       // The disk is not full: treated as a lost append, which the primary sends again.
     } catch (StoreFullException | OutcomeUnknownException full) {

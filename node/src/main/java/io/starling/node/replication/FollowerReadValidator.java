@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A confirmation has the same preconditions as a read and also waits for pending writes to its
  * keys. Versions are looked up again after those commit, because the follower has been sent the
  * newer writes and no longer holds older values. A key is refused if it is still being written
- * after a few rounds, has expired (it needs a tombstone first), or is damaged.
+ * after a few rounds, has expired (it needs a tombstone first), is locked, or is damaged.
  */
 final class FollowerReadValidator {
   /** Questions of a segment that may wait for commits; others are refused. */
@@ -34,6 +34,7 @@ final class FollowerReadValidator {
   private final Replica replica;
   private final ReplicaContext context;
   private final PendingWrites pending;
+  private final SegmentLocks locks;
   private final BooleanSupplier serves;
   private int waiting;
   private long asked;
@@ -43,7 +44,12 @@ final class FollowerReadValidator {
    * @param serves whether this primary would evaluate a command now
    */
   FollowerReadValidator(
-      Replica replica, ReplicaContext context, PendingWrites pending, BooleanSupplier serves) {
+      Replica replica,
+      ReplicaContext context,
+      PendingWrites pending,
+      SegmentLocks locks,
+      BooleanSupplier serves) {
+    this.locks = locks;
     this.replica = replica;
     this.context = context;
     this.pending = pending;
@@ -85,7 +91,7 @@ final class FollowerReadValidator {
   }
 
   private @Nullable Word answerOrAwait(NodeId from, Question question, int round) {
-    if (!serves.getAsBoolean()) {
+    if (!serves.getAsBoolean() || question.keys().stream().anyMatch(locks::isLocked)) {
       return refusal(question);
     }
     Key uncommitted = uncommitted(question.keys());

@@ -81,7 +81,7 @@ final class KeyObservers implements PrimaryState {
   }
 
   /** Its changes, if any, are visible to later commands. */
-  void afterWrite(CommandView view, boolean wrote, Waiter reply) {
+  void afterWrite(CommandView view, boolean awaitWoken, Waiter reply) {
     if (!inUse) {
       reply.committed();
       return;
@@ -92,7 +92,7 @@ final class KeyObservers implements PrimaryState {
       waits.replaced(replaced);
     }
     WakeChain woken = waits.settle();
-    if (woken != null && wrote) {
+    if (woken != null && awaitWoken) {
       woken.whenDone(reply::committed);
     } else {
       reply.committed();

@@ -68,6 +68,7 @@ final class Leader implements Role {
   private final Configuration configuration;
   private final ProgressTracker followers;
   private final PendingWrites pending;
+  private final SegmentLocks locks;
   private final WriteStream stream;
   private final LeaderSync sync;
   private final LaggingReplicas lagging;
@@ -92,16 +93,17 @@ final class Leader implements Role {
     this.followers = new ProgressTracker(configuration, context.self());
     this.pending =
         new PendingWrites(configuration.majority(), followers.memberSlots(), context.backlog());
-    this.stream = new WriteStream(replica, context, followers, pending);
+    this.locks = new SegmentLocks(replica, context, pending);
+    this.stream = new WriteStream(replica, context, followers, pending, locks);
     this.sync = new LeaderSync(replica, context, followers, pending, stream::marker);
     this.lagging = new LaggingReplicas(configuration, context, followers, pending, sync);
     this.confirmations =
-        new FollowerReadValidator(replica, context, pending, () -> refusalToServe() == null);
+        new FollowerReadValidator(replica, context, pending, locks, () -> refusalToServe() == null);
     this.handover = new Handover(replica, context, followers, pending, sync, confirmations);
     this.levelSwitch = new LevelSwitch(replica, context, followers, pending, stream);
     this.expiryAndGc =
         new ExpiryAndTombstoneGc(replica, context, followers, pending, stream, handover);
-    this.execution = new CommandExecution(replica, context, followers, pending, stream);
+    this.execution = new CommandExecution(replica, context, followers, pending, stream, locks);
     this.lease = lease;
     this.succeeds = succeeds;
     this.leaseSeenNanos = context.nanos();
@@ -204,6 +206,11 @@ final class Leader implements Role {
 
   Evaluation submit(SegmentRequest request, ReplyReceiver receiver) {
     Reason refusal = refusalToServe();
+    if (refusal != null) {
+      locks.queue().handBack();
+    } else if (locks.holdsBack(request, receiver)) {
+      return new Taken();
+    }
     if (refusal != null || isTooEarly(request)) {
       return new NotServed(refusal == null ? Reason.OPENING : refusal, null);
     }
@@ -435,6 +442,7 @@ final class Leader implements Role {
   @Override
   public void tick() {
     execution.observers().tick();
+    locks.tick();
     if (replica.isWedged()) {
       return;
     }
@@ -469,6 +477,7 @@ final class Leader implements Role {
   public void end(String reason) {
     sync.end();
     handover.end();
+    locks.queue().handBack();
     pending.abandon(reason);
     execution.observers().waits().end();
     if (served) {

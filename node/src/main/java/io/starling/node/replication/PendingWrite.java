@@ -2,6 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.keyspace.TransactionRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +22,12 @@ final class PendingWrite {
   private long sentAtNanos;
   private final long createdAtNanos;
   private final int writes;
+  private final boolean requiresSync;
 
   PendingWrite(Write write, int writes, long bytes, long logPosition, long nowNanos) {
     this.writes = writes;
     this.write = write;
+    this.requiresSync = TransactionRecord.requiresSync(write);
     this.bytes = bytes;
     this.logPosition = logPosition;
     this.createdAtNanos = nowNanos;
@@ -60,6 +63,16 @@ final class PendingWrite {
 
   long bytes() {
     return bytes;
+  }
+
+  /** Whether members hold it only once it is on their disks, whatever the durability setting. */
+  boolean requiresSync() {
+    return requiresSync;
+  }
+
+  /** After a power loss everywhere, only what the primary had synced is sure to survive. */
+  boolean awaitsOwnSync() {
+    return requiresSync && !isHeldBy(ProgressTracker.SELF_SLOT);
   }
 
   boolean isCommitted() {

@@ -143,7 +143,9 @@ final class PendingWrites {
       return null;
     }
     pending.held(slot, counts);
-    if (!pending.isCommitted() && pending.countedHolders() >= majority) {
+    if (!pending.isCommitted()
+        && pending.countedHolders() >= majority
+        && !pending.awaitsOwnSync()) {
       committed(pending);
     }
     if (pending.isHeldByAll(memberSlots)) {

@@ -44,6 +44,7 @@ final class WriteStream {
   private final long epoch;
   private final ProgressTracker followers;
   private final PendingWrites pending;
+  private final SegmentLocks locks;
   private final WriteQueue queue;
   private final WriteDelivery delivery;
   private long nextSequence = 1;
@@ -54,7 +55,12 @@ final class WriteStream {
   private @Nullable PendingWrite passingBatch;
 
   WriteStream(
-      Replica replica, ReplicaContext context, ProgressTracker followers, PendingWrites pending) {
+      Replica replica,
+      ReplicaContext context,
+      ProgressTracker followers,
+      PendingWrites pending,
+      SegmentLocks locks) {
+    this.locks = locks;
     this.replica = replica;
     this.context = context;
     this.epoch = replica.configuration().epoch();
@@ -262,9 +268,11 @@ final class WriteStream {
     return true;
   }
 
-  /** Whether a change of this key is queued, or is part of a blocked write. */
+  /** Whether this key is locked, or a change of it is queued or is part of a blocked write. */
   boolean isQueued(Key key) {
-    return queue.groupOf(key) != null || (pending.uncommitted(key) != null && isBlocked());
+    return locks.isLocked(key)
+        || queue.groupOf(key) != null
+        || (pending.uncommitted(key) != null && isBlocked());
   }
 
   /** The memory that queued calls of {@link #remove} will free, in bytes. */
@@ -388,11 +396,12 @@ final class WriteStream {
   /** Counts the primary itself as a holder as soon as the write is durable enough. */
   private void countOwnCopy(PendingWrite sent) {
     long sequence = sent.sequence();
-    context
-        .output()
-        .whenAcknowledgeable(
-            sent.logPosition(),
-            () -> held(sequence, ProgressTracker.SELF_SLOT, !replica.marks().suspect()));
+    Runnable count = () -> held(sequence, ProgressTracker.SELF_SLOT, !replica.marks().suspect());
+    if (sent.requiresSync()) {
+      context.output().whenLogDurable(count);
+    } else {
+      context.output().whenAcknowledgeable(sent.logPosition(), count);
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.starling.node.routing;
 
 import io.starling.node.command.ClientContext;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 
 /** Takes a request to where its segment is served. */
@@ -22,6 +23,11 @@ public interface SegmentRouter {
   @FunctionalInterface
   interface ReplyReceiver {
     void receive(Reply reply);
+
+    /** In place of a reply: the request waited for a lock, and its primary has stopped serving. */
+    default void notServed() {
+      receive(Reply.failure(ErrorCode.TRYAGAIN, "the primary changed while a key was locked"));
+    }
 
     /** The client connection that waits for the reply, also if its request is unordered. */
     default long connection() {

@@ -29,8 +29,10 @@ import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.keyspace.TransactionRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -366,6 +368,21 @@ public final class Shard {
   /** The replicas of this loop, by segment. */
   public Collection<Replica> replicas() {
     return replicas.all();
+  }
+
+  /** The intents or commit records of the segments that are served here. */
+  public List<TransactionRecovery.Stored> transactionRecords(TransactionRecord.Kind kind) {
+    List<TransactionRecovery.Stored> found = new ArrayList<>();
+    for (Replica replica : replicas.all()) {
+      SegmentCopy copy = replica.copy();
+      if (copy != null && copy.census().hasTransactionRecords() && replica.isServing()) {
+        copy.census()
+            .records(kind)
+            .forEach(
+                record -> found.add(new TransactionRecovery.Stored(replica.segment(), record)));
+      }
+    }
+    return found;
   }
 
   /** Which keys of its segments are used most. */

@@ -8,6 +8,7 @@ import io.starling.node.command.WireReply;
 import io.starling.node.command.Words;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.replication.TransactionGroup;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.segment.HeapSegmentStore;
 import java.io.IOException;
@@ -78,6 +79,34 @@ class KeyspaceAgainstRedisTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {8, 10})
+  void transactionsAcrossSegmentsGiveTheSameReplies(long seed) throws IOException {
+    Random random = new Random(seed);
+    CommandTemplates templates = new CommandTemplates(ON_KEYS, random, word -> fill(word, random));
+    TransactionGroup cluster = new TransactionGroup(1);
+    try (Differential reference = new Differential(seed)) {
+      for (int step = 0; step < 1_500; step++) {
+        List<List<byte[]>> commands =
+            Stream.concat(
+                    Stream.of(Words.of("SELECT", "0")),
+                    Stream.generate(() -> next(templates, random)).limit(random.nextInt(1, 9)))
+                .toList();
+        Iterator<Reply> replies =
+            ((Reply.Array) cluster.await(cluster.exec(commands))).items().iterator();
+        for (List<byte[]> command : commands) {
+          assertEquals(
+              normalise(command, reference.redis().callTyped(command)),
+              normalise(command, StoredSegment.wire(replies.next())),
+              "step " + step + ": " + Words.show(command));
+        }
+        if (step % 100 == 99) {
+          cluster.assertNothingIsLeft();
+        }
+      }
+    }
+  }
+
   private static List<byte[]> next(CommandTemplates templates, Random random) {
     int lot = random.nextInt(200);
     if (lot < 16) {
@@ -104,6 +133,10 @@ class KeyspaceAgainstRedisTest {
   }
 
   private static WireReply normalise(List<byte[]> command, WireReply reply) {
+    if (reply.type() == '-') {
+      // Errors are text, so an argument that is not UTF-8 is not echoed byte for byte.
+      return new WireReply('-', reply.text().replaceAll("\\P{ASCII}+", "?"), reply.items());
+    }
     List<String> words = command.stream().map(Words::text).toList();
     boolean unsorted =
         words.contains("BY")

@@ -39,7 +39,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /** A real copy with tiny pages, and a write queue that the test drains. Wants all events. */
-final class StoredSegment implements CommandServices {
+public final class StoredSegment implements CommandServices {
   final SegmentCopy copy;
   final List<ChangeSet> queue = new ArrayList<>();
   long nowMillis = 1_000_000;
@@ -112,14 +112,14 @@ final class StoredSegment implements CommandServices {
     return show(wire(replies.getLast()));
   }
 
-  private static String show(WireReply reply) {
+  public static String show(WireReply reply) {
     if (reply.type() == '*') {
       return reply.items().stream().map(StoredSegment::show).toList().toString();
     }
     return reply.type() == '_' ? "nil" : reply.text();
   }
 
-  static WireReply wire(Reply reply) {
+  public static WireReply wire(Reply reply) {
     ByteBuf bytes = Unpooled.buffer();
     ReplyWriter.write(reply, RespVersion.RESP2, bytes);
     try {
@@ -163,6 +163,10 @@ final class StoredSegment implements CommandServices {
       reclaim();
       applyAll();
     }
+    assertOwnsAllPages(copy);
+  }
+
+  public static void assertOwnsAllPages(SegmentCopy copy) {
     Map<Long, Long> owned = new TreeMap<>();
     Map<Long, Long> stored = new TreeMap<>();
     copy.scanLeaves(

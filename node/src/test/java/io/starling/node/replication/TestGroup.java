@@ -1,5 +1,6 @@
 package io.starling.node.replication;
 
+import io.starling.node.command.CommandServices;
 import io.starling.node.replication.protocol.AuditSettings;
 import io.starling.node.replication.protocol.LoadSettings;
 import io.starling.node.replication.protocol.Now;
@@ -20,6 +21,7 @@ final class TestGroup {
   private static final int TICKS_MAX = 3_000;
 
   final ReplicaSettings settings;
+  CommandServices services = CommandServices.DEFAULT;
   final List<TestNode> nodes = new ArrayList<>();
   private final TreeMap<NodeId, TestNode> byId = new TreeMap<>();
   private final TreeSet<NodeId> unreachable = new TreeSet<>();
@@ -82,6 +84,10 @@ final class TestGroup {
 
   void cutOff(TestNode node) {
     unreachable.add(node.id);
+  }
+
+  boolean isReachable(TestNode node) {
+    return !unreachable.contains(node.id);
   }
 
   void reconnect(TestNode node) {

@@ -4,6 +4,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.command.CommandServices;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.lease.LeaseMessage;
 import io.starling.node.quota.NodeQuota;
@@ -184,6 +185,11 @@ final class TestNode implements ShardOutput {
   @Override
   public void happened(ReplicaEvent event) {
     events.add(event);
+  }
+
+  @Override
+  public CommandServices commandServices() {
+    return group.services;
   }
 
   /** Nothing is ever replayed. */

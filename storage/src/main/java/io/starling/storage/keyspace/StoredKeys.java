@@ -12,12 +12,13 @@ import java.util.Arrays;
  * PREFIX  n  space:n bytes  key         any other head; n is 0 to 7
  * PREFIX  'P'  file:8  page:4           a page
  * PREFIX  'D' | 'F' | 'G' | 'Q' index:8 system entries
+ * PREFIX  'I' | 'C' | 'S' ...           system entries of transactions: {@link TransactionRecord}
  * </pre>
  */
 public final class StoredKeys {
   private static final byte[] PREFIX = java.util.HexFormat.of().parseHex("f7c19e00b5fe83d9");
-  private static final int KIND_AT = PREFIX.length;
-  private static final int BODY_AT = KIND_AT + 1;
+  static final int KIND_AT = PREFIX.length;
+  static final int BODY_AT = KIND_AT + 1;
   private static final int SPACE_BYTES_MAX = 7;
 
   /** Holds the {@link DatabaseMap}; absent while that is the initial one. */
@@ -28,6 +29,9 @@ public final class StoredKeys {
 
   /** Holds the top of the {@link Garbage} stack. */
   public static final Key GARBAGE = Key.of(reserved('G', 0).array());
+
+  /** Is written only to force the writes before it to disk. */
+  public static final Key SYNC_MARK = Key.of(reserved('S', 0).array());
 
   private StoredKeys() {}
 
@@ -105,7 +109,7 @@ public final class StoredKeys {
     return kind <= SPACE_BYTES_MAX && BODY_AT + kind <= key.length() ? kind : -1;
   }
 
-  private static ByteBuffer reserved(int kind, int bodyBytes) {
+  static ByteBuffer reserved(int kind, int bodyBytes) {
     return ByteBuffer.allocate(BODY_AT + bodyBytes).put(PREFIX).put((byte) kind);
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.node.client.keys;
 
+import io.starling.node.command.keyspace.ScanCursor;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;

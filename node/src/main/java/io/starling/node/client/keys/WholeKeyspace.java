@@ -5,6 +5,7 @@ import io.starling.node.command.CommandErrors;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.keyspace.Databases;
+import io.starling.node.command.keyspace.ScanCursor;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.level.NodeLevel;

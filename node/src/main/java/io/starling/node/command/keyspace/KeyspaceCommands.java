@@ -27,6 +27,9 @@ public final class KeyspaceCommands {
   /** The internal command behind INFO keyspace. Release 8ebb6821 answers it with ERR. */
   public static final String SEGMENT_STATS = "segment.stats";
 
+  public static final String SEGMENT_SCAN = "segment.scan";
+  public static final String SEGMENT_COUNT = "segment.count";
+
   private static final CommandGroup GENERIC = new CommandGroup("generic");
   private static final CommandGroup SERVER = new CommandGroup("server");
   private static final ExecutionScope EVERY_SEGMENT = new ByEverySegment();
@@ -156,7 +159,7 @@ public final class KeyspaceCommands {
   /** What is asked of one segment on behalf of a command for the whole cluster. */
   public static final List<Command> INTERNAL =
       List.of(
-          internal("segment.scan", -2, READ, WholeSegment::scan)
+          internal(SEGMENT_SCAN, -2, READ, WholeSegment::scan)
               .since("", "Returns a page of keys and the next cursor."),
           internal("segment.keys-in-slot", 3, READ, WholeSegment::keysInSlot)
               .since("", "Returns a page of a slot's keys and the next cursor."),
@@ -164,7 +167,7 @@ public final class KeyspaceCommands {
               .since("", "Counts a page of a slot's keys and returns the next cursor."),
           internal("segment.random", 2, READ, WholeSegment::random)
               .since("", "Returns a key near a scan position."),
-          internal("segment.count", 1, READ_FAST, WholeSegment::count)
+          internal(SEGMENT_COUNT, 1, READ_FAST, WholeSegment::count)
               .since("", "Counts the segment's keys."),
           internal(SEGMENT_STATS, 1, READ_FAST, WholeSegment::stats)
               .since("", "Counts the segment's keys and expiries."),

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param pattern that wanted keys match; null for all
  * @param type of wanted keys; null for all
  */
-record ScanOptions(long count, byte @Nullable [] pattern, byte @Nullable [] type) {
+public record ScanOptions(long count, byte @Nullable [] pattern, byte @Nullable [] type) {
 
   /** Reads the options from the argument at index {@code from} on. */
-  static ScanOptions parse(List<byte[]> arguments, int from, long countDefault) {
+  public static ScanOptions parse(List<byte[]> arguments, int from, long countDefault) {
     ScanOptions options = new ScanOptions(countDefault, null, null);
     for (int i = from; i < arguments.size(); i += 2) {
       if (i + 1 == arguments.size()) {
@@ -34,7 +34,7 @@ record ScanOptions(long count, byte @Nullable [] pattern, byte @Nullable [] type
   }
 
   /** Whether a key is wanted; to be used for one step only. */
-  BiPredicate<Key, ValueType> filter(SegmentView view) {
+  public BiPredicate<Key, ValueType> filter(SegmentView view) {
     Predicate<byte[]> name = pattern == null ? key -> true : Glob.chargedTo(view, pattern);
     return (key, found) ->
         (type == null || Ascii.spells(type, found.redisName())) && name.test(key.bytes());

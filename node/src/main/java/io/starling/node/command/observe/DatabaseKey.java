@@ -7,7 +7,7 @@ public record DatabaseKey(int database, Key key) {
   private static final long OVERHEAD_BYTES = 192;
 
   /** Roughly the memory that observing it takes. */
-  long observedBytes() {
+  public long observedBytes() {
     return key.length() + OVERHEAD_BYTES;
   }
 

@@ -92,6 +92,12 @@ public final class WatchTable {
             .allMatch(key -> exists.test(key.getKey()) == key.getValue());
   }
 
+  /** None if the registration has ended. */
+  public List<DatabaseKey> keysOf(String token) {
+    Watch watch = watches.get(token);
+    return watch == null ? List.of() : List.copyOf(watch.existed.keySet());
+  }
+
   /** Ends the registrations of keys that have appeared or vanished. */
   public void closeUnlessIntact(Predicate<DatabaseKey> exists) {
     watches.keySet().stream()

@@ -40,8 +40,7 @@ record ScriptEvaluator(NestedEvaluator nested, Lookup lookup, boolean readOnly)
       throw new RefusedException("Can not execute a script with write flag using *_ro command.");
     }
     boolean mayWrite = !readOnly && !program.is(ScriptFlag.NO_WRITES);
-    Reply full =
-        mayWrite && !program.is(ScriptFlag.ALLOW_OOM) ? view.primary().memoryRefusal() : null;
+    Reply full = mayWrite && !program.is(ScriptFlag.ALLOW_OOM) ? view.memoryRefusal() : null;
     if (full != null && program.declaresWrites()) {
       return full;
     }

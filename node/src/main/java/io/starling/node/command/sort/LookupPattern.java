@@ -54,7 +54,7 @@ final class LookupPattern {
                 .put(element)
                 .put(pattern, star + 1, keyEnd - star - 1)
                 .array());
-    if (view.services().layout().segmentOfKey(key.bytes()) != segment) {
+    if (!view.holdsAllKeys() && view.services().layout().segmentOfKey(key.bytes()) != segment) {
       throw new RefusedException(
           ErrorCode.CROSSSLOT,
           "a BY or GET pattern of SORT names a key in another segment; give it the hash tag of the sorted key");

@@ -57,8 +57,7 @@ public final class NestedCommands implements NestedEvaluator {
     return evaluator == null
         ? Reply.failure(
             ErrorCode.ERR, "'" + command.name() + "' needs a connection and cannot run in a script")
-        : command.evaluate(
-            new ExecutionScope.BySegment(evaluator, ExecutionScope.Split.REFUSED), view, arguments);
+        : view.evaluateNested(command, evaluator, arguments);
   }
 
   private static @Nullable SegmentCommand inSegment(Command command) {
@@ -66,7 +65,7 @@ public final class NestedCommands implements NestedEvaluator {
       case ExecutionScope.BySegment bySegment -> bySegment.command();
       case ExecutionScope.ByEverySegment every ->
           (view, arguments) ->
-              view.services().layout().segmentCount() == 1
+              view.holdsAllKeys()
                   ? SingleSegment.evaluate(command, view, arguments)
                   : spansSegments(command);
       case ExecutionScope.ByConnection byConnection -> withoutConnection(command.name());

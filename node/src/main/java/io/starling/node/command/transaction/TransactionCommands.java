@@ -81,6 +81,12 @@ public final class TransactionCommands {
     rows.add(
         CommandGroup.internal(
             TransactionRequests.UNWATCH, 2, CommandGroup.READ, TransactionCommands::unwatch));
+    rows.addAll(
+        Access.rows(
+            TransactionRequests.STEP,
+            2,
+            KeyRange.NONE,
+            (view, request) -> view.takeStep(request.get(1))));
     return rows;
   }
 
@@ -88,7 +94,9 @@ public final class TransactionCommands {
     List<byte[]> keys = new ArrayList<>();
     for (List<byte[]> arguments : TransactionRequests.commandsOf(request).orElse(List.of())) {
       Command command = nested.resolve(arguments);
-      if (command != null && command.accepts(arguments.size())) {
+      if (command != null
+          && command.accepts(arguments.size())
+          && command.scope() instanceof ExecutionScope.BySegment) {
         keys.addAll(command.keys().keysOf(arguments));
       }
     }
@@ -99,14 +107,20 @@ public final class TransactionCommands {
     List<List<byte[]>> commands =
         TransactionRequests.commandsOf(request).orElseThrow(RefusedException::syntaxError);
     String token = TransactionRequests.tokenOf(request);
-    if (!token.isEmpty()) {
-      WatchTable watches = view.primary().watches();
-      boolean intact = watches.isIntact(token, key -> view.typeOf(key) != null);
-      watches.close(token);
-      if (!intact) {
-        return Reply.NIL_ARRAY;
-      }
+    if (token.isEmpty()) {
+      return evaluateAll(view, commands);
     }
+    WatchTable watches = view.primary().watches();
+    Reply reply =
+        watches.isIntact(token, key -> view.typeOf(key) != null)
+            ? evaluateAll(view, commands)
+            : Reply.NIL_ARRAY;
+    // Only now: a request that meets a lock or a foreign key is evaluated again.
+    watches.close(token);
+    return reply;
+  }
+
+  private Reply evaluateAll(SegmentView view, List<List<byte[]>> commands) {
     List<Reply> replies = new ArrayList<>(commands.size());
     long bytes = 0;
     for (List<byte[]> command : commands) {
@@ -129,7 +143,9 @@ public final class TransactionCommands {
     if (command == null) {
       return CommandErrors.unknownCommand(arguments);
     }
-    if (command.scope() instanceof ExecutionScope.ByEverySegment && command.is(CommandFlag.WRITE)) {
+    if (command.scope() instanceof ExecutionScope.ByEverySegment
+        && command.is(CommandFlag.WRITE)
+        && view.services().layout().segmentCount() == 1) {
       // A key that this transaction created and now flushes leaves no trace in its write.
       view.primary().watches().closeUnlessIntact(key -> view.typeOf(key) != null);
     }

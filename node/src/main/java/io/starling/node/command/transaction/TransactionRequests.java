@@ -16,6 +16,7 @@ public final class TransactionRequests {
   public static final String NO_TOKEN = "";
 
   static final String EXEC = "segment.exec";
+  static final String STEP = "segment.transaction";
   static final String WATCH = "segment.watch";
   static final String UNWATCH = "segment.unwatch";
 
@@ -43,6 +44,15 @@ public final class TransactionRequests {
       request.addAll(command);
     }
     return request;
+  }
+
+  /** A step of a transaction across segments. */
+  public static List<byte[]> step(Access access, byte[] message) {
+    return List.of(access.nameOf(STEP).getBytes(US_ASCII), message);
+  }
+
+  public static boolean isStep(Command command) {
+    return command.id() < 0 && command.name().startsWith(STEP);
   }
 
   public static boolean isExec(Command command) {

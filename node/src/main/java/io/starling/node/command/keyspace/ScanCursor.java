@@ -1,4 +1,4 @@
-package io.starling.node.client.keys;
+package io.starling.node.command.keyspace;
 
 import io.starling.node.command.SegmentView;
 import java.nio.charset.StandardCharsets;
@@ -12,11 +12,11 @@ import java.util.Optional;
  * @param segment 0 or more; a client may send one that does not exist
  * @param place 0 to {@link SegmentView#CURSOR_LIMIT} - 1
  */
-record ScanCursor(int segment, long place) {
-  static final ScanCursor START = new ScanCursor(0, 0);
+public record ScanCursor(int segment, long place) {
+  public static final ScanCursor START = new ScanCursor(0, 0);
 
   /** Reads what {@link #toString} wrote; empty for what it never writes. */
-  static Optional<ScanCursor> parse(byte[] text) {
+  public static Optional<ScanCursor> parse(byte[] text) {
     try {
       long number = Long.parseUnsignedLong(new String(text, StandardCharsets.US_ASCII));
       long segment = Long.divideUnsigned(number, SegmentView.CURSOR_LIMIT);

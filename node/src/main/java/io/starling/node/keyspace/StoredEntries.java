@@ -1,0 +1,45 @@
+package io.starling.node.keyspace;
+
+import io.starling.node.command.paged.PageExtent;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import org.jspecify.annotations.Nullable;
+
+/** The entries of a {@link CommandView} by stored key, without expiry, locks or events. */
+public final class StoredEntries {
+  private final Overlay entries;
+
+  StoredEntries(Overlay entries) {
+    this.entries = entries;
+  }
+
+  /** The reply will wait for the commit of what this reads. */
+  public @Nullable Entry get(Key stored) {
+    entries.touch(stored);
+    return entries.get(stored);
+  }
+
+  public @Nullable EntryHeader header(Key stored) {
+    entries.touch(stored);
+    return entries.header(stored);
+  }
+
+  /** Frees no pages. */
+  public void put(Key stored, Change change) {
+    entries.put(stored, change);
+  }
+
+  public void putSystem(Key stored, byte[] value) {
+    put(stored, Change.system(value));
+  }
+
+  public void remove(Key stored) {
+    put(stored, Change.REMOVAL);
+  }
+
+  /** Queues pages that no head names any more for freeing. */
+  public void free(PageExtent pages) {
+    new GarbageStack(entries).push(pages);
+  }
+}

@@ -1,0 +1,187 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.ChangeSet;
+import io.starling.node.keyspace.CommandView;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.participant.LockQueue;
+import io.starling.node.transaction.participant.LockTable;
+import io.starling.node.transaction.participant.LockWait;
+import io.starling.node.transaction.participant.Participant;
+import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.keyspace.TransactionRecord;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Connects a primary to its part in transactions across segments. */
+final class SegmentLocks implements LockQueue.Server {
+  private final Replica replica;
+  private final ReplicaContext context;
+  private final PendingWrites pending;
+  private final LockTable table;
+  private final LockQueue queue;
+  private final Participant participant;
+
+  /** Until the stored intents have been read, any key may be locked. */
+  private boolean restored;
+
+  /** False while there is no lock and no waiter, so that ordinary requests look at neither. */
+  private boolean active;
+
+  private boolean resumeScheduled;
+
+  SegmentLocks(Replica replica, ReplicaContext context, PendingWrites pending) {
+    this.replica = replica;
+    this.context = context;
+    this.pending = pending;
+    this.table = new LockTable(replica.configuration().epoch(), this::resumeSoon);
+    this.queue = new LockQueue(table, this);
+    this.participant = new Participant(table, queue, context::nanos);
+  }
+
+  LockQueue queue() {
+    return queue;
+  }
+
+  /** See {@link LockQueue#holdsBack}. */
+  boolean holdsBack(SegmentRequest request, ReplyReceiver receiver) {
+    return active && queue.holdsBack(request, receiver, context.nanos());
+  }
+
+  /** A request that reads through locks must not remove the expired keys that it finds. */
+  boolean mayExpireKeys(SegmentRequest request) {
+    return table.isEmpty() || !ignoresLocks(request);
+  }
+
+  boolean isLocked(Key stored) {
+    return !restored || (table.isLocked(stored) && StoredKeys.isHead(stored));
+  }
+
+  /** False if an intent is damaged. Nothing can be served until it is repaired. */
+  boolean isRestored() {
+    if (!restored) {
+      restore();
+    }
+    return restored;
+  }
+
+  private void restore() {
+    SegmentCopy copy = replica.copy();
+    restored =
+        copy != null
+            && (copy.census().intents().isEmpty()
+                || replica
+                    .repair()
+                    .soundly(
+                        () -> {
+                          active = true;
+                          participant.restoreLocks(
+                              replica.view(List.of(), context.now().wallMillis(), () -> false),
+                              copy.census().intents());
+                          return true;
+                        })
+                    .isPresent());
+  }
+
+  private static boolean ignoresLocks(SegmentRequest request) {
+    return request.isStatistics()
+        || (request.levels().read() == Levels.ReadLevel.ONE && !request.mayWrite());
+  }
+
+  /** Prepares a view for a request; null if the request cannot have to wait. */
+  @Nullable LockWait attach(CommandView view, SegmentRequest request, ReplyReceiver receiver) {
+    boolean step = request.isTransactionStep();
+    active |= step;
+    if (!step && (!active || ignoresLocks(request))) {
+      return null;
+    }
+    LockWait wait = queue.waitOf(request, receiver, context.nanos());
+    if (step) {
+      view.takeStepsWith(message -> participant.evaluate(view, message, wait));
+    } else {
+      view.guardWith(wait);
+    }
+    return wait;
+  }
+
+  /**
+   * A step's write was queued or sent. The locks of an intent that it removes end at its commit.
+   */
+  void written(ChangeSet changes) {
+    changes.forEach(
+        (key, change) -> {
+          TransactionRecord record = change.value() == null ? TransactionRecord.of(key) : null;
+          if (record != null && record.kind() == TransactionRecord.Kind.INTENT) {
+            Waiter waiter =
+                new Waiter(
+                    Reply.OK,
+                    false,
+                    outcome -> {
+                      if (outcome.equals(Reply.OK) && isGone(record)) {
+                        participant.releaseResolved(record);
+                      }
+                    });
+            pending.awaitCommit(key, waiter);
+            waiter.answerIfDone();
+          }
+        });
+  }
+
+  private boolean isGone(TransactionRecord intent) {
+    return !replica.ownCopy().census().intents().contains(intent)
+        && !pending.isUncommitted(intent.key())
+        && !replica.repair().isAwaitingOthers();
+  }
+
+  void tick() {
+    restore();
+    if (!active) {
+      return;
+    }
+    active = !table.isEmpty() || !queue.isEmpty();
+    if (!table.isEmpty()) {
+      participant.expire(this::isGone);
+    }
+    if (!queue.isEmpty()) {
+      resume();
+      queue.expire(context.nanos());
+    }
+  }
+
+  @Override
+  public boolean isBacklogged(SegmentRequest request) {
+    return ReplicaLoad.isBacklogged(replica, request, /* large= */ false);
+  }
+
+  @Override
+  public boolean resubmit(LockWait wait) {
+    return replica.isServing()
+        && replica.submit(wait.request().with(Levels.FollowerRead.OVER), wait)
+            instanceof Evaluation.Taken;
+  }
+
+  @Override
+  public void resumeSoon() {
+    if (!resumeScheduled && !queue.isEmpty()) {
+      resumeScheduled = true;
+      context.atEndOfTurn(
+          () -> {
+            resumeScheduled = false;
+            resume();
+          });
+    }
+  }
+
+  private void resume() {
+    if (replica.isServing()) {
+      queue.resume();
+    } else {
+      queue.handBack();
+    }
+  }
+}

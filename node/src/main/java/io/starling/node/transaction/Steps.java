@@ -1,0 +1,102 @@
+package io.starling.node.transaction;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
+import io.starling.node.command.Access;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.command.transaction.TransactionRequests;
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.proto.TransactionProto.Head;
+import io.starling.node.transaction.proto.TransactionProto.Id;
+import io.starling.node.transaction.proto.TransactionProto.Invocation;
+import io.starling.node.transaction.proto.TransactionProto.KeyName;
+import io.starling.node.transaction.proto.TransactionProto.Page;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.TransactionId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between the messages of the protocol and requests, replies, keys and entries. */
+public final class Steps {
+  /** Above the numbers of client connections. */
+  private static final long CONNECTION_BIT = 1L << 62;
+
+  private Steps() {}
+
+  public static Step.Builder of(TransactionId id) {
+    return Step.newBuilder().setId(encode(id));
+  }
+
+  /** Each attempt counts as a connection: its steps keep their order, and delay no others. */
+  public static SegmentRequest request(int segment, Step step, Access access, WriteLevel level) {
+    return new SegmentRequest(
+        segment,
+        TransactionRequests.step(access, step.toByteArray()),
+        new Levels(level, Levels.ReadLevel.PRIMARY, Levels.FollowerRead.OVER),
+        CONNECTION_BIT
+            | ((step.getId().getDriver() + step.getId().getAttempt()) & (CONNECTION_BIT - 1)));
+  }
+
+  /** The result shares the array, which must not change. */
+  public static <T> T parse(Parser<T> parser, byte[] bytes) {
+    try {
+      CodedInputStream in = wrap(bytes).newCodedInput();
+      in.enableAliasing(true);
+      return parser.parseFrom(in);
+    } catch (InvalidProtocolBufferException malformed) {
+      throw new RefusedException("malformed transaction message: " + malformed.getMessage());
+    }
+  }
+
+  public static ByteString wrap(byte[] immutable) {
+    return UnsafeByteOperations.unsafeWrap(immutable);
+  }
+
+  public static Id encode(TransactionId id) {
+    return Id.newBuilder().setDriver(id.driver()).setAttempt(id.attempt()).build();
+  }
+
+  public static KeyName encode(DatabaseKey key) {
+    return KeyName.newBuilder().setDatabase(key.database()).setKey(wrap(key.key().bytes())).build();
+  }
+
+  public static TransactionId decode(Id id) {
+    return new TransactionId(id.getDriver(), id.getAttempt());
+  }
+
+  public static DatabaseKey decode(KeyName name) {
+    return new DatabaseKey(name.getDatabase(), Key.of(name.getKey().toByteArray()));
+  }
+
+  public static Head head(EntryHeader header, byte[] value) {
+    return Head.newBuilder()
+        .setValue(wrap(value))
+        .setExpireAtMillis(header.expireAtMillis())
+        .setValueFlags(header.valueFlags())
+        .build();
+  }
+
+  public static Page page(long file, int number, byte @Nullable [] content) {
+    Page.Builder page = Page.newBuilder().setFile(file).setNumber(number);
+    return (content == null ? page : page.setContent(wrap(content))).build();
+  }
+
+  public static Invocation invocation(int database, List<byte[]> arguments) {
+    return Invocation.newBuilder()
+        .setDatabase(database)
+        .addAllArguments(arguments.stream().map(Steps::wrap).toList())
+        .build();
+  }
+
+  public static List<byte[]> argumentsOf(Invocation invocation) {
+    return invocation.getArgumentsList().stream().map(ByteString::toByteArray).toList();
+  }
+}

@@ -1,0 +1,51 @@
+package io.starling.node.transaction.driver;
+
+import io.starling.node.command.ClientContext;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.StepStatus;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.proto.TransactionProto.Release;
+import java.util.List;
+
+/** Carries out {@link TransactionRunner#atOneInstant}. */
+final class InstantRun extends LockingRun {
+  InstantRun(TransactionDriver driver, List<byte[]> command, TransactionRunner.Listener listener) {
+    super(driver, new Transaction(command, ClientContext.DEFAULT, WriteLevel.QUORUM), listener);
+  }
+
+  void start() {
+    for (int segment = 0; segment < driver().services().layout().segmentCount(); segment++) {
+      reads().of(segment).needWhole();
+    }
+    advance();
+  }
+
+  @Override
+  void locked() {
+    Release release =
+        Release.newBuilder().setLast(Steps.invocation(0, transaction().arguments())).build();
+    List<SegmentRequest> requests =
+        reads().segments().stream()
+            .map(
+                segment ->
+                    sender()
+                        .read(
+                            segment,
+                            sender().step(reads().of(segment).grant()).setRelease(release)))
+            .toList();
+    sender()
+        .sendAll(
+            requests,
+            replies ->
+                replies.values().stream()
+                    .filter(reply -> reply instanceof Reply.Failure || StepStatus.LOST.is(reply))
+                    .findFirst()
+                    .ifPresentOrElse(
+                        this::failed,
+                        () -> finish(new Reply.Array(List.copyOf(replies.values())))));
+  }
+}

@@ -1,0 +1,194 @@
+package io.starling.node.transaction.driver;
+
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.StepStatus;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.evaluation.ReadSet;
+import io.starling.node.transaction.evaluation.SegmentReads;
+import io.starling.node.transaction.proto.TransactionProto.Lock;
+import io.starling.node.transaction.proto.TransactionProto.Locked;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+
+/**
+ * Takes the locks that a request needs, and starts again if they are lost.
+ *
+ * <p>Locks are tried in all segments at once. After a conflict it gives up those in that segment
+ * and above, and queues there. It thus waits only above all segments that it holds, so no wait is
+ * circular.
+ */
+abstract class LockingRun {
+  private static final int HOLD_MILLIS = 1_000;
+
+  /** Later attempts hold their locks longer, so that they can commit on slow disks. */
+  private static final int HOLD_FACTOR_MAX = 3;
+
+  private final TransactionDriver driver;
+  private final Transaction transaction;
+  private final TransactionRunner.Listener listener;
+  private final long deadlineNanos;
+  private final ReadSet reads = new ReadSet();
+  private StepSender sender;
+  private int holdFactor = 1;
+  private long reservedBytes;
+  private boolean finished;
+
+  LockingRun(
+      TransactionDriver driver, Transaction transaction, TransactionRunner.Listener listener) {
+    this.driver = driver;
+    this.transaction = transaction;
+    this.listener = listener;
+    this.deadlineNanos = driver.nanos() + TransactionDriver.DEADLINE.toNanos();
+    this.sender = driver.newAttempt(transaction.level());
+  }
+
+  /** All that the read set needs is locked and read. */
+  abstract void locked();
+
+  /** Some locks were given up. */
+  void restarted() {}
+
+  final TransactionDriver driver() {
+    return driver;
+  }
+
+  final Transaction transaction() {
+    return transaction;
+  }
+
+  final ReadSet reads() {
+    return reads;
+  }
+
+  final StepSender sender() {
+    return sender;
+  }
+
+  /** Fetches what is missing, or calls {@link #locked}. */
+  final void advance() {
+    List<Integer> incomplete = reads.incomplete();
+    if (incomplete.isEmpty()) {
+      locked();
+    } else {
+      lock(incomplete, /* wait= */ false);
+    }
+  }
+
+  private void lock(List<Integer> segments, boolean wait) {
+    if (driver.nanos() - deadlineNanos >= 0) {
+      abort(
+          Reply.failure(
+              ErrorCode.TRYAGAIN,
+              "the transaction did not get its locks within "
+                  + TransactionDriver.DEADLINE.toSeconds()
+                  + " seconds; nothing was changed"));
+      return;
+    }
+    List<SegmentRequest> requests = new ArrayList<>();
+    for (int segment : segments) {
+      SegmentReads known = reads.of(segment);
+      Lock.Builder lock = known.request().setWait(wait).setHoldMillis(holdFactor * HOLD_MILLIS);
+      if (known.grant() == 0) {
+        lock.setWatch(transaction.watches().getOrDefault(segment, ""));
+      }
+      requests.add(sender.read(segment, sender.step(known.grant()).setLock(lock)));
+    }
+    sender.sendAll(requests, replies -> driver.execute(this, () -> answered(replies)));
+  }
+
+  private void answered(SortedMap<Integer, Reply> replies) {
+    List<Integer> conflicts = new ArrayList<>();
+    for (Map.Entry<Integer, Reply> each : replies.entrySet()) {
+      if (each.getValue() instanceof Reply.Bulk(byte[] bytes)) {
+        Locked locked = Steps.parse(Locked.parser(), bytes);
+        if (locked.getWatchBroken()) {
+          abort(Reply.NIL_ARRAY);
+          return;
+        }
+        reads.of(each.getKey()).add(locked);
+      } else if (StepStatus.CONFLICT.is(each.getValue())) {
+        conflicts.add(each.getKey());
+      } else {
+        failed(each.getValue());
+        return;
+      }
+    }
+    if (reads.bytes() > ReadSet.BYTES_MAX) {
+      abort(
+          Reply.failure(
+              ErrorCode.ERR,
+              "a transaction across segments can read at most "
+                  + ReadSet.BYTES_MAX
+                  + " bytes; nothing was changed"));
+    } else if (!reserve(reads.bytes())) {
+      failed(TransactionDriver.OUT_OF_MEMORY);
+    } else if (conflicts.isEmpty()) {
+      advance();
+    } else {
+      queueAt(conflicts.getFirst());
+    }
+  }
+
+  private void queueAt(int contended) {
+    for (int segment : reads.segments()) {
+      long grant = reads.of(segment).grant();
+      if (segment >= contended && grant != 0) {
+        sender.release(segment, grant);
+        reads.unlocked(segment);
+      }
+    }
+    restarted();
+    lock(List.of(contended), /* wait= */ true);
+  }
+
+  /** Sets the memory that this run holds; false if its event loop is over the limit then. */
+  final boolean reserve(long bytes) {
+    long more = bytes - reservedBytes;
+    reservedBytes = bytes;
+    return driver.reserve(more);
+  }
+
+  /** The attempt has applied nothing. Another one follows unless the cause would last. */
+  final void failed(Reply cause) {
+    if (cause instanceof Reply.Failure failure && !isTransient(failure.code())) {
+      abort(cause);
+      return;
+    }
+    releaseAll();
+    reads.segments().forEach(reads::unlocked);
+    reserve(0);
+    if (StepStatus.LOST.is(cause)) {
+      holdFactor = Math.min(HOLD_FACTOR_MAX, holdFactor + 1);
+    }
+    sender = driver.newAttempt(transaction.level());
+    restarted();
+    driver.executeAtNextTick(this, this::advance);
+  }
+
+  private static boolean isTransient(ErrorCode code) {
+    return code == ErrorCode.TRYAGAIN || code == ErrorCode.UNKNOWN || code == ErrorCode.BUSY;
+  }
+
+  final void abort(Reply reply) {
+    releaseAll();
+    finish(reply);
+  }
+
+  private void releaseAll() {
+    reads.segments().forEach(segment -> sender.release(segment, 0));
+  }
+
+  final void finish(Reply reply) {
+    if (!finished) {
+      finished = true;
+      reserve(0);
+      listener.finished(reply, reads.segments());
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package io.starling.node.transaction.driver;
+
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandErrors;
+import io.starling.node.command.CommandServices;
+import io.starling.node.command.argument.Limits;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.command.table.CommandTable;
+import io.starling.node.command.table.NestedCommands;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.routing.SegmentRouter;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.evaluation.ReadSet;
+import io.starling.storage.keyspace.TransactionId;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runs the transactions of one event loop's clients, and keeps nothing on disk. Its queues are
+ * bounded by the connections, each of which has at most one transaction running.
+ */
+public final class TransactionDriver implements TransactionRunner {
+  /** No lock is requested after this time. */
+  public static final Duration DEADLINE = Duration.ofSeconds(5);
+
+  static final Reply OUT_OF_MEMORY =
+      Reply.failure(ErrorCode.BUSY, "other transactions hold too much memory");
+
+  private static final long HELD_BYTES_MAX = 2 * ReadSet.BYTES_MAX;
+
+  /**
+   * Evaluations that exceed this are followed by idle ticks, in which the loop renews its leases.
+   */
+  private static final long TICK_WORK_UNITS = Limits.WORK_UNITS_MAX / 10;
+
+  private record Task(LockingRun run, Runnable action) {}
+
+  private final SegmentRouter router;
+  private final CommandServices services;
+  private final LongSupplier nanos;
+  private final LongSupplier wallMillis;
+  private final RandomGenerator random;
+  private final long id;
+  private final Deque<Task> ready = new ArrayDeque<>();
+  private final List<Task> delayed = new ArrayList<>();
+  private long attempts;
+  private long heldBytes;
+  private long workUnits;
+  private boolean running;
+
+  /**
+   * @param router must answer in this loop
+   * @param random must differ between processes
+   */
+  public TransactionDriver(
+      SegmentRouter router,
+      CommandServices services,
+      LongSupplier nanos,
+      LongSupplier wallMillis,
+      RandomGenerator random) {
+    this.router = router;
+    this.services = services;
+    this.nanos = nanos;
+    this.wallMillis = wallMillis;
+    this.random = random;
+    this.id = random.nextLong();
+  }
+
+  @Override
+  public void run(Transaction transaction, Listener listener) {
+    List<byte[]> arguments = transaction.arguments();
+    Command command = CommandTable.forSegment(arguments);
+    if (command == null) {
+      command = NestedCommands.EVALUATOR.resolve(arguments);
+    }
+    if (command == null) {
+      listener.finished(CommandErrors.unknownCommand(arguments), List.of());
+    } else if (!command.accepts(arguments.size())) {
+      listener.finished(CommandErrors.wrongArgumentCount(command), List.of());
+    } else {
+      TransactionRun run =
+          new TransactionRun(this, command, transaction, random.nextLong(), listener);
+      execute(run, run::start);
+    }
+  }
+
+  @Override
+  public void atOneInstant(List<byte[]> command, Listener listener) {
+    InstantRun run = new InstantRun(this, command, listener);
+    execute(run, run::start);
+  }
+
+  /** To be called about every 10 ms. */
+  public void tick() {
+    workUnits = Math.max(0, workUnits - TICK_WORK_UNITS);
+    ready.addAll(delayed);
+    delayed.clear();
+    runReady();
+  }
+
+  /** Runs an action now, unless another is running or the loop needs a pause. */
+  void execute(LockingRun run, Runnable action) {
+    ready.add(new Task(run, action));
+    runReady();
+  }
+
+  void executeAtNextTick(LockingRun run, Runnable action) {
+    delayed.add(new Task(run, action));
+  }
+
+  private void runReady() {
+    while (!running && !ready.isEmpty() && workUnits < TICK_WORK_UNITS) {
+      Task task = ready.removeFirst();
+      running = true;
+      try {
+        task.action().run();
+      } catch (RuntimeException bug) {
+        task.run().abort(Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log"));
+        throw bug;
+      } finally {
+        running = false;
+      }
+    }
+  }
+
+  StepSender newAttempt(WriteLevel level) {
+    return new StepSender(router, new TransactionId(id, ++attempts), level);
+  }
+
+  boolean reserve(long moreBytes) {
+    heldBytes += moreBytes;
+    return heldBytes <= HELD_BYTES_MAX;
+  }
+
+  void worked(long units) {
+    workUnits += units;
+  }
+
+  CommandServices services() {
+    return services;
+  }
+
+  long nanos() {
+    return nanos.getAsLong();
+  }
+
+  long wallMillis() {
+    return wallMillis.getAsLong();
+  }
+}

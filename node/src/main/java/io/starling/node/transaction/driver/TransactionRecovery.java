@@ -1,0 +1,158 @@
+package io.starling.node.transaction.driver;
+
+import io.starling.node.command.Access;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.routing.SegmentRouter;
+import io.starling.node.transaction.StepStatus;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.Forget;
+import io.starling.node.transaction.proto.TransactionProto.Id;
+import io.starling.node.transaction.proto.TransactionProto.Ids;
+import io.starling.node.transaction.proto.TransactionProto.Inquire;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.storage.keyspace.TransactionId;
+import io.starling.storage.keyspace.TransactionRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
+/**
+ * Finishes transactions for the segments that one event loop leads. It works from their stored
+ * records alone, so any primary continues where another one stopped.
+ */
+public final class TransactionRecovery {
+  private static final long SCAN_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** Settling costs each participant a disk sync, so commit records are collected first. */
+  private static final int SCANS_PER_SETTLING = 10;
+
+  private static final int REQUESTS_MAX = 1_024;
+  private static final int SETTLED_AT_ONCE_MAX = 8_192;
+
+  /** A record and the segment that stores it. */
+  public record Stored(int segment, TransactionRecord record) {}
+
+  private final SegmentRouter router;
+  private final Function<TransactionRecord.Kind, List<Stored>> records;
+  private final Set<Stored> inquiring = new LinkedHashSet<>();
+  private final Set<Integer> settling = new TreeSet<>();
+  private Set<Stored> intentsAtLastScan = Collections.emptySet();
+  private long scannedNanos;
+  private long scans;
+
+  /**
+   * @param records lists those of the serving primaries
+   */
+  public TransactionRecovery(
+      SegmentRouter router, Function<TransactionRecord.Kind, List<Stored>> records, long nowNanos) {
+    this.router = router;
+    this.records = records;
+    this.scannedNanos = nowNanos;
+  }
+
+  public void tick(long nowNanos) {
+    if (nowNanos - scannedNanos < SCAN_NANOS) {
+      return;
+    }
+    scannedNanos = nowNanos;
+    List<Stored> intents = records.apply(TransactionRecord.Kind.INTENT);
+    for (Stored intent : intents) {
+      if (intentsAtLastScan.contains(intent)
+          && inquiring.size() < REQUESTS_MAX
+          && inquiring.add(intent)) {
+        inquire(intent);
+      }
+    }
+    intentsAtLastScan = new LinkedHashSet<>(intents);
+    if (++scans % SCANS_PER_SETTLING == 0) {
+      settleAll();
+    }
+  }
+
+  private void inquire(Stored intent) {
+    StepSender sender = senderOf(intent);
+    Step.Builder step =
+        sender.step(0).setInquire(Inquire.newBuilder().setParticipant(intent.segment()));
+    router.submit(
+        sender.read(intent.record().peer(), step),
+        reply -> {
+          inquiring.remove(intent);
+          if (StepStatus.COMMITTED.is(reply) || StepStatus.ABORTED.is(reply)) {
+            sender.resolve(intent.segment(), StepStatus.COMMITTED.is(reply));
+          }
+        });
+  }
+
+  private void settleAll() {
+    groupBy(records.apply(TransactionRecord.Kind.COMMIT), commit -> commit.record().peer())
+        .forEach(
+            (participant, commits) -> {
+              if (settling.size() < REQUESTS_MAX && settling.add(participant)) {
+                settle(
+                    participant, commits.subList(0, Math.min(commits.size(), SETTLED_AT_ONCE_MAX)));
+              }
+            });
+  }
+
+  /**
+   * A commit record must outlive its intent on disk, or a power loss would turn it into an abort.
+   */
+  private void settle(int participant, List<Stored> commits) {
+    StepSender sender = senderOf(commits.getFirst());
+    Step.Builder step = sender.step(0).setSettle(Ids.newBuilder().addAllIds(idsOf(commits)));
+    router.submit(
+        sender.write(participant, step, Access.EDIT),
+        reply -> {
+          settling.remove(participant);
+          if (reply instanceof Reply.Bulk(byte[] bytes)) {
+            Set<TransactionId> settled = new LinkedHashSet<>();
+            Steps.parse(Ids.parser(), bytes)
+                .getIdsList()
+                .forEach(id -> settled.add(Steps.decode(id)));
+            groupBy(
+                    commits.stream()
+                        .filter(commit -> settled.contains(commit.record().id()))
+                        .toList(),
+                    Stored::segment)
+                .forEach((anchor, done) -> forget(anchor, participant, done));
+          }
+        });
+  }
+
+  private void forget(int anchor, int participant, List<Stored> commits) {
+    StepSender sender = senderOf(commits.getFirst());
+    Step.Builder step =
+        sender
+            .step(0)
+            .setForget(Forget.newBuilder().setParticipant(participant).addAllIds(idsOf(commits)));
+    router.submit(sender.write(anchor, step, Access.EDIT), ignored -> {});
+  }
+
+  private StepSender senderOf(Stored stored) {
+    return new StepSender(router, stored.record().id(), WriteLevel.QUORUM);
+  }
+
+  private static List<Id> idsOf(List<Stored> stored) {
+    return stored.stream().map(each -> Steps.encode(each.record().id())).toList();
+  }
+
+  private static SortedMap<Integer, List<Stored>> groupBy(
+      List<Stored> all, ToIntFunction<Stored> segment) {
+    SortedMap<Integer, List<Stored>> groups = new TreeMap<>();
+    all.forEach(
+        each ->
+            groups
+                .computeIfAbsent(segment.applyAsInt(each), unused -> new ArrayList<>())
+                .add(each));
+    return groups;
+  }
+}

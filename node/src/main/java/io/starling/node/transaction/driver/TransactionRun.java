@@ -1,0 +1,94 @@
+package io.starling.node.transaction.driver;
+
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
+import io.starling.node.command.Effect;
+import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.evaluation.SpanningView;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
+import io.starling.storage.entry.Key;
+import io.starling.storage.id.SegmentLayout;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** One transaction: evaluates it until it has read all that it needs, and commits the result. */
+final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener {
+  private final Command command;
+  private final long seed;
+  private OptionalLong nowMillis = OptionalLong.empty();
+  private SpanningView.Result result = SpanningView.Result.of(Reply.NIL);
+
+  TransactionRun(
+      TransactionDriver driver,
+      Command command,
+      Transaction transaction,
+      long seed,
+      TransactionRunner.Listener listener) {
+    super(driver, transaction, listener);
+    this.command = command;
+    this.seed = seed;
+  }
+
+  /** The first round locks the declared and watched keys. */
+  void start() {
+    SegmentLayout layout = driver().services().layout();
+    for (byte[] key : command.keys().keysOf(transaction().arguments())) {
+      reads()
+          .of(layout.segmentOfKey(key))
+          .needHead(new DatabaseKey(transaction().context().database(), Key.of(key)));
+    }
+    transaction().watches().keySet().forEach(reads()::of);
+    advance();
+  }
+
+  @Override
+  void restarted() {
+    nowMillis = OptionalLong.empty();
+  }
+
+  @Override
+  void locked() {
+    long now = nowMillis.orElseGet(driver()::wallMillis);
+    nowMillis = OptionalLong.of(now);
+    SpanningView view = new SpanningView(reads(), driver().services(), now, seed);
+    result = view.evaluate(command, transaction());
+    driver().worked(view.workUnits());
+    if (!reads().incomplete().isEmpty()) {
+      advance();
+    } else if (reserve(
+        reads().bytes()
+            + result.changes().values().stream().mapToLong(Changes::getSerializedSize).sum())) {
+      new TwoPhaseCommit(sender(), reads(), result.changes(), command.is(CommandFlag.DENYOOM))
+          .run(this);
+    } else {
+      failed(TransactionDriver.OUT_OF_MEMORY);
+    }
+  }
+
+  /** The reply waits for the delivery of messages, so that later ones cannot overtake them. */
+  @Override
+  public void committed() {
+    List<Effect> effects = result.effects();
+    if (effects.stream().anyMatch(Effect.Publication.class::isInstance)) {
+      driver().services().publish(effects, () -> finish(result.reply()));
+      return;
+    }
+    if (!effects.isEmpty()) {
+      driver().services().publish(effects, null);
+    }
+    finish(result.reply());
+  }
+
+  @Override
+  public void aborted(Reply cause) {
+    failed(cause);
+  }
+
+  @Override
+  public void unknown(Reply failure) {
+    finish(failure);
+  }
+}

@@ -1,0 +1,114 @@
+package io.starling.node.transaction.driver;
+
+import io.starling.node.command.Access;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.StepStatus;
+import io.starling.node.transaction.evaluation.ReadSet;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
+import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
+import io.starling.node.transaction.proto.TransactionProto.Decide;
+import io.starling.node.transaction.proto.TransactionProto.Prepare;
+import io.starling.node.transaction.proto.TransactionProto.Release;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * Commits an attempt that holds all of its locks. The last segment with changes is the anchor: it
+ * is unlocked first, and a waiter for a lower segment then finds it free.
+ *
+ * <p>A segment without changes only confirms that its locks lasted until now. If at most one
+ * segment has changes, there is no intent, no commit record and no disk sync.
+ *
+ * @param needsMemory whether a segment that is full refuses new values
+ */
+record TwoPhaseCommit(
+    StepSender sender, ReadSet reads, SortedMap<Integer, Changes> changes, boolean needsMemory) {
+  /** The end of a commit; exactly one method is called. */
+  interface Listener {
+    void committed();
+
+    /** Nothing was applied. The caller releases the locks that are not prepared. */
+    void aborted(Reply cause);
+
+    /** Only the anchor knows. The participants will ask it. */
+    void unknown(Reply failure);
+  }
+
+  void run(Listener listener) {
+    List<SegmentRequest> votes = new ArrayList<>();
+    for (int segment : reads.segments()) {
+      Changes own = changes.get(segment);
+      Step.Builder step = sender.step(reads.of(segment).grant());
+      if (own == null) {
+        votes.add(sender.read(segment, step.setRelease(Release.getDefaultInstance())));
+      } else if (segment != anchor()) {
+        votes.add(
+            sender.write(
+                segment,
+                step.setPrepare(Prepare.newBuilder().setAnchor(anchor()).setChanges(own)),
+                accessFor(own)));
+      }
+    }
+    sender.sendAll(
+        votes,
+        replies ->
+            replies.values().stream()
+                .filter(reply -> !StepStatus.OK.is(reply))
+                .findFirst()
+                .ifPresentOrElse(refusal -> abort(refusal, listener), () -> decide(listener)));
+  }
+
+  private void decide(Listener listener) {
+    if (changes.isEmpty()) {
+      listener.committed();
+      return;
+    }
+    Changes own = changes.lastEntry().getValue();
+    Step.Builder step =
+        sender
+            .step(reads.of(anchor()).grant())
+            .setDecide(Decide.newBuilder().addAllParticipants(prepared()).setChanges(own));
+    sender
+        .router()
+        .submit(
+            sender.write(anchor(), step, accessFor(own)),
+            reply -> {
+              if (StepStatus.OK.is(reply)) {
+                prepared()
+                    .reversed()
+                    .forEach(segment -> sender.resolve(segment, /* commit= */ true));
+                listener.committed();
+              } else if (reply instanceof Reply.Failure failure
+                  && failure.code() == ErrorCode.UNKNOWN) {
+                listener.unknown(reply);
+              } else {
+                abort(reply, listener);
+              }
+            });
+  }
+
+  private void abort(Reply cause, Listener listener) {
+    prepared().forEach(segment -> sender.resolve(segment, /* commit= */ false));
+    listener.aborted(cause);
+  }
+
+  private int anchor() {
+    return changes.lastKey();
+  }
+
+  private List<Integer> prepared() {
+    return changes.isEmpty() ? List.of() : List.copyOf(changes.headMap(anchor()).keySet());
+  }
+
+  private Access accessFor(Changes own) {
+    return needsMemory
+            && (own.getKeysAfterFlushCount() > 0
+                || own.getKeysList().stream().anyMatch(KeyChange::hasHead))
+        ? Access.GROW
+        : Access.EDIT;
+  }
+}

@@ -1,0 +1,174 @@
+package io.starling.node.transaction.evaluation;
+
+import io.starling.node.command.Pages;
+import io.starling.node.command.paged.PageExtent;
+import io.starling.node.keyspace.Change;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
+import io.starling.node.transaction.proto.TransactionProto.Invocation;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pages of one evaluation. File ids are unique only within a segment, so heads get ids of this
+ * class when they are read, and real ones when they are written back.
+ */
+final class SpanningPages implements Pages {
+  /** Ends a command that needs a page which has not been read yet. */
+  static final class MissingPageException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private final long file;
+    private final int page;
+
+    MissingPageException(long file, int page) {
+      super(null, null, false, false);
+      this.file = file;
+      this.page = page;
+    }
+  }
+
+  /** Where the stored pages of a file are. */
+  private record Origin(int segment, PageExtent extent) {}
+
+  private record PageId(long file, int number) {}
+
+  private final ReadSet reads;
+  private final UndoLog undo;
+  private final EvaluationBudget budget;
+  private final int pageBytes;
+  private final boolean mayReadAhead;
+  private final Map<Long, Origin> origins = new LinkedHashMap<>();
+  private final Map<Origin, Long> files = new LinkedHashMap<>();
+  private final NavigableMap<PageId, Optional<byte[]>> written =
+      new TreeMap<>(Comparator.comparingLong(PageId::file).thenComparingInt(PageId::number));
+  private long lastFile;
+
+  SpanningPages(ReadSet reads, UndoLog undo, EvaluationBudget budget, int pageBytes) {
+    this.reads = reads;
+    this.undo = undo;
+    this.budget = budget;
+    this.pageBytes = pageBytes;
+    this.mayReadAhead = reads.bytes() < ReadSet.BYTES_MAX * 3 / 4;
+  }
+
+  /** A stored head as commands see it. */
+  Entry importHead(int segment, Entry stored) {
+    EntryHeader header = stored.header();
+    if (!header.isPaged()) {
+      return stored;
+    }
+    Origin origin = new Origin(segment, PageExtent.ofHead(stored.value()));
+    long file = files.computeIfAbsent(origin, unused -> newFile());
+    origins.put(file, origin);
+    return new Change(
+            PageExtent.withFile(stored.value(), file), header.expireAtMillis(), header.valueFlags())
+        .preview();
+  }
+
+  /** Adds a head and its changed pages to a change; all pages if they come from another segment. */
+  void exportHead(int segment, Entry head, KeyChange.Builder change) {
+    byte[] value = head.value();
+    if (head.header().isPaged()) {
+      PageExtent extent = PageExtent.ofHead(value);
+      Origin origin = origins.get(extent.file());
+      if (origin != null && origin.segment() == segment) {
+        value = PageExtent.withFile(value, origin.extent().file());
+        written
+            .subMap(new PageId(extent.file(), 0), new PageId(extent.file() + 1, 0))
+            .forEach(
+                (page, content) ->
+                    change.addPages(Steps.page(0, page.number(), content.orElse(null))));
+      } else {
+        exportFile(extent, change.setNewFile(true));
+      }
+    }
+    change.setHead(Steps.head(head.header(), value));
+  }
+
+  private void exportFile(PageExtent extent, KeyChange.Builder change) {
+    WriteLimit.check(extent.bytes(), extent.pageCount());
+    for (int number = 1;
+        number <= extent.lastPage() && change.getPagesCount() < extent.pageCount();
+        number++) {
+      budget.charge(1);
+      byte[] content = isKnown(extent.file(), number) ? read(extent.file(), number) : null;
+      if (content != null) {
+        change.addPages(Steps.page(0, number, content));
+      }
+    }
+  }
+
+  /**
+   * Asks for more pages that a command is likely to need. Its segment can find them by a trial,
+   * unless they depend on keys elsewhere.
+   */
+  void prefetch(MissingPageException missing, Invocation command, boolean severalKeys) {
+    Origin origin = Objects.requireNonNull(origins.get(missing.file));
+    reads.of(origin.segment()).addTrial(command);
+    if (severalKeys && mayReadAhead) {
+      reads.of(origin.segment()).readAhead(origin.extent(), missing.page);
+    }
+  }
+
+  private boolean isKnown(long file, int page) {
+    Origin origin = origins.get(file);
+    return origin == null
+        || written.containsKey(new PageId(file, page))
+        || budget.require(reads.of(origin.segment()).needPage(origin.extent().file(), page));
+  }
+
+  @Override
+  public int pageBytes() {
+    return pageBytes;
+  }
+
+  @Override
+  public long newFile() {
+    return ++lastFile;
+  }
+
+  @Override
+  public byte @Nullable [] read(long file, int page) {
+    if (!isKnown(file, page)) {
+      throw new MissingPageException(file, page);
+    }
+    Origin origin = origins.get(file);
+    PageId id = new PageId(file, page);
+    byte[] content =
+        origin == null || written.containsKey(id)
+            ? written.getOrDefault(id, Optional.empty()).orElse(null)
+            : reads.of(origin.segment()).page(origin.extent().file(), page);
+    budget.chargeAccess(content == null ? 0 : content.length);
+    return content;
+  }
+
+  @Override
+  public void write(long file, int page, byte[] bytes) {
+    put(new PageId(file, page), Optional.of(bytes));
+  }
+
+  @Override
+  public void delete(long file, int page) {
+    put(new PageId(file, page), Optional.empty());
+  }
+
+  private void put(PageId id, Optional<byte[]> content) {
+    budget.chargeAccess(lengthOf(content));
+    budget.chargeGrowth(
+        !written.containsKey(id),
+        lengthOf(content) - lengthOf(written.getOrDefault(id, Optional.empty())));
+    undo.put(written, id, content);
+  }
+
+  private static long lengthOf(Optional<byte[]> content) {
+    return content.map(bytes -> bytes.length).orElse(0);
+  }
+}

@@ -1,0 +1,275 @@
+package io.starling.node.transaction.evaluation;
+
+import io.starling.node.command.ClientContext;
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandServices;
+import io.starling.node.command.Effect;
+import io.starling.node.command.EventClass;
+import io.starling.node.command.LimitExceededException;
+import io.starling.node.command.Pages;
+import io.starling.node.command.SegmentCommand;
+import io.starling.node.command.SegmentView;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.command.table.NestedCommands;
+import io.starling.node.keyspace.Change;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
+import io.starling.storage.id.FeatureLevel;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All segments as one evaluation of a transaction sees them. What has not been read yet is guessed
+ * and noted in the {@link ReadSet}; such an evaluation is discarded and repeated.
+ */
+public final class SpanningView implements SegmentView {
+  private static final int EFFECT_UNITS = 4;
+  private static final int EFFECT_BYTES_PER_UNIT = 16;
+
+  /**
+   * Valid only if the read set is complete afterwards.
+   *
+   * @param changes by segment
+   */
+  public record Result(Reply reply, SortedMap<Integer, Changes> changes, List<Effect> effects) {
+    public static Result of(Reply reply) {
+      return new Result(reply, Collections.emptySortedMap(), List.of());
+    }
+  }
+
+  private final ReadSet reads;
+  private final CommandServices services;
+  private final long nowMillis;
+  private final RandomGenerator random;
+  private final UndoLog undo = new UndoLog();
+  private final EvaluationBudget budget;
+  private final SpanningPages pages;
+  private final SpanningHeads heads;
+  private final SpanningScans scans;
+  private final List<Effect> effects = new ArrayList<>();
+  private ClientContext context = ClientContext.DEFAULT;
+
+  /** With the same time and seed, a repeated evaluation asks for the same keys. */
+  public SpanningView(ReadSet reads, CommandServices services, long nowMillis, long seed) {
+    this.reads = reads;
+    this.services = services;
+    this.nowMillis = nowMillis;
+    this.random = new SplittableRandom(seed);
+    this.budget = new EvaluationBudget(services);
+    this.pages = new SpanningPages(reads, undo, budget, services.pageBytes());
+    this.heads = new SpanningHeads(reads, pages, undo, budget, services.layout());
+    this.scans = new SpanningScans(this, reads, heads, budget);
+  }
+
+  /** Evaluates the transaction's request; once for each view. */
+  public Result evaluate(Command command, Transaction transaction) {
+    context = transaction.context();
+    try {
+      Reply reply = NestedCommands.EVALUATOR.evaluate(this, command, transaction.arguments());
+      return reads.incomplete().isEmpty()
+          ? new Result(reply, heads.export(), effects)
+          : Result.of(reply);
+    } catch (LimitExceededException exceeded) {
+      return Result.of(Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage())));
+    } finally {
+      services.worked(workUnits());
+    }
+  }
+
+  /** A command that lacks a page answers nil, so that those after it can still name their needs. */
+  @Override
+  public Reply evaluateNested(Command command, SegmentCommand evaluator, List<byte[]> arguments) {
+    ClientContext caller = context;
+    int savepoint = savepoint();
+    try {
+      return SegmentView.super.evaluateNested(
+          command, Objects.requireNonNullElse(scans.evaluatorOf(command), evaluator), arguments);
+    } catch (SpanningPages.MissingPageException missing) {
+      rollBackTo(savepoint);
+      context = caller;
+      pages.prefetch(
+          missing,
+          Steps.invocation(caller.database(), arguments),
+          command.keys().keysOf(arguments).size() > 1);
+      return Reply.NIL;
+    } finally {
+      release(savepoint);
+    }
+  }
+
+  @Override
+  public boolean holdsAllKeys() {
+    return true;
+  }
+
+  @Override
+  public long nowMillis() {
+    return nowMillis;
+  }
+
+  @Override
+  public @Nullable Entry get(Key key) {
+    return heads.get(context.database(), key);
+  }
+
+  @Override
+  public @Nullable EntryHeader header(Key key) {
+    Entry entry = get(key);
+    return entry == null ? null : entry.header();
+  }
+
+  @Override
+  public void set(Key key, byte[] value, long expireAtMillis) {
+    update(key, value, expireAtMillis, 0);
+  }
+
+  @Override
+  public void update(Key key, byte[] value, long expireAtMillis, int valueFlags) {
+    if (get(key) == null) {
+      notify(EventClass.NEW_KEY, "new", key);
+    }
+    heads.put(context.database(), key, new Change(value, expireAtMillis, valueFlags).preview());
+  }
+
+  @Override
+  public void delete(Key key) {
+    if (get(key) != null) {
+      heads.put(context.database(), key, null);
+    }
+  }
+
+  /** The same as deleting: a segment frees the files that no head names in the end. */
+  @Override
+  public void detach(Key key) {
+    delete(key);
+  }
+
+  @Override
+  public void flushAll() {
+    IntStream.range(0, ClientContext.DATABASES).forEach(heads::flush);
+  }
+
+  @Override
+  public void flushDatabase() {
+    heads.flush(context.database());
+  }
+
+  @Override
+  public void swapDatabases(int first, int second) {
+    if (first != second) {
+      heads.swap(first, second);
+    }
+  }
+
+  @Override
+  public KeyStatistics keyStatistics() {
+    throw new IllegalStateException("counts across segments belong to SpanningScans");
+  }
+
+  @Override
+  public ScanStep scan(long cursor, int count, BiPredicate<Key, ValueType> wanted) {
+    throw new IllegalStateException("scans across segments belong to SpanningScans");
+  }
+
+  /** Hits and misses are counted by primaries only. */
+  @Override
+  public void countLookup(boolean hit) {}
+
+  @Override
+  public @Nullable Reply memoryRefusal() {
+    return reads.isOutOfMemory()
+        ? Reply.failure(ErrorCode.OOM, "command not allowed when used memory > 'maxmemory'.")
+        : null;
+  }
+
+  @Override
+  public Pages pages() {
+    return pages;
+  }
+
+  @Override
+  public ClientContext context() {
+    return context;
+  }
+
+  @Override
+  public void setContext(ClientContext changed) {
+    context = changed;
+  }
+
+  @Override
+  public CommandServices services() {
+    return services;
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return random;
+  }
+
+  @Override
+  public int featureLevel() {
+    return FeatureLevel.DATA_TYPES;
+  }
+
+  @Override
+  public void charge(long units) {
+    budget.charge(units);
+  }
+
+  @Override
+  public long workUnits() {
+    return budget.units();
+  }
+
+  @Override
+  public int savepoint() {
+    return undo.open();
+  }
+
+  @Override
+  public void release(int savepoint) {
+    undo.release(savepoint);
+  }
+
+  @Override
+  public void rollBackTo(int savepoint) {
+    undo.rollBackTo(savepoint);
+  }
+
+  @Override
+  public void emit(Effect effect) {
+    charge(
+        (long) EFFECT_UNITS
+            + (effect instanceof Effect.KeyEvent event
+                ? event.key().length() / EFFECT_BYTES_PER_UNIT
+                : 0));
+    undo.append("effects", effects, effect);
+  }
+
+  @Override
+  public void notify(EventClass eventClass, String event, Key key) {
+    if (services.notifies(eventClass)) {
+      SegmentView.super.notify(eventClass, event, key);
+    }
+  }
+
+  @Override
+  public List<Effect> effects() {
+    return effects;
+  }
+}

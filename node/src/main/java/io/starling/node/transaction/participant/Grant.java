@@ -1,0 +1,56 @@
+package io.starling.node.transaction.participant;
+
+import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.TransactionId;
+import io.starling.storage.keyspace.TransactionRecord;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The locks of one transaction in one segment. */
+final class Grant {
+  private final TransactionId id;
+  private final long token;
+
+  /** By stored key, the wall-clock time at which it was locked. A locked key does not expire. */
+  private final Map<Key, Long> lockedAtMillis = new LinkedHashMap<>();
+
+  private long heldUntilNanos;
+  private @Nullable TransactionRecord intent;
+
+  Grant(TransactionId id, long token) {
+    this.id = id;
+    this.token = token;
+  }
+
+  TransactionId id() {
+    return id;
+  }
+
+  /** Never 0. Later grants of a primary have higher ones. */
+  long token() {
+    return token;
+  }
+
+  Map<Key, Long> lockedAtMillis() {
+    return lockedAtMillis;
+  }
+
+  void holdUntil(long nanos) {
+    heldUntilNanos = nanos;
+  }
+
+  /** Prepared locks never are. */
+  boolean isOverdue(long nowNanos) {
+    return intent == null && nowNanos - heldUntilNanos > 0;
+  }
+
+  /** Null until the transaction is prepared here. */
+  @Nullable TransactionRecord intent() {
+    return intent;
+  }
+
+  void prepared(TransactionRecord stored) {
+    intent = stored;
+  }
+}

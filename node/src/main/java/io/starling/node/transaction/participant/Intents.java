@@ -1,0 +1,126 @@
+package io.starling.node.transaction.participant;
+
+import com.google.protobuf.ByteString;
+import io.starling.node.command.paged.PageExtent;
+import io.starling.node.keyspace.Change;
+import io.starling.node.keyspace.CommandView;
+import io.starling.node.keyspace.StoredEntries;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
+import io.starling.node.transaction.proto.TransactionProto.Changes.DatabaseChange;
+import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
+import io.starling.node.transaction.proto.TransactionProto.Head;
+import io.starling.node.transaction.proto.TransactionProto.KeyName;
+import io.starling.node.transaction.proto.TransactionProto.Page;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.TransactionRecord;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Stores changes as an intent, and applies them. */
+final class Intents {
+  /** An intent may be larger than an entry. */
+  private static final int PART_BYTES = 4 << 20;
+
+  private Intents() {}
+
+  static void store(StoredEntries entries, TransactionRecord intent, Changes changes) {
+    byte[] bytes = changes.toByteArray();
+    // The last part is the one that is not full.
+    for (int from = 0; from <= bytes.length; from += PART_BYTES) {
+      entries.putSystem(
+          intent.keyOfPart(from / PART_BYTES),
+          Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + PART_BYTES)));
+    }
+  }
+
+  /** Empty if the intent is absent, or a part of it was lost with the last complete copy. */
+  static Changes read(StoredEntries entries, TransactionRecord intent) {
+    ByteString bytes = ByteString.EMPTY;
+    for (int part = 0; bytes.size() == part * PART_BYTES; part++) {
+      Entry entry = entries.get(intent.keyOfPart(part));
+      if (entry == null) {
+        return Changes.getDefaultInstance();
+      }
+      bytes = bytes.concat(Steps.wrap(entry.value()));
+    }
+    return Steps.parse(Changes.parser(), bytes.toByteArray());
+  }
+
+  static void remove(StoredEntries entries, TransactionRecord intent) {
+    for (int part = 0; entries.header(intent.keyOfPart(part)) != null; part++) {
+      entries.remove(intent.keyOfPart(part));
+    }
+  }
+
+  /** The stored keys that must stay locked until the changes are applied. */
+  static List<Key> keysOf(CommandView view, Changes changes) {
+    return changes.getDatabasesCount() > 0
+        ? List.of(LockTable.WHOLE)
+        : changes.getKeysList().stream().map(change -> storedKey(view, change.getName())).toList();
+  }
+
+  static Key storedKey(CommandView view, KeyName name) {
+    return view.storedKey(name.getDatabase(), Steps.decode(name).key());
+  }
+
+  static void apply(CommandView view, Changes changes) {
+    Map<Long, PageExtent> unused = replacedFiles(view, changes);
+    changes.getKeysList().forEach(change -> applyToKey(view, change, unused));
+    for (DatabaseChange change : changes.getDatabasesList()) {
+      if (change.hasSwappedWith()) {
+        view.swapDatabases(change.getDatabase(), change.getSwappedWith());
+      } else {
+        view.setContext(view.context().withDatabase(change.getDatabase()));
+        view.flushDatabase();
+      }
+    }
+    changes.getKeysAfterFlushList().forEach(change -> applyToKey(view, change, unused));
+    unused.values().forEach(view.storedEntries()::free);
+  }
+
+  private static Map<Long, PageExtent> replacedFiles(CommandView view, Changes changes) {
+    StoredEntries entries = view.storedEntries();
+    Map<Long, PageExtent> files = new TreeMap<>();
+    for (KeyChange change : changes.getKeysList()) {
+      Key stored = storedKey(view, change.getName());
+      EntryHeader old = entries.header(stored);
+      if (old != null && old.isPaged()) {
+        PageExtent pages = PageExtent.ofHead(Objects.requireNonNull(entries.get(stored)).value());
+        files.put(pages.file(), pages);
+      }
+    }
+    return files;
+  }
+
+  private static void applyToKey(CommandView view, KeyChange change, Map<Long, PageExtent> unused) {
+    Key stored = storedKey(view, change.getName());
+    if (!change.hasHead()) {
+      view.storedEntries().remove(stored);
+      return;
+    }
+    Head head = change.getHead();
+    byte[] value = head.getValue().toByteArray();
+    if (change.getNewFile()) {
+      value = PageExtent.withFile(value, view.pages().newFile());
+    }
+    if ((head.getValueFlags() & EntryHeader.PAGED) != 0) {
+      long file = PageExtent.ofHead(value).file();
+      unused.remove(file);
+      for (Page page : change.getPagesList()) {
+        if (page.hasContent()) {
+          view.pages().write(file, page.getNumber(), page.getContent().toByteArray());
+        } else {
+          view.pages().delete(file, page.getNumber());
+        }
+      }
+    }
+    view.storedEntries()
+        .put(stored, new Change(value, head.getExpireAtMillis(), head.getValueFlags()));
+  }
+}

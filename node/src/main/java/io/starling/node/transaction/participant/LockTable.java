@@ -1,0 +1,93 @@
+package io.starling.node.transaction.participant;
+
+import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.keyspace.TransactionId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The exclusive locks of one primary, by stored key. They end with its epoch. */
+public final class LockTable {
+  /** Stands for all keys of the segment. No head has this key. */
+  static final Key WHOLE = StoredKeys.DATABASES;
+
+  private static final long BYTES_MAX = 32L << 20;
+  private static final int KEY_OVERHEAD_BYTES = 160;
+  private static final int EPOCH_SHIFT = 40;
+
+  private final Map<TransactionId, Grant> grants = new LinkedHashMap<>();
+  private final Map<Key, Grant> owners = new LinkedHashMap<>();
+  private final Runnable onRelease;
+  private long lastToken;
+  private long bytes;
+
+  public LockTable(long epoch, Runnable onRelease) {
+    this.lastToken = epoch << EPOCH_SHIFT;
+    this.onRelease = onRelease;
+  }
+
+  public boolean isEmpty() {
+    return grants.isEmpty();
+  }
+
+  public boolean isLocked(Key stored) {
+    return !grants.isEmpty() && conflicts(stored, null);
+  }
+
+  /** Whether a grant other than {@code own} stands in the way of a key or of {@link #WHOLE}. */
+  boolean conflicts(Key stored, @Nullable Grant own) {
+    if (stored.equals(WHOLE)) {
+      return grants.size() > (own == null ? 0 : 1);
+    }
+    Grant owner = owners.get(owners.containsKey(WHOLE) ? WHOLE : stored);
+    return owner != null && !owner.equals(own);
+  }
+
+  long lastToken() {
+    return lastToken;
+  }
+
+  boolean hasIntentThrough(long token) {
+    return grants.values().stream()
+        .anyMatch(grant -> grant.intent() != null && grant.token() - token <= 0);
+  }
+
+  boolean isFull() {
+    return bytes > BYTES_MAX;
+  }
+
+  @Nullable Grant find(TransactionId id) {
+    return grants.get(id);
+  }
+
+  List<Grant> grants() {
+    return List.copyOf(grants.values());
+  }
+
+  Grant open(TransactionId id) {
+    Grant grant = new Grant(id, ++lastToken);
+    grants.put(id, grant);
+    return grant;
+  }
+
+  /** Adds a key without a conflict; false if the grant has it already. */
+  boolean lock(Grant grant, Key stored, long wallMillis) {
+    if (grant.lockedAtMillis().putIfAbsent(stored, wallMillis) != null) {
+      return false;
+    }
+    owners.put(stored, grant);
+    bytes += stored.length() + KEY_OVERHEAD_BYTES;
+    return true;
+  }
+
+  void release(Grant grant) {
+    grants.remove(grant.id());
+    for (Key stored : grant.lockedAtMillis().keySet()) {
+      owners.remove(stored, grant);
+      bytes -= stored.length() + KEY_OVERHEAD_BYTES;
+    }
+    onRelease.run();
+  }
+}

@@ -1,0 +1,248 @@
+package io.starling.node.transaction.participant;
+
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.observe.WatchTable;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.CommandView;
+import io.starling.node.transaction.StepStatus;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.Decide;
+import io.starling.node.transaction.proto.TransactionProto.Forget;
+import io.starling.node.transaction.proto.TransactionProto.Id;
+import io.starling.node.transaction.proto.TransactionProto.Ids;
+import io.starling.node.transaction.proto.TransactionProto.Lock;
+import io.starling.node.transaction.proto.TransactionProto.Prepare;
+import io.starling.node.transaction.proto.TransactionProto.Release;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.keyspace.TransactionId;
+import io.starling.storage.keyspace.TransactionRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Evaluates the steps of transactions at one primary. A step is a request like any other: it needs
+ * the lease, its changes are one write, and its reply waits until what it read or wrote is
+ * committed.
+ */
+public final class Participant {
+  /** Overdue locks that nobody waits for are kept this much longer. */
+  private static final long UNCONTENDED_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private static final byte[] EMPTY = {};
+
+  private final LockTable locks;
+  private final LockQueue queue;
+  private final LongSupplier nanos;
+
+  public Participant(LockTable locks, LockQueue queue, LongSupplier nanos) {
+    this.locks = locks;
+    this.queue = queue;
+    this.nanos = nanos;
+  }
+
+  public Reply evaluate(CommandView view, byte[] message, LockWait wait) {
+    Step step = Steps.parse(Step.parser(), message);
+    TransactionId id = Steps.decode(step.getId());
+    Grant any = locks.find(id);
+    Grant named =
+        any != null && any.token() == step.getGrant() && any.intent() == null ? any : null;
+    if (step.getGrant() != 0 && named == null) {
+      return StepStatus.LOST.reply();
+    }
+    return switch (step.getKindCase()) {
+      case LOCK ->
+          named == null && !revoke(any)
+              ? StepStatus.LOST.reply()
+              : lock(view, id, named, step.getLock(), wait);
+      case RELEASE -> release(view, any, step.getRelease());
+      case PREPARE -> prepare(view, required(named), step.getPrepare());
+      case DECIDE -> decide(view, required(named), step.getDecide());
+      case RESOLVE -> resolve(view, any, step.getResolve().getCommit());
+      case INQUIRE ->
+          inquire(view, any, TransactionRecord.commit(id, step.getInquire().getParticipant()))
+              .reply();
+      case SETTLE -> settle(view, step.getSettle());
+      case FORGET -> forget(view, step.getForget());
+      case KIND_NOT_SET -> throw RefusedException.syntaxError();
+    };
+  }
+
+  private static Grant required(@Nullable Grant grant) {
+    if (grant == null) {
+      throw RefusedException.syntaxError();
+    }
+    return grant;
+  }
+
+  /** Drops a grant, if there is one; false if it is prepared and so must stay. */
+  private boolean revoke(@Nullable Grant grant) {
+    if (grant != null && grant.intent() != null) {
+      return false;
+    }
+    if (grant != null) {
+      locks.release(grant);
+    }
+    return true;
+  }
+
+  private Reply lock(
+      CommandView view, TransactionId id, @Nullable Grant held, Lock lock, LockWait wait) {
+    WatchTable watches = view.primary().watches();
+    List<Key> keys = new ArrayList<>();
+    lock.getKeysList().forEach(name -> keys.add(Intents.storedKey(view, name)));
+    watches
+        .keysOf(lock.getWatch())
+        .forEach(key -> keys.add(view.storedKey(key.database(), key.key())));
+    if (lock.getWholeSegment()) {
+      keys.add(LockTable.WHOLE);
+    }
+    Key contended = firstConflict(keys, held, wait);
+    if (contended != null && lock.getWait()) {
+      throw wait.stopAt(contended);
+    }
+    if (contended != null) {
+      return StepStatus.CONFLICT.reply();
+    }
+    if (locks.isFull()) {
+      throw new RefusedException(ErrorCode.BUSY, "too many keys of this segment are locked");
+    }
+
+    Grant grant = held == null ? locks.open(id) : held;
+    grant.holdUntil(nanos.getAsLong() + Duration.ofMillis(lock.getHoldMillis()).toNanos());
+    for (Key stored : keys) {
+      if (locks.lock(grant, stored, view.nowMillis())) {
+        view.maintenance().expire(stored);
+      }
+    }
+    if (lock.getWholeSegment()) {
+      view.dependOnAllWrites();
+    }
+    boolean watchBroken =
+        !lock.getWatch().isEmpty()
+            && !watches.isIntact(lock.getWatch(), key -> view.typeOf(key) != null);
+    return new Reply.Bulk(
+        new LockedReads(view)
+            .read(lock, keys, grant)
+            .setWatchBroken(watchBroken)
+            .setOutOfMemory(view.primary().memoryRefusal() != null)
+            .build()
+            .toByteArray());
+  }
+
+  /** A transaction that holds locks here passes the queue, which may be waiting for it. */
+  private @Nullable Key firstConflict(List<Key> keys, @Nullable Grant held, LockWait wait) {
+    boolean allClaimed = queue.isClaimedBefore(wait, LockTable.WHOLE);
+    for (Key stored : keys) {
+      if (locks.conflicts(stored, held)
+          || (held == null && (allClaimed || queue.isClaimedBefore(wait, stored)))) {
+        return stored;
+      }
+    }
+    return null;
+  }
+
+  private Reply release(CommandView view, @Nullable Grant grant, Release release) {
+    if (grant == null || !revoke(grant)) {
+      return StepStatus.LOST.reply();
+    }
+    return release.hasLast() ? LockedReads.evaluate(view, release.getLast()) : Reply.OK;
+  }
+
+  private static Reply prepare(CommandView view, Grant grant, Prepare prepare) {
+    TransactionRecord intent = TransactionRecord.intent(grant.id(), prepare.getAnchor());
+    Intents.store(view.storedEntries(), intent, prepare.getChanges());
+    grant.prepared(intent);
+    return Reply.OK;
+  }
+
+  /** The locks can go at once: whoever reads the changes waits for their commit. */
+  private Reply decide(CommandView view, Grant grant, Decide decide) {
+    locks.release(grant);
+    Intents.apply(view, decide.getChanges());
+    for (int participant : decide.getParticipantsList()) {
+      view.storedEntries()
+          .putSystem(TransactionRecord.commit(grant.id(), participant).key(), EMPTY);
+    }
+    return Reply.OK;
+  }
+
+  /** The write may still fail, so the locks stay until {@link #releaseResolved}. */
+  private static Reply resolve(CommandView view, @Nullable Grant grant, boolean commit) {
+    TransactionRecord intent = grant == null ? null : grant.intent();
+    if (intent != null) {
+      if (commit) {
+        Intents.apply(view, Intents.read(view.storedEntries(), intent));
+      }
+      Intents.remove(view.storedEntries(), intent);
+    }
+    return Reply.OK;
+  }
+
+  /** ABORTED is final: a commit needs the grant, and no token is issued twice. */
+  private StepStatus inquire(CommandView view, @Nullable Grant grant, TransactionRecord commit) {
+    if (view.storedEntries().header(commit.key()) != null) {
+      return StepStatus.COMMITTED;
+    }
+    boolean undecided = grant != null && !grant.isOverdue(nanos.getAsLong());
+    return undecided || !revoke(grant) ? StepStatus.PENDING : StepStatus.ABORTED;
+  }
+
+  /**
+   * An intent keeps its grant until its removal is committed. The mark then forces that to disk.
+   */
+  private Reply settle(CommandView view, Ids asked) {
+    List<Id> resolved =
+        asked.getIdsList().stream().filter(id -> locks.find(Steps.decode(id)) == null).toList();
+    if (!resolved.isEmpty()) {
+      view.storedEntries().putSystem(StoredKeys.SYNC_MARK, EMPTY);
+    }
+    return new Reply.Bulk(Ids.newBuilder().addAllIds(resolved).build().toByteArray());
+  }
+
+  private static Reply forget(CommandView view, Forget forget) {
+    for (Id id : forget.getIdsList()) {
+      view.storedEntries()
+          .remove(TransactionRecord.commit(Steps.decode(id), forget.getParticipant()).key());
+    }
+    return Reply.OK;
+  }
+
+  /** Locks the keys of stored intents that have no grant, as after a change of primary. */
+  public void restoreLocks(CommandView view, Collection<TransactionRecord> intents) {
+    for (TransactionRecord intent : intents) {
+      if (locks.find(intent.id()) == null) {
+        List<Key> keys = Intents.keysOf(view, Intents.read(view.storedEntries(), intent));
+        Grant grant = locks.open(intent.id());
+        grant.prepared(intent);
+        keys.forEach(stored -> locks.lock(grant, stored, view.nowMillis()));
+      }
+    }
+  }
+
+  /** Ends the grant of an intent that is gone for good. */
+  public void releaseResolved(TransactionRecord intent) {
+    Grant grant = locks.find(intent.id());
+    if (grant != null && intent.equals(grant.intent())) {
+      locks.release(grant);
+    }
+  }
+
+  /** Ends the grants of silent drivers, and those whose intent was never written or is gone. */
+  public void expire(Predicate<TransactionRecord> isGone) {
+    long now = nanos.getAsLong() - (queue.isEmpty() ? UNCONTENDED_NANOS : 0);
+    for (Grant grant : locks.grants()) {
+      TransactionRecord intent = grant.intent();
+      if (intent == null ? grant.isOverdue(now) : isGone.test(intent)) {
+        locks.release(grant);
+      }
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.command.Access;
+import io.starling.node.command.ClientContext;
+import io.starling.node.command.CommandServices;
+import io.starling.node.command.Words;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.command.transaction.TransactionRequests;
+import io.starling.node.keyspace.StoredSegment;
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.driver.TransactionDriver;
+import io.starling.node.transaction.driver.TransactionRecovery;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.storage.id.SegmentLayout;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Four segments with tiny pages, a driver and recovery. The keys b, c, d and a are in segments 0 to
+ * 3.
+ */
+public final class TransactionGroup implements CommandServices {
+  private record Sent(SegmentRequest request, ReplyReceiver receiver) {}
+
+  final TestGroup group;
+  final TransactionDriver driver;
+
+  /** The driver's steps that are never delivered. */
+  Predicate<Step> lost = step -> false;
+
+  private final TransactionRecovery recovery;
+  private final Deque<Sent> sent = new ArrayDeque<>();
+  private final List<Sent> unserved = new ArrayList<>();
+
+  public TransactionGroup(int nodes) {
+    group = new TestGroup(nodes, layout().segmentCount());
+    group.services = this;
+    SegmentRouter lossy =
+        (request, reply) -> {
+          if (!lost.test(Steps.parse(Step.parser(), request.arguments().get(1)))) {
+            submit(request, reply);
+          }
+        };
+    driver =
+        new TransactionDriver(
+            lossy,
+            this,
+            () -> group.nanos,
+            () -> group.now().wallMillis(),
+            new SplittableRandom(1));
+    recovery =
+        new TransactionRecovery(
+            this::submit,
+            kind ->
+                reachable().flatMap(node -> node.shard.transactionRecords(kind).stream()).toList(),
+            group.nanos);
+  }
+
+  @Override
+  public SegmentLayout layout() {
+    return new SegmentLayout(4);
+  }
+
+  @Override
+  public int pageBytes() {
+    return 64;
+  }
+
+  public CompletableFuture<Reply> exec(List<List<byte[]>> commands) {
+    return run(TransactionRequests.exec("", Access.GROW, commands), new TreeMap<>());
+  }
+
+  /** Starts a transaction of commands that are separated by semicolons. */
+  CompletableFuture<Reply> multi(String commands) {
+    return exec(
+        Arrays.stream(commands.split("; ")).map(line -> Words.of(line.split(" "))).toList());
+  }
+
+  CompletableFuture<Reply> run(List<byte[]> arguments, SortedMap<Integer, String> watches) {
+    CompletableFuture<Reply> result = new CompletableFuture<>();
+    driver.run(
+        new Transaction(arguments, ClientContext.DEFAULT, WriteLevel.QUORUM, watches),
+        (reply, segments) -> result.complete(reply));
+    return result;
+  }
+
+  /** Starts an ordinary request. All come from one connection. */
+  CompletableFuture<Reply> plain(int segment, String command) {
+    CompletableFuture<Reply> result = new CompletableFuture<>();
+    submit(
+        new SegmentRequest(segment, Words.of(command.split(" ")), Levels.DEFAULT, 1),
+        result::complete);
+    return result;
+  }
+
+  public Reply await(CompletableFuture<Reply> result) {
+    awaitUntil("a reply", result::isDone);
+    return result.join();
+  }
+
+  String show(CompletableFuture<Reply> result) {
+    return StoredSegment.show(StoredSegment.wire(await(result)));
+  }
+
+  /** Waits for the clean-up; then no record and no page without a head may remain. */
+  public void assertNothingIsLeft() {
+    List<SegmentCopy> copies =
+        reachable().flatMap(node -> node.shard.replicas().stream()).map(Replica::ownCopy).toList();
+    awaitUntil(
+        "the clean-up",
+        () ->
+            copies.stream()
+                .noneMatch(
+                    copy -> copy.census().hasGarbage() || copy.census().hasTransactionRecords()));
+    copies.forEach(StoredSegment::assertOwnsAllPages);
+  }
+
+  private void awaitUntil(String what, BooleanSupplier condition) {
+    group.await(
+        what,
+        () -> {
+          sent.addAll(unserved);
+          unserved.clear();
+          driver.tick();
+          recovery.tick(group.nanos);
+          deliver();
+          return condition.getAsBoolean();
+        });
+  }
+
+  /** Lets everything happen that takes no time. */
+  void deliver() {
+    while (!sent.isEmpty()) {
+      Sent next = sent.removeFirst();
+      if (reachable()
+          .noneMatch(
+              node ->
+                  node.shard.submit(next.request(), next.receiver(), group.now())
+                      instanceof Evaluation.Taken)) {
+        unserved.add(next);
+      }
+      if (sent.isEmpty()) {
+        group.deliver();
+      }
+    }
+  }
+
+  private void submit(SegmentRequest request, ReplyReceiver reply) {
+    sent.add(new Sent(request, reply));
+  }
+
+  private Stream<TestNode> reachable() {
+    return group.nodes.stream().filter(group::isReachable);
+  }
+}

@@ -1,0 +1,120 @@
+package io.starling.node.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.node.command.Words;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.storage.entry.Entry;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TransactionProtocolTest {
+  private final TransactionGroup cluster = new TransactionGroup(3);
+
+  private void abandonAt(Step.KindCase kind, String commands) {
+    cluster.lost = step -> step.getKindCase() == kind;
+    cluster.multi(commands);
+    cluster.deliver();
+    cluster.lost = step -> false;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PREPARE,false,nil",
+    "DECIDE,false,nil",
+    "DECIDE,true,nil",
+    "RESOLVE,false,1",
+    "RESOLVE,true,1"
+  })
+  void aDeadDriverLeavesAllOrNothing(Step.KindCase step, boolean failover, String value) {
+    abandonAt(step, "INCR a; INCR b; INCR c");
+    if (failover) {
+      cluster.group.cutOff(cluster.group.awaitPrimary(0));
+    }
+
+    assertEquals(value, cluster.show(cluster.plain(0, "GET b")));
+    assertEquals(
+        List.of(value, value, value).toString(),
+        cluster.show(cluster.multi("GET a; GET b; GET c")));
+    cluster.assertNothingIsLeft();
+  }
+
+  @Test
+  void aWaitingRequestHoldsBackItsConnectionAndCountsAwaitIntents() {
+    abandonAt(Step.KindCase.RESOLVE, "SET a 1; SET b 1");
+    var count = cluster.plain(0, "segment.count");
+    cluster.plain(0, "COPY b {b}copy");
+
+    assertEquals("1", cluster.show(cluster.plain(0, "GET {b}copy")));
+    assertEquals("1", cluster.show(count));
+  }
+
+  @Test
+  void aFlushOfTheAnchorKeepsTheCommitRecord() {
+    abandonAt(Step.KindCase.RESOLVE, "SET a 1; SET b 1");
+
+    assertEquals("OK", cluster.show(cluster.plain(3, "segment.flushall")));
+    assertEquals("[nil, 1]", cluster.show(cluster.multi("GET a; GET b")));
+  }
+
+  @Test
+  void aLockedKeyDoesNotExpire() {
+    cluster.await(cluster.multi("RPUSH b" + " element".repeat(200) + "; PEXPIRE b 50"));
+    abandonAt(Step.KindCase.RESOLVE, "PERSIST b; SET a 1");
+    cluster.group.ticks(300);
+
+    assertEquals("element", cluster.show(cluster.plain(0, "LINDEX b 100")));
+    cluster.assertNothingIsLeft();
+  }
+
+  @Test
+  void contendingTransactionsAllCommitWithoutWaitingForATimeout() {
+    List<String> kinds = List.of("INCR a; INCR b", "INCR c; INCR a", "INCR b; INCR c; DBSIZE");
+    var results = IntStream.range(0, 150).mapToObj(i -> cluster.multi(kinds.get(i % 3))).toList();
+    cluster.deliver();
+
+    assertTrue(results.stream().allMatch(CompletableFuture::isDone));
+    assertEquals("[100, 100, 100]", cluster.show(cluster.multi("GET a; GET b; GET c")));
+  }
+
+  @Test
+  void aCommitBreaksTheWatchesOfItsKeys() {
+    String token = cluster.show(cluster.plain(0, "segment.watch  b"));
+    SortedMap<Integer, String> watches = new TreeMap<>(Map.of(0, token));
+
+    assertEquals(
+        Reply.OK, cluster.await(cluster.run(Words.of("MSET", "a", "1", "b", "1"), watches)));
+    assertEquals(Reply.NIL_ARRAY, cluster.await(cluster.run(Words.of("DEL", "a"), watches)));
+  }
+
+  @Test
+  void theLargestValueFitsAnIntentAndTwoAreRefused() {
+    String value = "v".repeat(Entry.VALUE_LENGTH_MAX);
+
+    assertEquals("[OK, OK]", cluster.show(cluster.multi("SET a " + value + "; RENAME a b")));
+    assertTrue(
+        cluster
+            .show(cluster.multi("COPY b {c}1; COPY b {c}2; DEL b"))
+            .contains("can write at most"));
+    assertEquals("[8388608, 1]", cluster.show(cluster.multi("STRLEN b; DBSIZE")));
+  }
+
+  @Test
+  void oneInstantHasNoHalfResolvedTransaction() {
+    abandonAt(Step.KindCase.RESOLVE, "SET a 1; SET b 1");
+    CompletableFuture<Reply> counts = new CompletableFuture<>();
+    cluster.driver.atOneInstant(
+        Words.of("segment.count"), (reply, segments) -> counts.complete(reply));
+
+    assertEquals("[1, 0, 0, 1]", cluster.show(counts));
+  }
+}
