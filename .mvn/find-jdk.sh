@@ -88,8 +88,8 @@ choose_jvm_options() {
 
   # A simulation makes garbage all the time, and has the machine for itself.
   case ${1:-} in simulate-* | compare-policies) options="$options -Xms600m -Xmn400m -Xmx3g" ;; esac
-  # With full inlining, compiling the balancer takes as long as simulating several days.
-  case ${1:-} in simulate-policy | simulate-balance | compare-policies) options="$options -XX:FreqInlineSize=120 -XX:InlineSmallCode=500" ;; esac
+  # With full inlining, compiling takes as long as simulating several days, or hundreds of seeds.
+  case ${1:-} in simulate-* | compare-policies) options="$options -XX:FreqInlineSize=120 -XX:InlineSmallCode=500" ;; esac
   # Each simulated node keeps state about every peer, and there may be 2,000 of them.
   case ${1:-} in simulate-balance) options="$options -Xmx6g" ;; esac
 

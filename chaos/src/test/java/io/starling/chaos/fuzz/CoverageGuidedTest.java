@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jazzer on each target for some seconds: the same command runs it for hours. */
 class CoverageGuidedTest {
-  private static final int SECONDS = 4;
+  private static final int SECONDS = 10;
   private static final int SECONDS_MAX = 120;
 
   @TempDir Path directory;
@@ -46,8 +46,6 @@ class CoverageGuidedTest {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:+EnableDynamicAgentLoading");
-    command.add("-XX:+UseSerialGC");
-    command.add("-XX:TieredStopAtLevel=1");
     command.add("-cp");
     command.add(
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));

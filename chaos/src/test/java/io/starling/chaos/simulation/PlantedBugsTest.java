@@ -3,7 +3,9 @@ package io.starling.chaos.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.simulation.planted.PlantedBug;
+import io.starling.chaos.simulation.scenario.Scenario;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,6 +27,7 @@ class PlantedBugsTest {
         "FORGOTTEN_MOVE",
         "FORGOTTEN_PROMISE",
         "LEARNERS_COUNT",
+        "WORD_OF_ANOTHER",
         "INCOMPLETE_SOURCE",
         "MAP_BEFORE_JOURNAL",
         "FORGOTTEN_GAP",
@@ -41,5 +44,16 @@ class PlantedBugsTest {
         LongStream.rangeClosed(1, SEEDS_MAX)
             .anyMatch(seed -> Simulation.run(RunSetup.of(seed, bug::sabotage)).failure() != null),
         () -> bug + " was not found within " + SEEDS_MAX + " seeds: " + bug.story());
+  }
+
+  /** Few random seeds expose this bug, but most plays of this scenario do. */
+  @Test
+  void findsAnAcknowledgementInTheNameOfAnother() {
+    assertTrue(
+        LongStream.rangeClosed(1, 40)
+            .anyMatch(
+                seed ->
+                    Scenario.TWO_REPLICA_SETS.play(seed, PlantedBug.WORD_OF_ANOTHER.sabotage())
+                        != null));
   }
 }
