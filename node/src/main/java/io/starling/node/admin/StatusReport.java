@@ -18,6 +18,7 @@ import java.util.Objects;
  * @param segments every segment in order, or nothing if it was not asked for
  * @param maintenance the nodes with a window in the next week; older nodes omit it
  * @param featureLevel the lowest of any segment; older nodes omit it
+ * @param inDoubt of the segments that the node leads; older nodes omit it
  */
 public record StatusReport(
     String version,
@@ -30,13 +31,19 @@ public record StatusReport(
     List<AwayReport> away,
     List<SegmentReport> segments,
     List<MaintenanceReport> maintenance,
-    Integer featureLevel) {
+    Integer featureLevel,
+    List<InDoubtReport> inDoubt) {
+
+  /** A transaction that keeps keys of {@code segment} locked until {@code anchor} serves again. */
+  public record InDoubtReport(String transaction, int segment, int anchor) {}
+
   public StatusReport {
     obstacles = List.copyOf(obstacles);
     nodes = List.copyOf(nodes);
     away = List.copyOf(away);
     segments = List.copyOf(segments);
     maintenance = maintenance == null ? List.of() : List.copyOf(maintenance);
+    inDoubt = inDoubt == null ? List.of() : List.copyOf(inDoubt);
     featureLevel = Objects.requireNonNullElse(featureLevel, FeatureLevel.STRINGS);
   }
 
@@ -62,7 +69,8 @@ public record StatusReport(
         away,
         segments,
         List.of(),
-        FeatureLevel.LATEST);
+        FeatureLevel.LATEST,
+        List.of());
   }
 
   /** The same with other words of nodes and segments. */
@@ -78,6 +86,23 @@ public record StatusReport(
         away,
         otherSegments,
         maintenance,
-        featureLevel);
+        featureLevel,
+        inDoubt);
+  }
+
+  public StatusReport withInDoubt(List<InDoubtReport> all) {
+    return new StatusReport(
+        version,
+        clusterId,
+        nodeId,
+        ready,
+        obstacles,
+        totals,
+        nodes,
+        away,
+        segments,
+        maintenance,
+        featureLevel,
+        all);
   }
 }

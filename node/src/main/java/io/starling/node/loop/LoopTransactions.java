@@ -4,17 +4,24 @@ import io.starling.node.command.CommandServices;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.shard.Shard;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.driver.TransactionCounters;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.driver.TransactionRecovery;
+import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One event loop's driver and recovery of transactions across segments. */
-final class LoopTransactions {
+public final class LoopTransactions {
+  private static final Logger LOG = LoggerFactory.getLogger(LoopTransactions.class);
+
   private final TransactionDriver driver;
   private final TransactionRecovery recovery;
   private volatile @Nullable SegmentRouter router;
+  private volatile List<TransactionRecovery.Stored> inDoubt = List.of();
 
   LoopTransactions(Shard shard, CommandServices services, NodeClock clock, long seed) {
     SegmentRouter toAllLoops =
@@ -28,6 +35,7 @@ final class LoopTransactions {
             new SplittableRandom(seed));
     this.recovery =
         new TransactionRecovery(toAllLoops, shard::transactionRecords, clock.monotonicNanos());
+    recovery.onAbortInDoubt(LoopTransactions::warnOfAbort);
   }
 
   /** The router exists only when all loops do. */
@@ -41,6 +49,26 @@ final class LoopTransactions {
 
   void tick(long nowNanos) {
     recovery.tick(nowNanos);
+    inDoubt = recovery.inDoubt();
     driver.tick();
+  }
+
+  /** For any thread. */
+  public TransactionCounters counters() {
+    return driver.counters();
+  }
+
+  /** For any thread; see {@link TransactionRecovery#inDoubt}. */
+  public List<TransactionRecovery.Stored> inDoubt() {
+    return inDoubt;
+  }
+
+  private static void warnOfAbort(TransactionRecovery.Stored intent) {
+    LOG.warn(
+        "Aborted transaction {} in segment {} after segment {} was unavailable;"
+            + " if a loss of data was accepted there, other segments may have applied it",
+        intent.record().id(),
+        intent.segment(),
+        intent.record().peer());
   }
 }

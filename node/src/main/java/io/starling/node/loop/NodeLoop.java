@@ -172,7 +172,7 @@ public final class NodeLoop {
     return shard;
   }
 
-  LoopTransactions transactions() {
+  public LoopTransactions transactions() {
     return transactions;
   }
 

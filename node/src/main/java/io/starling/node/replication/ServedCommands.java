@@ -23,8 +23,7 @@ final class ServedCommands {
       demand.served(request.arguments(), reply, mayWrite);
     } else if (TransactionRequests.isExec(command)) {
       countTransaction(demand, request, reply);
-    } else if (request.isTransactionStep()) {
-      demand.served(request.arguments().subList(0, 1), reply, mayWrite);
+
     } else if (WaitRequest.isAttempt(command)) {
       demand.served(WaitRequest.commandOf(request.arguments()), reply, mayWrite);
     } else if (!request.isMonitoring()) {

@@ -53,6 +53,7 @@ import io.starling.node.status.ClusterPicture;
 import io.starling.node.status.LiveClusterView;
 import io.starling.node.status.NodeFacts;
 import io.starling.node.status.NodeGauges;
+import io.starling.node.status.TransactionGauges;
 import io.starling.node.tls.NodeTls;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
@@ -176,6 +177,7 @@ public final class Node implements RunningNode {
     NodeFacts served =
         new NodeFacts(disk.nodeId(), picture, quota, loops, services.scripting(), pubSub::info);
     NodeGauges.register(metrics, picture, served);
+    TransactionGauges.register(metrics, loops);
     plane.registerGauges();
     metrics.gauges(
         "tls.certificate.expiry.seconds",

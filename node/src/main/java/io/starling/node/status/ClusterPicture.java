@@ -208,7 +208,14 @@ public final class ClusterPicture implements StatusSource, Readiness {
             ? segments.stream().map(each -> segment(each, present)).sorted(BY_INDEX).toList()
             : List.of(),
         maintenance.get().stream().map(ClusterPicture::maintenanceReport).toList(),
-        featureLevel());
+        featureLevel(),
+        loops.all().stream()
+            .flatMap(loop -> loop.transactions().inDoubt().stream())
+            .map(
+                it ->
+                    new StatusReport.InDoubtReport(
+                        it.record().id().toString(), it.segment(), it.record().peer()))
+            .toList());
   }
 
   /** The lowest feature level of any segment. */

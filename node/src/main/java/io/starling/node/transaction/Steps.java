@@ -12,6 +12,7 @@ import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Head;
 import io.starling.node.transaction.proto.TransactionProto.Id;
 import io.starling.node.transaction.proto.TransactionProto.Invocation;
@@ -37,12 +38,24 @@ public final class Steps {
 
   /** Each attempt counts as a connection: its steps keep their order, and delay no others. */
   public static SegmentRequest request(int segment, Step step, Access access, WriteLevel level) {
+    KeyName key = firstKey(step);
     return new SegmentRequest(
         segment,
-        TransactionRequests.step(access, step.toByteArray()),
+        key == null
+            ? TransactionRequests.step(access, step.toByteArray())
+            : TransactionRequests.step(access, step.toByteArray(), key.getKey().toByteArray()),
         new Levels(level, Levels.ReadLevel.PRIMARY, Levels.FollowerRead.OVER),
         CONNECTION_BIT
             | ((step.getId().getDriver() + step.getId().getAttempt()) & (CONNECTION_BIT - 1)));
+  }
+
+  private static @Nullable KeyName firstKey(Step step) {
+    if (step.getLock().getKeysCount() > 0) {
+      return step.getLock().getKeys(0);
+    }
+    Changes changes =
+        step.hasPrepare() ? step.getPrepare().getChanges() : step.getDecide().getChanges();
+    return changes.getKeysCount() > 0 ? changes.getKeys(0).getName() : null;
   }
 
   /** The result shares the array, which must not change. */

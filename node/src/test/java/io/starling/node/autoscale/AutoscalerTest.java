@@ -81,7 +81,8 @@ class AutoscalerTest {
             maintenance.stream()
                 .map(id -> new MaintenanceReport(id, 0, 1, "down", false, ""))
                 .toList(),
-            FeatureLevel.LATEST),
+            FeatureLevel.LATEST,
+            List.of()),
         new ScaleReport(
             nodes.size(), wanted, wanted, "", "", "", 3, 1, 1, maintenance, null, List.of()),
         self.equals("a1"));

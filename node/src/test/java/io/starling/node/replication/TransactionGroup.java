@@ -5,6 +5,7 @@ import io.starling.node.command.Access;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.Words;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.keyspace.StoredSegment;
@@ -46,7 +47,10 @@ public final class TransactionGroup implements CommandServices {
   /** The driver's steps that are never delivered. */
   Predicate<Step> lost = step -> false;
 
-  private final TransactionRecovery recovery;
+  /** The segment whose requests all fail. */
+  int closed = -1;
+
+  final TransactionRecovery recovery;
   private final Deque<Sent> sent = new ArrayDeque<>();
   private final List<Sent> unserved = new ArrayList<>();
 
@@ -133,7 +137,7 @@ public final class TransactionGroup implements CommandServices {
     copies.forEach(StoredSegment::assertOwnsAllPages);
   }
 
-  private void awaitUntil(String what, BooleanSupplier condition) {
+  void awaitUntil(String what, BooleanSupplier condition) {
     group.await(
         what,
         () -> {
@@ -150,7 +154,9 @@ public final class TransactionGroup implements CommandServices {
   void deliver() {
     while (!sent.isEmpty()) {
       Sent next = sent.removeFirst();
-      if (reachable()
+      if (next.request().segment() == closed) {
+        next.receiver().receive(Reply.failure(ErrorCode.CLUSTERDOWN, "closed"));
+      } else if (reachable()
           .noneMatch(
               node ->
                   node.shard.submit(next.request(), next.receiver(), group.now())

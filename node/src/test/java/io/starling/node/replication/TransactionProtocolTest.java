@@ -7,6 +7,7 @@ import io.starling.node.command.Words;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Entry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -116,5 +117,21 @@ class TransactionProtocolTest {
         Words.of("segment.count"), (reply, segments) -> counts.complete(reply));
 
     assertEquals("[1, 0, 0, 1]", cluster.show(counts));
+  }
+
+  @Test
+  void anIntentStaysLockedAndIsReportedWhileItsAnchorIsClosed() {
+    List<Integer> aborted = new ArrayList<>();
+    cluster.recovery.onAbortInDoubt(intent -> aborted.add(intent.segment()));
+    abandonAt(Step.KindCase.DECIDE, "SET a 1; SET b 1");
+    cluster.closed = 3;
+
+    assertTrue(cluster.show(cluster.plain(0, "GET b")).startsWith("TRYAGAIN"));
+    assertTrue(cluster.show(cluster.multi("GET b; GET c")).contains("within 5 seconds"));
+    assertEquals(3, cluster.recovery.inDoubt().getFirst().record().peer());
+
+    cluster.closed = -1;
+    assertEquals("nil", cluster.show(cluster.plain(0, "GET b")));
+    assertEquals(List.of(0), aborted);
   }
 }

@@ -42,6 +42,11 @@ public final class StatusText {
     out.append('\n').append(loads(report.nodes()));
     out.append(FillingText.of(report.nodes()));
     out.append('\n').append(totals(report.totals()));
+    for (StatusReport.InDoubtReport each : report.inDoubt()) {
+      out.append(
+          "Transaction %s locks keys of segment %d until segment %d serves again%n"
+              .formatted(each.transaction(), each.segment(), each.anchor()));
+    }
     String moves = MoveText.of(report.nodes().stream().map(NodeReport::load).toList(), columns);
     if (!moves.isEmpty()) {
       out.append('\n').append(moves);

@@ -36,11 +36,29 @@ final class WholeStatus {
     for (NodeReport node : seen.nodes()) {
       nodes.add(hasMore(node, seen) ? completed(node, question, learners) : node);
     }
-    return seen.with(
-        nodes,
-        seen.segments().stream()
-            .map(each -> each.withLearners(learners.getOrDefault(each.segment(), each.learners())))
-            .toList());
+    return seen.withInDoubt(inDoubt(seen, question))
+        .with(
+            nodes,
+            seen.segments().stream()
+                .map(
+                    each ->
+                        each.withLearners(learners.getOrDefault(each.segment(), each.learners())))
+                .toList());
+  }
+
+  /** Transactions stay in doubt only while a segment is unavailable. */
+  private static List<StatusReport.InDoubtReport> inDoubt(StatusReport seen, Question question) {
+    List<StatusReport.InDoubtReport> all = new ArrayList<>(seen.inDoubt());
+    for (NodeReport node : seen.nodes()) {
+      if (!seen.ready() && !node.id().equals(seen.nodeId())) {
+        try {
+          all.addAll(question.ask(node).inDoubt());
+        } catch (IOException unanswered) {
+          // The rest of the status is still of use.
+        }
+      }
+    }
+    return all;
   }
 
   /** Who moves nothing has no learners. */

@@ -84,8 +84,8 @@ public final class TransactionCommands {
     rows.addAll(
         Access.rows(
             TransactionRequests.STEP,
-            2,
-            KeyRange.NONE,
+            -2,
+            new KeyRange(0, 0, 0, request -> request.subList(2, request.size())),
             (view, request) -> view.takeStep(request.get(1))));
     return rows;
   }

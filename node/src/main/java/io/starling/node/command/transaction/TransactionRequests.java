@@ -46,6 +46,11 @@ public final class TransactionRequests {
     return request;
   }
 
+  /** A step with one of its keys, which stands for it in hot-key samples and size estimates. */
+  public static List<byte[]> step(Access access, byte[] message, byte[] key) {
+    return List.of(access.nameOf(STEP).getBytes(US_ASCII), message, key);
+  }
+
   /** A step of a transaction across segments. */
   public static List<byte[]> step(Access access, byte[] message) {
     return List.of(access.nameOf(STEP).getBytes(US_ASCII), message);

@@ -82,6 +82,7 @@ abstract class LockingRun {
 
   private void lock(List<Integer> segments, boolean wait) {
     if (driver.nanos() - deadlineNanos >= 0) {
+      driver.counters().timeouts().increment();
       abort(
           Reply.failure(
               ErrorCode.TRYAGAIN,
@@ -136,6 +137,7 @@ abstract class LockingRun {
   }
 
   private void queueAt(int contended) {
+    driver.counters().waits().increment();
     for (int segment : reads.segments()) {
       long grant = reads.of(segment).grant();
       if (segment >= contended && grant != 0) {
@@ -168,6 +170,7 @@ abstract class LockingRun {
     }
     sender = driver.newAttempt(transaction.level());
     restarted();
+    driver.counters().retries().increment();
     driver.executeAtNextTick(this, this::advance);
   }
 

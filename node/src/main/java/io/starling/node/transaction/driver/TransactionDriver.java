@@ -50,6 +50,7 @@ public final class TransactionDriver implements TransactionRunner {
   private final long id;
   private final Deque<Task> ready = new ArrayDeque<>();
   private final List<Task> delayed = new ArrayList<>();
+  private final TransactionCounters counters = new TransactionCounters();
   private long attempts;
   private long heldBytes;
   private long workUnits;
@@ -85,6 +86,7 @@ public final class TransactionDriver implements TransactionRunner {
     } else if (!command.accepts(arguments.size())) {
       listener.finished(CommandErrors.wrongArgumentCount(command), List.of());
     } else {
+      counters.started().increment();
       TransactionRun run =
           new TransactionRun(this, command, transaction, random.nextLong(), listener);
       execute(run, run::start);
@@ -153,5 +155,9 @@ public final class TransactionDriver implements TransactionRunner {
 
   long wallMillis() {
     return wallMillis.getAsLong();
+  }
+
+  public TransactionCounters counters() {
+    return counters;
   }
 }

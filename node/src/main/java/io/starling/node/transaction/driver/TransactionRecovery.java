@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -45,6 +46,8 @@ public final class TransactionRecovery {
   private final Function<TransactionRecord.Kind, List<Stored>> records;
   private final Set<Stored> inquiring = new LinkedHashSet<>();
   private final Set<Integer> settling = new TreeSet<>();
+  private final Set<Stored> inDoubt = new LinkedHashSet<>();
+  private Consumer<Stored> abortedInDoubt = intent -> {};
   private Set<Stored> intentsAtLastScan = Collections.emptySet();
   private long scannedNanos;
   private long scans;
@@ -73,9 +76,20 @@ public final class TransactionRecovery {
       }
     }
     intentsAtLastScan = new LinkedHashSet<>(intents);
+    inDoubt.retainAll(intentsAtLastScan);
     if (++scans % SCANS_PER_SETTLING == 0) {
       settleAll();
     }
+  }
+
+  /** The intents whose anchor did not answer the latest inquiry. */
+  public List<Stored> inDoubt() {
+    return List.copyOf(inDoubt);
+  }
+
+  /** Reports those of them that end in an abort: the anchor may have lost its commit record. */
+  public void onAbortInDoubt(Consumer<Stored> listener) {
+    abortedInDoubt = listener;
   }
 
   private void inquire(Stored intent) {
@@ -86,6 +100,11 @@ public final class TransactionRecovery {
         sender.read(intent.record().peer(), step),
         reply -> {
           inquiring.remove(intent);
+          if (reply instanceof Reply.Failure) {
+            inDoubt.add(intent);
+          } else if (inDoubt.remove(intent) && StepStatus.ABORTED.is(reply)) {
+            abortedInDoubt.accept(intent);
+          }
           if (StepStatus.COMMITTED.is(reply) || StepStatus.ABORTED.is(reply)) {
             sender.resolve(intent.segment(), StepStatus.COMMITTED.is(reply));
           }

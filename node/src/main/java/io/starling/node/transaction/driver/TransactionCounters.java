@@ -1,0 +1,18 @@
+package io.starling.node.transaction.driver;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * What one driver has done. Readable from any thread.
+ *
+ * @param started transactions, whatever their outcome
+ * @param waits times that one queued for a lock
+ * @param retries attempts that were given up and repeated
+ * @param timeouts transactions that reached their deadline
+ */
+public record TransactionCounters(
+    LongAdder started, LongAdder waits, LongAdder retries, LongAdder timeouts) {
+  TransactionCounters() {
+    this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+  }
+}
