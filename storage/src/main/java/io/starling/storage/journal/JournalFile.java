@@ -11,7 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32C;
+import net.openhft.chronicle.core.Jvm;
+import net.openhft.chronicle.core.OS;
 import net.openhft.chronicle.core.cleaner.CleanerServiceLocator;
+import net.openhft.posix.MAdviseFlag;
+import net.openhft.posix.PosixAPI;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +41,16 @@ final class JournalFile {
   /** Of a sector that is damaged so much is lost at most. */
   private static final int STRETCH = 64 << 10;
 
+  /** With fewer syncs, large pages save more in page faults than they cost in writes. */
+  private static final int FREQUENT_SYNCS = 64;
+
   private final RandomAccessFile file;
   private final int length;
   private Path path;
   private long base;
   private int end;
+  private int syncs;
+  private boolean smallPages;
   private @Nullable ByteBuffer mapped;
 
   private JournalFile(Path path, RandomAccessFile file, int length) {
@@ -92,9 +101,12 @@ final class JournalFile {
   }
 
   /** Gives a spare file its place in the journal, and its memory. */
-  void begin(long base, long previousEnd) throws IOException {
+  void begin(long base, long previousEnd, boolean syncedOften) throws IOException {
     ByteBuffer buffer =
         file.getChannel().map(MapMode.READ_WRITE, 0, length).order(ByteOrder.LITTLE_ENDIAN);
+    if (syncedOften) {
+      disableReadAhead(buffer);
+    }
     buffer.putLong(0, MAGIC).putLong(8, base).putLong(16, previousEnd).putLong(24, 0);
     buffer.putInt(24, headChecksum(buffer)).putInt(SYNCED_END, HEAD_LENGTH);
     Path named = path.resolveSibling(String.format("%016x%s", base, SUFFIX));
@@ -102,7 +114,35 @@ final class JournalFile {
     this.path = named;
     this.base = base;
     this.end = HEAD_LENGTH;
+    this.syncs = 0;
+    this.smallPages = syncedOften;
     this.mapped = buffer;
+  }
+
+  /**
+   * Linux reads a mapped file ahead in pages of up to 2 MiB, and a sync writes all of a changed
+   * page. Without read-ahead the pages are small.
+   */
+  private static void disableReadAhead(ByteBuffer buffer) {
+    if (OS.isLinux()) {
+      int unused =
+          PosixAPI.posix().madvise(Jvm.address(buffer), buffer.capacity(), MAdviseFlag.MADV_RANDOM);
+    }
+  }
+
+  void countSync() {
+    syncs++;
+  }
+
+  boolean wasSyncedOften() {
+    return syncs >= FREQUENT_SYNCS;
+  }
+
+  /**
+   * A recycled file keeps its cached pages, so one whose pages were too large is not used again.
+   */
+  boolean isWorthRecycling() {
+    return smallPages || !wasSyncedOften();
   }
 
   /** Makes a file that is no longer needed a spare one. */

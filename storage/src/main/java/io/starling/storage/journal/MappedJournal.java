@@ -189,7 +189,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     JournalFile next = null;
     try {
       next = taken != null ? taken : made(lengthFor(frameLength));
-      next.begin(nextBase, lastEnd);
+      next.begin(nextBase, lastEnd, active == null || active.wasSyncedOften());
       spare = taken != null ? null : spare;
       return next;
     } catch (IOException e) {
@@ -297,6 +297,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     lock.lock();
     try {
       unsynced.removeIf(file -> file != turn.open() && turn.files().contains(file));
+      turn.files().forEach(JournalFile::countSync);
       syncedPosition = turn.position();
     } finally {
       lock.unlock();
@@ -399,7 +400,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
   private boolean recycled(JournalFile file) {
     lock.lock();
     try {
-      if (spare != null || file.length() != settings.fileLength()) {
+      if (spare != null || file.length() != settings.fileLength() || !file.isWorthRecycling()) {
         return false;
       }
       file.recycle();
