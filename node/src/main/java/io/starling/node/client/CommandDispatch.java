@@ -70,8 +70,9 @@ final class CommandDispatch {
     this.mode = mode;
     this.level = node.level();
     this.transactions =
-        new Transactions(node.router(), node.cluster(), node.facts()::isOutOfMemory);
-    this.extensions = Stream.concat(Stream.of(transactions), node.extensions().stream()).toList();
+        new Transactions(node.router(), node.across(), node.cluster(), node.facts()::isOutOfMemory);
+    this.extensions =
+        Stream.concat(Stream.of(transactions, node.across()), node.extensions().stream()).toList();
     this.checks =
         extensions.stream()
             .flatMap(extension -> extension.checks().stream())

@@ -23,6 +23,7 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Offers the parts of a {@link ClientConnection} to its commands. */
@@ -204,5 +205,10 @@ record ConnectionHandle(
   @Override
   public TurnBudget.Work work() {
     return connection.work();
+  }
+
+  @Override
+  public BooleanSupplier lateHold() {
+    return connection.barrier().lateHold();
   }
 }

@@ -2,6 +2,7 @@ package io.starling.node.client;
 
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.server.ConfigurationParameters;
 import io.starling.node.client.server.ServerFacts;
 import io.starling.node.level.NodeLevel;
@@ -14,6 +15,7 @@ import java.util.List;
  * What the rest of the node does for its clients.
  *
  * @param router takes commands to their segments
+ * @param across runs those that span segments
  * @param cluster what there is to know of the other nodes
  * @param facts about this node
  * @param parameters of CONFIG
@@ -23,6 +25,7 @@ import java.util.List;
 public record ServedNode(
     NodeLevel level,
     SegmentRouter router,
+    CrossSegment across,
     ClusterView cluster,
     ServerFacts facts,
     ConfigurationParameters parameters,

@@ -20,6 +20,7 @@ import io.starling.node.client.acl.AclExtension;
 import io.starling.node.client.blocking.BlockedClients;
 import io.starling.node.client.connection.ClusterPortRules;
 import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.LevelGate;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.pubsub.PubSubService;
@@ -189,14 +190,15 @@ public final class Node implements RunningNode {
     ClientSettings clientSettings = new ClientSettings(settings, facts, quota, services.access());
     LiveClusterView cluster =
         new LiveClusterView(disk.nodeId(), facts, configurations, membership::members, loops);
+    CrossSegment across = new CrossSegment(loops.transactions(), disk.level());
     List<ConnectionExtension> extensions = new ArrayList<>();
     extensions.add(new LevelGate(disk.level()));
     extensions.add(new ClusterPortRules());
     extensions.add(new AclExtension(services.access()));
     extensions.add(
         new ScriptExtension(
-            services.scripting(), loops.router(), facts.layout(), served::isOutOfMemory));
-    extensions.add(blockedClients(cluster));
+            services.scripting(), loops.router(), facts.layout(), across, served::isOutOfMemory));
+    extensions.add(blockedClients(cluster, across));
     extensions.addAll(pubSub.extensions());
     List<Parameter> parameters = new ArrayList<>(EncodingParameters.of(services.encodings()));
     parameters.add(pubSub.parameter());
@@ -206,6 +208,7 @@ public final class Node implements RunningNode {
             new ServedNode(
                 disk.level(),
                 loops.router(),
+                across,
                 cluster,
                 served,
                 clientSettings.parameters(parameters),
@@ -251,8 +254,8 @@ public final class Node implements RunningNode {
         new DiskContext(turning::foundDamaged, turning::await, this::diskFailed, quota));
   }
 
-  private BlockedClients blockedClients(LiveClusterView cluster) {
-    BlockedClients blocked = new BlockedClients(loops.router(), cluster, random.nextLong());
+  private BlockedClients blockedClients(LiveClusterView cluster, CrossSegment across) {
+    BlockedClients blocked = new BlockedClients(loops.router(), across, cluster, random.nextLong());
     services.wakeUps().deliverTo(blocked::wake);
     services.access().onChange(blocked::usersChanged);
     blocked.followEpochs(eventLoops.next());

@@ -9,7 +9,7 @@ public interface TransactionRunner {
   @FunctionalInterface
   interface Listener {
     /**
-     * @param segments those that the last attempt used
+     * @param segments those of its keys, in the order of their first use
      */
     void finished(Reply reply, List<Integer> segments);
   }

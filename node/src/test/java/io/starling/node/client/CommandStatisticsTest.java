@@ -94,7 +94,7 @@ class CommandStatisticsTest {
         "cmdstat_msetnx:calls=0,.*,rejected_calls=1,failed_calls=0",
         "cmdstat_client\\|id:calls=1,.*",
         "errorstat_ERR:count=3",
-        "errorstat_CROSSSLOT:count=1",
+        "errorstat_CLUSTERDOWN:count=1",
         "total_error_replies:4",
         "latency_percentiles_usec_get:p50=[0-9.]+,p99=[0-9.]+,p99.9=[0-9.]+",
         "run_id:[0-9a-f]{40}");

@@ -4,14 +4,18 @@ import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.cluster.ClusterNode.Health;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.cluster.SegmentPlacement;
+import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.server.ServerFacts;
+import io.starling.node.command.CommandServices;
 import io.starling.node.command.FakeSegment;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
@@ -22,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -178,5 +183,15 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   @Override
   public List<Section> sections() {
     return List.of(new Section("Replication", List.of("starling_primaries:16")));
+  }
+
+  /** Its transactions find a segment without a primary. */
+  CrossSegment across() {
+    SegmentRouter down =
+        (request, reply) -> reply.receive(Reply.failure(ErrorCode.CLUSTERDOWN, "no participant"));
+    return new CrossSegment(
+        new TransactionDriver(
+            down, CommandServices.DEFAULT, () -> 0, () -> 0, new SplittableRandom(1)),
+        level);
   }
 }

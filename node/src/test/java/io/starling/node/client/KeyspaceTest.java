@@ -54,8 +54,7 @@ class KeyspaceTest {
       client.exchange("DEL a b nothing\r\n", ":2\r\n");
       client.exchange("DBSIZE\r\n", ":2\r\n");
       client.exchange("MSETNX a 1 {a}b 2\r\n", ":1\r\n");
-      client.exchange(
-          "MSETNX x 1 y 2\r\n", "-CROSSSLOT Keys in request don't hash to the same slot\r\n");
+      client.exchange("MSETNX x 1 y 2\r\n", "-CLUSTERDOWN no participant\r\n");
       client.exchange("MSET a 1 b\r\n", "-ERR wrong number of arguments for 'mset' command\r\n");
     }
   }

@@ -62,7 +62,15 @@ final class TestPort implements AutoCloseable {
         new ClientPorts(
             new CommandStatistics(),
             new ServedNode(
-                node.level, node, node, node, parameters, metrics, clusterPort, List.of()),
+                node.level,
+                node,
+                node.across(),
+                node,
+                node,
+                parameters,
+                metrics,
+                clusterPort,
+                List.of()),
             loops,
             settings::get,
             new Random(7));

@@ -56,6 +56,7 @@ class ThrottledConnectionTest {
                 new ServedNode(
                     node.level,
                     node,
+                    node.across(),
                     node,
                     node,
                     new ParameterTable(List.of()),

@@ -39,8 +39,8 @@ class TransactionTest {
   }
 
   @Test
-  void nothingIsSentIfTheKeysAreInSeveralSegments() throws IOException {
-    try (RawClient client = port.connect(PortMode.PLAIN)) {
+  void theClusterPortSendsNothingIfTheKeysAreInSeveralSegments() throws IOException {
+    try (RawClient client = port.connect(PortMode.CLUSTER)) {
       client.exchange("MULTI\r\nINCR a\r\nINCR b\r\nEXEC\r\n", TWO_QUEUED);
       assertTrue(client.readLine().startsWith("-CROSSSLOT"));
       client.send("WATCH a b\r\nMULTI\r\nINCR a\r\nPING\r\nEXEC\r\n");

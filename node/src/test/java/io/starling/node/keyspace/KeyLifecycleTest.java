@@ -10,6 +10,7 @@ import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.Pages;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.Words;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.storage.entry.Key;
@@ -230,7 +231,9 @@ class KeyLifecycleTest {
     segment.segments = 256;
     run("RPUSH {a}l 1 2; MSET {a}1 9 {a}2 3");
     assertEquals("[2, 1]", run("SORT {a}l BY {a}*"));
-    assertTrue(run("SORT {a}l GET {b}*").startsWith("CROSSSLOT"));
+    assertEquals(
+        ErrorCode.CROSSSLOT,
+        assertThrows(LimitExceededException.class, () -> run("SORT {a}l GET {b}*")).code());
   }
 
   @Test

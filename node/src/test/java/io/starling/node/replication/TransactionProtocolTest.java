@@ -3,8 +3,11 @@ package io.starling.node.replication;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.command.ClientContext;
 import io.starling.node.command.Words;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Entry;
 import java.util.ArrayList;
@@ -133,5 +136,17 @@ class TransactionProtocolTest {
     cluster.closed = -1;
     assertEquals("nil", cluster.show(cluster.plain(0, "GET b")));
     assertEquals(List.of(0), aborted);
+  }
+
+  @Test
+  void segmentsAreReportedForCoAccessInTheOrderOfTheirKeys() {
+    List<Integer> reported = new ArrayList<>();
+    cluster.driver.run(
+        new Transaction(
+            Words.of("SUNION", "a", "b", "d"), ClientContext.DEFAULT, WriteLevel.QUORUM),
+        (reply, segments) -> reported.addAll(segments));
+    cluster.deliver();
+
+    assertEquals(List.of(3, 0, 2), reported);
   }
 }

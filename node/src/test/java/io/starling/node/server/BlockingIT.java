@@ -62,7 +62,12 @@ class BlockingIT {
     other.call("set a text", "zadd c 1 x 2 y 3 z");
     assertEquals("c z 3 y 2", waiter.read());
     assertEquals("1", waiter.read());
-    assertTrue(waiter.call("blmove b c left left 0").startsWith("CROSSSLOT"));
+    block("blmove b d left left 0", "lrange d 0 -1");
+    other.call("rpush b first second");
+    assertEquals("first", waiter.read());
+    assertEquals("first", waiter.read());
+    assertTrue(waiter.call("blmove b c left left 0").startsWith("WRONGTYPE"));
+    assertEquals("second", waiter.call("brpoplpush b d 0"));
   }
 
   @Test

@@ -130,11 +130,66 @@ class ScriptsIT {
   }
 
   @Test
-  void aKeyOfAnotherSegmentDiscardsTheScript() {
-    String script = "redis.call('set', '{a}f', 1) pcall(redis.pcall, 'set', '{b}f', 1)";
-    assertFails("CROSSSLOT Script accessed", () -> client.eval(script, 1, "{a}f"));
-    assertFails("CROSSSLOT Script accessed", () -> client.eval(script));
-    assertEquals(0, client.exists("{a}f", "{b}f"));
+  void undeclaredKeysOfOtherSegmentsKeepThePipelinesOrder() {
+    String script =
+        "redis.call('incr', '{a}f') return redis.call('incr', redis.call('get', '{c}name'))";
+    Pipeline pipeline = client.pipelined();
+    pipeline.set("{c}name", "{b}f");
+    pipeline.eval(script, 1, "{a}f");
+    pipeline.incr("{b}f");
+    pipeline.eval(script);
+    pipeline.get("{a}f");
+    pipeline.eval("return #redis.call('keys', '{?}f')");
+    assertEquals(List.of("OK", 1L, 2L, 3L, "2", 2L), pipeline.syncAndReturnAll());
+  }
+
+  @Test
+  void aPipelinedScriptThatLeavesItsSegmentIsNeverOvertaken() {
+    String script = "return redis.call('incr', ARGV[1])";
+    for (int run = 0; run < 100; run++) {
+      client.eval(script, 1, "{a}home", "{a}home");
+    }
+    List<Object> replies = new ArrayList<>();
+    for (int attempt = 0; attempt < 2; attempt++) {
+      Pipeline pipeline = client.pipelined();
+      pipeline.eval(script, 1, "{a}home", "{b}away");
+      pipeline.incr("{b}away");
+      replies.addAll(pipeline.syncAndReturnAll());
+    }
+    assertTrue(replies.getFirst().toString().contains("TRYAGAIN"), replies.toString());
+    assertEquals(List.of(1L, 2L, 3L), replies.subList(1, 4));
+  }
+
+  @Test
+  void aTransactionWatchesAndChangesSeveralSegments() {
+    for (boolean disturbed : List.of(true, false)) {
+      client.watch("{a}w", "{b}w");
+      if (disturbed) {
+        client.msetnx("{b}w", "1", "{c}w", "1");
+      }
+      Transaction transaction = client.multi();
+      transaction.rename("{c}w", "{d}w");
+      transaction.eval(INCREMENT, 1, "{d}w");
+      assertEquals(disturbed ? null : List.of("OK", 2L), transaction.exec());
+    }
+  }
+
+  @Test
+  void aScanInAScriptVisitsAllSegments() {
+    TAGS.forEach(tag -> client.set(tag + "scanned", ""));
+    String script =
+        """
+    redis.call('rename', '{a}scanned', '{b}new-scanned')
+    local cursor, count = '0', 0
+    repeat
+      local step = redis.call('scan', cursor, 'match', '*scanned', 'count', 1)
+      cursor = step[1]
+      for _, key in ipairs(step[2]) do count = count + redis.call('del', key) end
+    until cursor == '0'
+    redis.call('set', 'any', 1)
+    return {count, redis.call('exists', redis.call('randomkey'))}
+    """;
+    assertEquals(List.of(4L, 1L), client.eval(script));
   }
 
   @Test

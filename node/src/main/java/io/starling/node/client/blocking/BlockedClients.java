@@ -6,6 +6,7 @@ import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
@@ -44,6 +45,7 @@ public final class BlockedClients implements ConnectionExtension {
       Reply.failure(ErrorCode.UNBLOCKED, "client unblocked via CLIENT UNBLOCK");
 
   private final SegmentRouter router;
+  private final CrossSegment across;
   private final ClusterView cluster;
   private final Map<Long, ClientWait> byNumber = new ConcurrentHashMap<>();
   private final Map<Long, ClientWait> byConnection = new ConcurrentHashMap<>();
@@ -54,7 +56,8 @@ public final class BlockedClients implements ConnectionExtension {
   /**
    * @param seed random, so that no waiter has the number of one from before a restart
    */
-  public BlockedClients(SegmentRouter router, ClusterView cluster, long seed) {
+  public BlockedClients(SegmentRouter router, CrossSegment across, ClusterView cluster, long seed) {
+    this.across = across;
     this.router = router;
     this.cluster = cluster;
     this.nextNumber = new AtomicLong(seed * BlockedCommand.PARTS_MAX);
@@ -77,16 +80,12 @@ public final class BlockedClients implements ConnectionExtension {
   }
 
   private void run(Connection connection, BlockingCall call, ReplyReceiver reply) {
-    boolean divided =
-        connection.mode() == PortMode.PLAIN
-            && call.isDivisible()
-            && call.keys().stream().mapToInt(cluster.layout()::segmentOfKey).distinct().count() > 1;
-    if (call.keyCount() == 0 || !(call.mayBlock() || divided)) {
-      connection.route(call.command(), call.arguments(), reply);
+    if (call.keyCount() == 0 || !call.mayBlock()) {
+      across.route(connection, call.command(), call.arguments(), reply);
       return;
     }
     Reply refusal = Limits.refusal(call.arguments());
-    if (refusal == null && !divided) {
+    if (refusal == null && connection.mode() == PortMode.CLUSTER) {
       refusal =
           connection.misrouting(
               call.command().keys().keysOf(call.arguments()), Access.of(call.command()));
@@ -106,6 +105,7 @@ public final class BlockedClients implements ConnectionExtension {
             connection,
             call.arguments(),
             router,
+            across,
             driver -> new BlockedCommand(call, first, cluster.layout()::segmentOfKey, driver));
     byNumber.put(number, wait);
     byConnection.put(connection.id(), wait);

@@ -1,6 +1,7 @@
 package io.starling.node.client.blocking;
 
 import io.starling.node.client.connection.Connection;
+import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter;
@@ -18,6 +19,7 @@ final class ClientWait implements BlockedCommand.Driver {
   private final Connection connection;
   private final List<byte[]> arguments;
   private final SegmentRouter router;
+  private final CrossSegment across;
   private final BlockedCommand command;
   private final long startedNanos;
   private final List<Consumer<Reply>> receivers = new ArrayList<>(1);
@@ -28,10 +30,12 @@ final class ClientWait implements BlockedCommand.Driver {
       Connection connection,
       List<byte[]> arguments,
       SegmentRouter router,
+      CrossSegment across,
       Function<BlockedCommand.Driver, BlockedCommand> command) {
     this.connection = connection;
     this.arguments = arguments;
     this.router = router;
+    this.across = across;
     this.startedNanos = connection.nanoTime();
     this.command = command.apply(this);
   }
@@ -68,6 +72,11 @@ final class ClientWait implements BlockedCommand.Driver {
   @Override
   public void submit(int segment, List<byte[]> arguments, Consumer<Reply> reply) {
     router.submit(connection.session().requestToPrimary(segment, arguments), reply::accept);
+  }
+
+  @Override
+  public void runAcrossSegments(Consumer<Reply> reply) {
+    across.run(connection, arguments, reply::accept);
   }
 
   @Override

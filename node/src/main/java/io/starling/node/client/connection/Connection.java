@@ -15,6 +15,7 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A client connection as its commands see it. Used in its event loop unless noted. */
@@ -37,6 +38,9 @@ public interface Connection {
 
   /** Takes no requests until the one being dispatched is answered: nothing overtakes it. */
   void holdUntilAnswered();
+
+  /** Does the same later for the request being dispatched; false if another was taken meanwhile. */
+  BooleanSupplier lateHold();
 
   /** Runs this when all earlier requests are answered. Call {@link #holdUntilAnswered} first. */
   void whenAllBeforeAreAnswered(Runnable task);

@@ -1,5 +1,6 @@
 package io.starling.node.client.reply;
 
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a command from overtaking the others of its connection, and from being overtaken. */
@@ -7,6 +8,8 @@ public final class RequestBarrier {
   private final ReplyStream replies;
   private @Nullable PendingReply heldFor;
   private @Nullable Runnable postponed;
+  private @Nullable PendingReply latest;
+  private long dispatched;
   private boolean holdAsked;
 
   public RequestBarrier(ReplyStream replies) {
@@ -15,6 +18,8 @@ public final class RequestBarrier {
 
   public void beforeDispatch() {
     holdAsked = false;
+    latest = null;
+    dispatched++;
   }
 
   /** Closes the barrier until the request being dispatched is answered. */
@@ -22,7 +27,22 @@ public final class RequestBarrier {
     holdAsked = true;
   }
 
+  /**
+   * Can hold the request being dispatched at a later time; false if another has followed by then.
+   */
+  public BooleanSupplier lateHold() {
+    long own = dispatched;
+    return () -> {
+      if (own == dispatched) {
+        holdAsked = true;
+        heldFor = latest;
+      }
+      return own == dispatched;
+    };
+  }
+
   public void afterDispatch(PendingReply reply) {
+    latest = reply.reply() == null ? reply : null;
     if (holdAsked && reply.reply() == null) {
       heldFor = reply;
     }
@@ -50,6 +70,9 @@ public final class RequestBarrier {
   }
 
   public void onAnswered(PendingReply answered) {
+    if (latest == answered) {
+      latest = null;
+    }
     if (heldFor == answered) {
       heldFor = null;
       postponed = null;

@@ -5,13 +5,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.client.connection.Interceptor;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.command.Command;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.engine.Digest;
 import io.starling.node.command.engine.ScriptEngine;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.command.table.CommandTable;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.script.Scripting;
@@ -19,7 +20,6 @@ import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,7 +33,7 @@ public final class ScriptExtension implements ConnectionExtension {
   private static final byte[] EVAL_RO = "eval_ro".getBytes(US_ASCII);
 
   private final Scripting scripting;
-  private final KeylessScripts keyless;
+  private final ScriptRouting routing;
   private final BooleanSupplier outOfMemory;
 
   /** One thread, which ends when it is idle. Each connection has at most one task in its queue. */
@@ -53,9 +53,10 @@ public final class ScriptExtension implements ConnectionExtension {
       Scripting scripting,
       SegmentRouter router,
       SegmentLayout layout,
+      CrossSegment across,
       BooleanSupplier outOfMemory) {
     this.scripting = scripting;
-    this.keyless = new KeylessScripts(router, layout);
+    this.routing = new ScriptRouting(router, layout, across);
     this.outOfMemory = outOfMemory;
   }
 
@@ -68,8 +69,13 @@ public final class ScriptExtension implements ConnectionExtension {
       commands.put("eval" + suffix, this::eval);
       commands.put(
           "evalsha" + suffix,
-          (connection, arguments, reply) -> route(connection, withSource(arguments), reply));
-      commands.put("fcall" + suffix, this::route);
+          (connection, arguments, reply) ->
+              routing.run(
+                  connection, Digest.parse(arguments.get(1)), withSource(arguments), reply));
+      commands.put(
+          "fcall" + suffix,
+          (connection, arguments, reply) ->
+              routing.run(connection, new String(arguments.get(1), US_ASCII), arguments, reply));
     }
     return commands;
   }
@@ -89,8 +95,9 @@ public final class ScriptExtension implements ConnectionExtension {
   /** The source is kept before it is known to compile, because an EVALSHA may follow at once. */
   private void eval(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
     String digest = scripting.scripts().remember(arguments.get(1));
-    route(
+    routing.run(
         connection,
+        digest,
         arguments,
         new Interceptor(
             reply,
@@ -113,17 +120,5 @@ public final class ScriptExtension implements ConnectionExtension {
     eval.set(0, Ascii.spells(arguments.getFirst(), "evalsha") ? EVAL : EVAL_RO);
     eval.set(1, source);
     return eval;
-  }
-
-  private void route(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
-    Command command = Objects.requireNonNull(CommandTable.find(arguments.getFirst()));
-    if (command.isWritingScript()) {
-      connection.session().noteWrite();
-    }
-    if (command.keys().firstKey(arguments) == null) {
-      keyless.run(connection, command, arguments, reply);
-    } else {
-      connection.route(command, arguments, reply);
-    }
   }
 }

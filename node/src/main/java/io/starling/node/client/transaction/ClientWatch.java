@@ -11,14 +11,20 @@ import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.SegmentLayout;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A connection's WATCH registration at one segment, which it renews until it is taken. */
+/**
+ * A connection's WATCH registrations, one for each segment, which it renews until they are taken.
+ */
 final class ClientWatch {
   private static final AttributeKey<ClientWatch> KEY =
       AttributeKey.valueOf(ClientWatch.class, "watch");
@@ -29,24 +35,23 @@ final class ClientWatch {
 
   private final Connection connection;
   private final SegmentRouter router;
-  private final int segment;
+
   private final Set<DatabaseKey> keys = new HashSet<>();
-  private String token = TransactionRequests.NO_TOKEN;
+  private final SortedMap<Integer, String> tokens = new TreeMap<>();
   private @Nullable Future<?> renewal;
   private long bytes;
   private boolean broken;
 
-  private ClientWatch(Connection connection, SegmentRouter router, int segment) {
+  private ClientWatch(Connection connection, SegmentRouter router) {
     this.connection = connection;
     this.router = router;
-    this.segment = segment;
   }
 
-  /** The connection's watch, or a new one at this segment. */
-  static ClientWatch open(Connection connection, SegmentRouter router, int segment) {
+  /** The connection's watch, or a new one. */
+  static ClientWatch open(Connection connection, SegmentRouter router) {
     ClientWatch watch = connection.attribute(KEY).get();
     if (watch == null) {
-      watch = new ClientWatch(connection, router, segment);
+      watch = new ClientWatch(connection, router);
       watch.renewal =
           connection
               .loop()
@@ -66,12 +71,9 @@ final class ClientWatch {
     return watch;
   }
 
-  int segment() {
-    return segment;
-  }
-
-  String token() {
-    return token;
+  /** By segment. */
+  SortedMap<Integer, String> tokens() {
+    return new TreeMap<>(tokens);
   }
 
   /** Whether EXEC is known to abort. */
@@ -79,7 +81,7 @@ final class ClientWatch {
     return broken;
   }
 
-  void add(List<byte[]> names, ReplyReceiver reply) {
+  void add(List<byte[]> names, SegmentLayout layout, ReplyReceiver reply) {
     if (broken) {
       reply.receive(Reply.OK);
       return;
@@ -99,38 +101,65 @@ final class ClientWatch {
     }
     // A read that follows could otherwise be answered by another copy before the watch begins.
     connection.holdUntilAnswered();
-    submit(
-        TransactionRequests.watch(token, names),
-        answer -> {
-          if (answer instanceof Reply.Status(String issued)) {
-            token = issued;
-          } else {
-            broken = true;
-          }
-          if (broken) {
-            cancel();
-          }
-          reply.receive(answer instanceof Reply.Failure ? answer : Reply.OK);
-        });
+
+    SortedMap<Integer, List<byte[]>> bySegment = new TreeMap<>();
+    names.forEach(
+        name ->
+            bySegment
+                .computeIfAbsent(layout.segmentOfKey(name), unused -> new ArrayList<>())
+                .add(name));
+    List<Reply> answers = new ArrayList<>();
+    bySegment.forEach(
+        (segment, own) ->
+            submit(
+                segment,
+                TransactionRequests.watch(
+                    tokens.getOrDefault(segment, TransactionRequests.NO_TOKEN), own),
+                answer -> {
+                  registered(segment, answer);
+                  answers.add(answer);
+                  if (answers.size() == bySegment.size()) {
+                    reply.receive(
+                        answers.stream()
+                            .filter(Reply.Failure.class::isInstance)
+                            .findFirst()
+                            .orElse(Reply.OK));
+                  }
+                }));
+  }
+
+  private void registered(int segment, Reply answer) {
+    if (answer instanceof Reply.Status(String issued)) {
+      tokens.put(segment, issued);
+    } else {
+      broken = true;
+    }
+    if (broken) {
+      cancel();
+    }
   }
 
   private void renew() {
-    if (!broken && !token.isEmpty()) {
-      submit(
-          TransactionRequests.watch(token, List.of()),
-          answer -> broken |= answer.equals(Reply.NIL));
+    if (!broken) {
+      tokens()
+          .forEach(
+              (segment, token) ->
+                  submit(
+                      segment,
+                      TransactionRequests.watch(token, List.of()),
+                      answer -> broken |= answer.equals(Reply.NIL)));
     }
   }
 
   void cancel() {
     broken = true;
-    if (!token.isEmpty()) {
-      submit(TransactionRequests.unwatch(token), ignored -> {});
-      token = TransactionRequests.NO_TOKEN;
-    }
+    SortedMap<Integer, String> ended = tokens();
+    tokens.clear();
+    ended.forEach(
+        (segment, token) -> submit(segment, TransactionRequests.unwatch(token), ignored -> {}));
   }
 
-  private void submit(List<byte[]> arguments, ReplyReceiver reply) {
+  private void submit(int segment, List<byte[]> arguments, ReplyReceiver reply) {
     router.submit(connection.session().requestToPrimary(segment, arguments), reply);
   }
 }

@@ -3,16 +3,17 @@ package io.starling.node.client.transaction;
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.CommandQueue;
 import io.starling.node.client.connection.Connection;
+import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.client.connection.Interceptor;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.keys.KeyRouting;
-import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.ForeignKey;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.NestedCommands;
-import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -27,8 +28,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One EXEC. All that a segment can evaluate goes there as one request. If that succeeds, the
- * commands that need the connection run in their order, and the replies are merged.
+ * One EXEC. All that a segment can evaluate goes there as one request, or becomes one transaction
+ * across segments. If that succeeds, the commands that need the connection run in their order, and
+ * the replies are merged.
  */
 final class Execution implements ReplyReceiver {
   /**
@@ -47,6 +49,7 @@ final class Execution implements ReplyReceiver {
   private static final int LOCAL_STEPS_PER_TURN = 64;
 
   private final Connection connection;
+  private final CrossSegment across;
   private final @Nullable ClientWatch watch;
   private final ReplyReceiver receiver;
   private final long arrivedNanos;
@@ -62,10 +65,12 @@ final class Execution implements ReplyReceiver {
 
   Execution(
       Connection connection,
+      CrossSegment across,
       List<CommandQueue.Queued> commands,
       @Nullable ClientWatch watch,
       ReplyReceiver receiver) {
     this.connection = connection;
+    this.across = across;
     this.watch = watch;
     this.receiver = receiver;
     this.arrivedNanos = connection.clock().heardNanos();
@@ -137,44 +142,65 @@ final class Execution implements ReplyReceiver {
   }
 
   private void send(SegmentRouter router, SegmentLayout layout) {
-    List<List<byte[]>> commands = new ArrayList<>();
-    List<byte[]> keys = new ArrayList<>();
-    Access access = Access.READ;
+    ExecRequest request =
+        new ExecRequest(layout, watch == null ? Collections.emptySortedMap() : watch.tokens());
     for (Step step : steps) {
       if (step.remote()) {
-        access = access.and(Access.of(step.command()));
-        commands.add(connection.queued().rewrite(step.command(), step.arguments()));
-        if (step.command().scope() instanceof ExecutionScope.BySegment) {
-          keys.addAll(step.command().keys().keysOf(step.arguments()));
-        }
+        request.add(step.command(), connection.queued().rewrite(step.command(), step.arguments()));
       }
     }
-    int watched = watch == null ? 0 : watch.segment();
-    int segment = keys.isEmpty() ? watched : layout.segmentOfKey(keys.getFirst());
-    List<byte[]> request =
-        TransactionRequests.exec(
-            watch == null ? TransactionRequests.NO_TOKEN : watch.token(), access, commands);
-    Reply refusal = connection.misrouting(keys, access);
-    if (refusal == null) {
-      refusal = refusal(segment, request);
-    }
+    Reply refusal = refusal(request);
     if (refusal != null) {
       fail(refusal);
       return;
     }
     announce();
-    connection.session().accesses(segment);
-    router.submit(connection.session().requestToPrimary(segment, request), this);
+    if (request.spansSegments()) {
+      runAcrossSegments(request);
+      return;
+    }
+    boolean mayLeave = request.mayUseOtherKeys() && across.isAvailable(connection);
+    if (mayLeave) {
+      connection.holdUntilAnswered();
+    }
+    connection.session().accesses(request.segment());
+    router.submit(
+        connection.session().requestToPrimary(request.segment(), request.forSegment()),
+        new Interceptor(
+            this,
+            reply -> {
+              if (mayLeave && ForeignKey.is(reply)) {
+                runAcrossSegments(request);
+              } else {
+                receive(reply);
+              }
+            }));
   }
 
-  private @Nullable Reply refusal(int segment, List<byte[]> request) {
-    if (watch != null && watch.segment() != segment) {
-      return KeyRouting.CROSS_SLOT;
+  private void runAcrossSegments(ExecRequest request) {
+    across.run(
+        connection,
+        request.forDriver(),
+        request.watches(),
+        reply -> {
+          if (watch != null) {
+            watch.cancel();
+          }
+          receive(reply);
+        });
+  }
+
+  private @Nullable Reply refusal(ExecRequest request) {
+    if (!across.isAvailable(connection)) {
+      Reply misrouted = connection.misrouting(request.keys(), request.access());
+      if (misrouted != null || request.spansSegments()) {
+        return misrouted == null ? KeyRouting.CROSS_SLOT : misrouted;
+      }
     }
     if (watch != null && watch.isBroken()) {
       return Reply.NIL_ARRAY;
     }
-    Reply tooLarge = Limits.refusal(request);
+    Reply tooLarge = Limits.refusal(request.forSegment());
     return tooLarge == null ? null : aborted(tooLarge);
   }
 

@@ -6,6 +6,7 @@ import io.starling.node.client.connection.CommandQueue;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.keys.KeyRouting;
@@ -35,14 +36,17 @@ public final class Transactions implements ConnectionExtension {
       Reply.failure(ErrorCode.OOM, "command not allowed when used memory > 'maxmemory'.");
 
   private final SegmentRouter router;
+  private final CrossSegment across;
   private final ClusterView cluster;
   private final BooleanSupplier outOfMemory;
 
   /**
    * @param outOfMemory whether this node is over its limit and evicts nothing
    */
-  public Transactions(SegmentRouter router, ClusterView cluster, BooleanSupplier outOfMemory) {
+  public Transactions(
+      SegmentRouter router, CrossSegment across, ClusterView cluster, BooleanSupplier outOfMemory) {
     this.router = router;
+    this.across = across;
     this.cluster = cluster;
     this.outOfMemory = outOfMemory;
   }
@@ -95,7 +99,8 @@ public final class Transactions implements ConnectionExtension {
       return Arguments.error("Command not allowed inside a transaction");
     }
     if (command.scope() instanceof ExecutionScope.ByEverySegment
-        && cluster.layout().segmentCount() > 1) {
+        && cluster.layout().segmentCount() > 1
+        && !across.isAvailable(connection)) {
       return NestedCommands.spansSegments(command);
     }
     if (command.is(CommandFlag.DENYOOM)
@@ -154,18 +159,21 @@ public final class Transactions implements ConnectionExtension {
       return;
     }
     List<byte[]> keys = arguments.subList(1, arguments.size());
-    Reply refusal = connection.misrouting(keys, Access.READ);
+    boolean anySegment = across.isAvailable(connection);
+    Reply refusal = anySegment ? null : connection.misrouting(keys, Access.READ);
     if (refusal instanceof Reply.Failure failure && failure.code() == ErrorCode.MOVED) {
       reply.receive(refusal);
       return;
     }
     int segment = cluster.layout().segmentOfKey(keys.getFirst());
-    ClientWatch watch = ClientWatch.open(connection, router, segment);
+    ClientWatch watch = ClientWatch.open(connection, router);
     if (refusal == null) {
-      refusal = watch.segment() == segment ? Limits.refusal(arguments) : KeyRouting.CROSS_SLOT;
+      boolean allowed =
+          anySegment || watch.tokens().keySet().stream().allMatch(watched -> watched == segment);
+      refusal = allowed ? Limits.refusal(arguments) : KeyRouting.CROSS_SLOT;
     }
     if (refusal == null) {
-      watch.add(keys, reply);
+      watch.add(keys, cluster.layout(), reply);
     } else {
       // A pipelined EXEC must not run unguarded.
       watch.cancel();
@@ -182,7 +190,7 @@ public final class Transactions implements ConnectionExtension {
       reply.receive(
           Reply.failure(ErrorCode.EXECABORT, "Transaction discarded because of previous errors."));
     } else {
-      new Execution(connection, queue.commands(), ClientWatch.take(connection), reply)
+      new Execution(connection, across, queue.commands(), ClientWatch.take(connection), reply)
           .start(router, cluster.layout());
     }
   }

@@ -1,6 +1,7 @@
 package io.starling.node.command.blocking;
 
 import io.starling.node.command.Access;
+import io.starling.node.command.ForeignKey;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.ErrorCode;
@@ -40,6 +41,9 @@ public final class BlockedCommand {
 
     /** Sends a request to a primary; the one reply may come before this returns. */
     void submit(int segment, List<byte[]> arguments, Consumer<Reply> reply);
+
+    /** Runs the command as a transaction, in which it does not wait. */
+    void runAcrossSegments(Consumer<Reply> reply);
 
     /** Calls {@link #advance} at this elapsed time, in place of any earlier such order. */
     void setTimer(long elapsedNanos);
@@ -185,10 +189,29 @@ public final class BlockedCommand {
         part.segment,
         part.request.encode(Access.of(call.command()).nameOf(WaitRequest.ATTEMPT)),
         reply -> {
+          if (ForeignKey.is(reply)) {
+            driver.runAcrossSegments(result -> moved(part, result));
+            return;
+          }
           attempting = false;
           attempted(part, reply);
           advance();
         });
+  }
+
+  /** A move found an element for a list in another segment. The waiter has kept its turn so far. */
+  private void moved(Part part, Reply reply) {
+    attempting = false;
+    if (reply instanceof Reply.Failure failure) {
+      failed(part, failure);
+    } else if (!reply.equals(Reply.NIL)) {
+      finish(reply);
+    } else if (blocked) {
+      part.woken = true;
+    } else if (ending == null) {
+      tried = 0;
+    }
+    advance();
   }
 
   private void attempted(Part part, Reply reply) {

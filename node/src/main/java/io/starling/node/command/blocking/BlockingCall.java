@@ -62,11 +62,6 @@ public record BlockingCall(
     return arguments.subList(firstKey, firstKey + keyCount);
   }
 
-  /** Whether its keys may be in several segments; not so if it moves an element. */
-  public boolean isDivisible() {
-    return keyCount > 1;
-  }
-
   boolean readsStreams() {
     return command.name().startsWith("xread");
   }

@@ -1,6 +1,7 @@
 package io.starling.node.command.list;
 
 import io.starling.node.command.Effect;
+import io.starling.node.command.ForeignKey;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.MultiPop;
 import io.starling.node.command.argument.Timeouts;
@@ -81,6 +82,9 @@ final class ListPops {
     ListValue source = ListValue.open(view, Key.of(arguments.get(1)));
     if (source.size() == 0) {
       return Reply.NIL;
+    }
+    if (!view.holds(arguments.get(2))) {
+      throw ForeignKey.accessed(arguments.get(2));
     }
     boolean rotates = Arrays.equals(arguments.get(1), arguments.get(2));
     return from.move(source, rotates ? source : ListValue.open(view, Key.of(arguments.get(2))), to);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.ForeignKey;
 import io.starling.node.command.NestedEvaluator;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.SegmentView;
@@ -39,7 +40,7 @@ final class SegmentHost implements ScriptHost {
   SegmentHost(
       SegmentView view, NestedEvaluator nested, boolean mayWrite, @Nullable Reply memoryRefusal) {
     this.view = view;
-    this.statistics = view.services().scriptStatistics();
+    this.statistics = view.scriptStatistics();
     this.nested = nested;
     this.mayWrite = mayWrite;
     this.memoryRefusal = memoryRefusal;

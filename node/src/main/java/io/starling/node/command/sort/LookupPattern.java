@@ -2,12 +2,11 @@ package io.starling.node.command.sort;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.starling.node.command.ForeignKey;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
-import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.paged.Dictionary;
 import io.starling.node.command.paged.PagedValue;
-import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.string.StringValue;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
@@ -55,9 +54,7 @@ final class LookupPattern {
                 .put(pattern, star + 1, keyEnd - star - 1)
                 .array());
     if (!view.holdsAllKeys() && view.services().layout().segmentOfKey(key.bytes()) != segment) {
-      throw new RefusedException(
-          ErrorCode.CROSSSLOT,
-          "a BY or GET pattern of SORT names a key in another segment; give it the hash tag of the sorted key");
+      throw ForeignKey.accessed(key.bytes());
     }
     Entry entry = view.get(key);
     view.countLookup(entry != null);

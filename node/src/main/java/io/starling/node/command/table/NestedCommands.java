@@ -4,6 +4,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.Effect;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.ForeignKey;
 import io.starling.node.command.NestedEvaluator;
 import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.SegmentView;
@@ -35,7 +36,9 @@ public final class NestedCommands implements NestedEvaluator {
   public static Reply spansSegments(Command command) {
     return Reply.failure(
         ErrorCode.ERR,
-        "'" + command.name() + "' covers all segments and cannot run in a transaction or script");
+        "'"
+            + command.name()
+            + "' covers all segments and cannot run in a transaction on the cluster port");
   }
 
   @Override
@@ -64,10 +67,12 @@ public final class NestedCommands implements NestedEvaluator {
     return switch (command.scope()) {
       case ExecutionScope.BySegment bySegment -> bySegment.command();
       case ExecutionScope.ByEverySegment every ->
-          (view, arguments) ->
-              view.holdsAllKeys()
-                  ? SingleSegment.evaluate(command, view, arguments)
-                  : spansSegments(command);
+          (view, arguments) -> {
+            if (!view.holdsAllKeys()) {
+              throw ForeignKey.accessedAll(command);
+            }
+            return SingleSegment.evaluate(command, view, arguments);
+          };
       case ExecutionScope.ByConnection byConnection -> withoutConnection(command.name());
     };
   }

@@ -191,7 +191,7 @@ abstract class LockingRun {
     if (!finished) {
       finished = true;
       reserve(0);
-      listener.finished(reply, reads.segments());
+      listener.finished(reply, reads.segmentsOfKeys());
     }
   }
 }

@@ -1,14 +1,14 @@
 package io.starling.node.transaction.evaluation;
 
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** What a transaction has read or needs, by segment. */
 public final class ReadSet {
   public static final long BYTES_MAX = 64L << 20;
 
-  private final NavigableMap<Integer, SegmentReads> segments = new TreeMap<>();
+  private final Map<Integer, SegmentReads> segments = new LinkedHashMap<>();
 
   /** Makes the segment a participant. */
   public SegmentReads of(int segment) {
@@ -17,7 +17,12 @@ public final class ReadSet {
 
   /** In ascending order. */
   public List<Integer> segments() {
-    return List.copyOf(segments.keySet());
+    return segments.keySet().stream().sorted().toList();
+  }
+
+  /** Those that were used for particular keys, in the order of their first use. */
+  public List<Integer> segmentsOfKeys() {
+    return segments.keySet().stream().filter(segment -> !of(segment).wantsWhole()).toList();
   }
 
   public List<Integer> incomplete() {

@@ -65,6 +65,10 @@ public final class SegmentReads {
     return bytes;
   }
 
+  boolean wantsWhole() {
+    return wantsWhole;
+  }
+
   boolean isOutOfMemory() {
     return outOfMemory;
   }

@@ -303,6 +303,11 @@ final class BlockingSimulation {
     }
 
     @Override
+    public void runAcrossSegments(Consumer<Reply> reply) {
+      throw new AssertionError("no command here moves between segments");
+    }
+
+    @Override
     public void setTimer(long elapsedNanos) {
       long timer = ++timers;
       events.add(

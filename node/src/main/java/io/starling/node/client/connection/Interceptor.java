@@ -1,11 +1,11 @@
-package io.starling.node.client.script;
+package io.starling.node.client.connection;
 
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.function.Consumer;
 
 /** Takes a reply in place of a client, whose order and output limits still apply. */
-record Interceptor(ReplyReceiver client, Consumer<Reply> handler) implements ReplyReceiver {
+public record Interceptor(ReplyReceiver client, Consumer<Reply> handler) implements ReplyReceiver {
   @Override
   public void receive(Reply reply) {
     handler.accept(reply);

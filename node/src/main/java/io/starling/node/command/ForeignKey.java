@@ -1,7 +1,5 @@
-package io.starling.node.command.script;
+package io.starling.node.command;
 
-import io.starling.node.command.CommandErrors;
-import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.HashSlot;
@@ -9,7 +7,10 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The error of a script that reached beyond its segment. It tells the client's node where to. */
+/**
+ * The error of a request that reached beyond its segment. The plain port then runs it again as a
+ * transaction across segments.
+ */
 public final class ForeignKey {
   private static final String PREFIX = "Script accessed slot ";
   private static final Pattern SLOT = Pattern.compile(PREFIX + "(\\d{1,5}) ");
@@ -17,7 +18,18 @@ public final class ForeignKey {
 
   private ForeignKey() {}
 
-  static LimitExceededException accessed(byte[] key) {
+  public static LimitExceededException accessedAll(Command command) {
+    return new LimitExceededException(
+        ErrorCode.CROSSSLOT,
+        "'" + command.name() + "' covers all segments; nothing was changed. Use the plain port.");
+  }
+
+  /** Whether a segment's reply is one of these errors. */
+  public static boolean is(Reply reply) {
+    return reply instanceof Reply.Failure failure && failure.code() == ErrorCode.CROSSSLOT;
+  }
+
+  public static LimitExceededException accessed(byte[] key) {
     return new LimitExceededException(
         ErrorCode.CROSSSLOT,
         PREFIX

@@ -1,0 +1,139 @@
+package io.starling.node.client.connection;
+
+import io.starling.node.command.Access;
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
+import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.ForeignKey;
+import io.starling.node.command.KeyRange;
+import io.starling.node.command.argument.Limits;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.command.sort.SortCommands;
+import io.starling.node.command.table.CommandTable;
+import io.starling.node.level.NodeLevel;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Runs the plain port's requests that span segments. Adds the multi-key commands that may do so.
+ */
+public record CrossSegment(TransactionRunner runner, NodeLevel level)
+    implements ConnectionExtension {
+  public boolean isAvailable(Connection connection) {
+    return connection.mode() == PortMode.PLAIN && level.hasDataTypes();
+  }
+
+  /** Whether these keys are in several segments, and the connection may use them together. */
+  public boolean isNeeded(Connection connection, List<byte[]> keys) {
+    return keys.size() > 1
+        && isAvailable(connection)
+        && connection.misrouting(keys, Access.READ) != null;
+  }
+
+  public void run(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
+    run(connection, arguments, Collections.emptySortedMap(), reply);
+  }
+
+  /**
+   * Runs the request being dispatched, or a held one, after all earlier ones and before all later.
+   */
+  public void run(
+      Connection connection,
+      List<byte[]> arguments,
+      SortedMap<Integer, String> watches,
+      ReplyReceiver reply) {
+    Session session = connection.session();
+    Transaction transaction =
+        new Transaction(arguments, session.context(), session.levels().write(), watches);
+    connection.holdUntilAnswered();
+    connection.whenAllBeforeAreAnswered(
+        () ->
+            runner.run(
+                transaction,
+                (answer, segments) -> {
+                  segments.forEach(session::accesses);
+                  reply.receive(answer);
+                }));
+  }
+
+  /** Like {@link Connection#route}, for keys in any segments. */
+  public void route(
+      Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
+    if (!isNeeded(connection, command.keys().keysOf(arguments))) {
+      connection.route(command, arguments, reply);
+      return;
+    }
+    Reply tooLarge = Limits.refusal(arguments);
+    if (tooLarge != null) {
+      reply.receive(tooLarge);
+      return;
+    }
+    connection.session().noteKeyCommand(command, arguments);
+    run(connection, arguments, reply);
+  }
+
+  /** Whether a command may use keys that it does not declare. */
+  public static boolean mayUseOtherKeys(Command command, List<byte[]> arguments) {
+    try {
+      return command.is(CommandFlag.NO_MANDATORY_KEYS)
+          || (command.name().startsWith("sort") && SortCommands.patternOption(arguments) != null);
+    } catch (RefusedException reportedAtEvaluation) {
+      return false;
+    }
+  }
+
+  @Override
+  public Map<String, ConnectionCommand> commands(PortMode mode) {
+    Map<String, ConnectionCommand> commands = new TreeMap<>();
+    if (mode == PortMode.PLAIN) {
+      commands.put("swapdb", this::run);
+      for (Command command : CommandTable.all()) {
+        if (isIndivisible(command)) {
+          commands.put(
+              command.name(),
+              (connection, arguments, reply) ->
+                  route(
+                      connection,
+                      command,
+                      arguments,
+                      withFallback(connection, command, arguments, reply)));
+        }
+      }
+    }
+    return commands;
+  }
+
+  /** Scripts and blocking commands have extensions of their own. */
+  private static boolean isIndivisible(Command command) {
+    KeyRange keys = command.keys();
+    return command.scope() instanceof ExecutionScope.BySegment scope
+        && scope.split() == ExecutionScope.Split.REFUSED
+        && (keys.finder() != null || keys.first() != keys.last())
+        && !command.is(CommandFlag.BLOCKING)
+        && !command.is(CommandFlag.NO_MANDATORY_KEYS);
+  }
+
+  private ReplyReceiver withFallback(
+      Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
+    if (!mayUseOtherKeys(command, arguments)) {
+      return reply;
+    }
+    connection.holdUntilAnswered();
+    return new Interceptor(
+        reply,
+        answer -> {
+          if (ForeignKey.is(answer)) {
+            run(connection, arguments, reply);
+          } else {
+            reply.receive(answer);
+          }
+        });
+  }
+}
