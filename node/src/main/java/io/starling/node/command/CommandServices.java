@@ -23,6 +23,11 @@ public interface CommandServices {
   /** Tells a blocked client's node to try again. The message may be lost. */
   default void wake(WaiterId waiter) {}
 
+  /** Whether a live import keeps {@link SegmentView#nowMillis} in the past. */
+  default boolean isClockHeld() {
+    return false;
+  }
+
   /** See {@link Pages#pageBytes}. */
   default int pageBytes() {
     return Pages.PAGE_BYTES;

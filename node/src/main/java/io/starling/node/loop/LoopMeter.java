@@ -83,7 +83,7 @@ final class LoopMeter {
     measure =
         new LoopMeasure(
             now.monotonicNanos(),
-            now.wallMillis(),
+            System.currentTimeMillis(),
             processorNanos(),
             lateNanos,
             dispatcher.outstanding(),

@@ -24,11 +24,13 @@ final class LoopServices implements CommandServices {
 
   private final NodeServices node;
   private final Executor loop;
+  private final NodeClock clock;
   private final ScriptStatistics scriptStatistics;
   private final RequestDeadline deadline;
   private @Nullable AdmissionQueue admission;
 
-  LoopServices(NodeServices node, Executor loop, RequestDeadline deadline) {
+  LoopServices(NodeServices node, Executor loop, RequestDeadline deadline, NodeClock clock) {
+    this.clock = clock;
     this.deadline = deadline;
     this.node = node;
     this.loop = loop;
@@ -112,5 +114,10 @@ final class LoopServices implements CommandServices {
   @Override
   public ScriptStatistics scriptStatistics() {
     return scriptStatistics;
+  }
+
+  @Override
+  public boolean isClockHeld() {
+    return clock.isHeld();
   }
 }

@@ -21,6 +21,7 @@ public final class NodeClock {
   private static final int TIMESPEC_BYTES = 16;
 
   private final LongSupplier monotonic;
+  private volatile long wallMillisMax = Long.MAX_VALUE;
 
   /** The call that is needed; the name is that of the C library. */
   public interface LibC {
@@ -67,11 +68,23 @@ public final class NodeClock {
 
   /** Both times, now. */
   public Now now() {
-    return new Now(monotonicNanos(), System.currentTimeMillis());
+    return new Now(monotonicNanos(), Math.min(System.currentTimeMillis(), wallMillisMax));
   }
 
   /** The monotonic time, in nanoseconds since some moment before this process began. */
   public long monotonicNanos() {
     return monotonic.getAsLong();
+  }
+
+  /**
+   * Stops the wall time at this instant, so that no later deadline passes; {@link Long#MAX_VALUE}
+   * lets it run.
+   */
+  public void holdAt(long wallMillis) {
+    wallMillisMax = wallMillis;
+  }
+
+  boolean isHeld() {
+    return wallMillisMax != Long.MAX_VALUE;
   }
 }

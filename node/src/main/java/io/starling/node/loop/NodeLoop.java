@@ -95,7 +95,8 @@ public final class NodeLoop {
             context.replicas().lease().length(),
             context.clock()::monotonicNanos,
             this::isReplicated);
-    LoopServices services = new LoopServices(context.services(), eventLoop, deadline);
+    LoopServices services =
+        new LoopServices(context.services(), eventLoop, deadline, context.clock());
     this.output =
         new LoopOutput(
             eventLoop, peers, context.disk(), buffer, services, this::endTurn, this::happened);

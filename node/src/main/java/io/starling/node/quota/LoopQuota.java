@@ -66,7 +66,7 @@ public final class LoopQuota {
 
   /** What is given up when the limit is reached. */
   public EvictionPolicy policy() {
-    return node.limit().policy();
+    return node.policyInForce();
   }
 
   /** Bytes that the node is over its limit; 0 if it is not. */

@@ -1,5 +1,6 @@
 package io.starling.node.quota;
 
+import io.starling.storage.eviction.EvictionPolicy;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
@@ -12,6 +13,7 @@ public final class NodeQuota {
   private final AtomicLongArray evictableByLoop;
   private final AtomicLongArray garbageByLoop;
   private volatile boolean diskShort;
+  private volatile boolean evictionSuspended;
 
   /**
    * @param loopCount loops of the node, at least 1
@@ -70,6 +72,15 @@ public final class NodeQuota {
   /** The share of one loop, 0 to {@code loopCount - 1}. */
   public LoopQuota ofLoop(int loop) {
     return new LoopQuota(this, loop);
+  }
+
+  /** While eviction is suspended, writes beyond the limit are refused whatever the policy. */
+  public void suspendEviction(boolean suspended) {
+    evictionSuspended = suspended;
+  }
+
+  EvictionPolicy policyInForce() {
+    return evictionSuspended ? EvictionPolicy.NOEVICTION : limit().policy();
   }
 
   int loopCount() {

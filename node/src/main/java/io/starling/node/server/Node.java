@@ -81,6 +81,7 @@ public final class Node implements RunningNode {
   private final CountDownLatch stopped = new CountDownLatch(1);
 
   private final TurningLoops turning = new TurningLoops();
+  private final NodeClock clock = NodeClock.system();
   private final NodeSettings settings;
   private final IoEventLoopGroup eventLoops;
   private final NodeMetrics metrics;
@@ -200,8 +201,12 @@ public final class Node implements RunningNode {
             services.scripting(), loops.router(), facts.layout(), across, served::isOutOfMemory));
     extensions.add(blockedClients(cluster, across));
     extensions.addAll(pubSub.extensions());
+    ImportHold hold = new ImportHold(catalog, clock, quota, InstantSource.system());
+    hold.start(eventLoops.iterator().next());
+    extensions.add(hold);
     List<Parameter> parameters = new ArrayList<>(EncodingParameters.of(services.encodings()));
     parameters.add(pubSub.parameter());
+    parameters.add(hold.parameter(disk.level()));
     this.clients =
         new ClientPorts(
             commands,
@@ -265,7 +270,7 @@ public final class Node implements RunningNode {
   private NodeLoops makeLoops() {
     LoopContext context =
         new LoopContext(
-            NodeClock.system(),
+            clock,
             transport,
             disk,
             quota,

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * write, so the count is always marked as stale.
  */
 final class HyperLogLog {
-  private static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
-  private static final int HEADER_BYTES = 16;
-  private static final byte DENSE = 0;
-  private static final byte SPARSE = 1;
+  static final byte[] MAGIC = {'H', 'Y', 'L', 'L'};
+  static final int HEADER_BYTES = 16;
+  static final byte DENSE = 0;
+  static final byte SPARSE = 1;
   private static final byte STALE = (byte) 0x80;
   private static final int HASH_SEED = 0xadc83b19;
   private static final int ALL_REGISTERS_UNITS = 400;

@@ -24,6 +24,7 @@ final class Claim {
   private static final long PARSE_UNITS = 3;
 
   private final long nowMillis;
+  private final boolean clockHeld;
   private final byte[] consumerName;
   private final long idleMillisMin;
   private final StreamReplies replies = new StreamReplies();
@@ -41,6 +42,7 @@ final class Claim {
   private Claim(SegmentView view, List<byte[]> arguments, String command) {
     view.charge(PARSE_UNITS * arguments.size());
     nowMillis = view.nowMillis();
+    clockHeld = view.services().isClockHeld();
     deliveredAtMillis = nowMillis;
     consumerName = arguments.get(3);
     idleMillisMin = number(arguments.get(4), "Invalid min-idle-time argument for " + command);
@@ -147,7 +149,7 @@ final class Claim {
             "Unrecognized XCLAIM option " + StreamLookups.quoted(reader.next()));
       }
     }
-    if (deliveredAtMillis < 0 || deliveredAtMillis > nowMillis) {
+    if (deliveredAtMillis < 0 || (deliveredAtMillis > nowMillis && !clockHeld)) {
       deliveredAtMillis = nowMillis;
     }
   }
