@@ -10,8 +10,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
-/** A workload on the keys of one hash tag, and the record of what its clients saw. */
-public abstract sealed class Application permits JobQueue, FencedLock, Transfers, PageChurn {
+/** A workload on the keys of one hash tag or prefix, and the record of what its clients saw. */
+public abstract sealed class Application
+    permits JobQueue, FencedLock, Transfers, PageChurn, Bank, ListAppend {
   private static final int VIOLATIONS_MAX = 10;
 
   /** The errors that faults can cause, or a cluster that is not finalized. */
@@ -36,6 +37,11 @@ public abstract sealed class Application permits JobQueue, FencedLock, Transfers
    * flight.
    */
   public abstract void audit(ApplicationClient client, Consumer<Boolean> succeeded);
+
+  /** A key in a segment that the workload is using, for faults to aim at. */
+  public String busyKey() {
+    return tag;
+  }
 
   public final String tag() {
     return tag;

@@ -18,7 +18,7 @@ public interface ApplicationClient {
   /**
    * One command, or several in a transaction.
    *
-   * @param tag the hash tag of all its keys, with braces
+   * @param tag the hash tag of all its keys, with braces, or their prefix, without
    * @param anyCopy whether to read at level one
    * @param commands each with its words separated by spaces
    */
@@ -29,6 +29,11 @@ public interface ApplicationClient {
     /** Replaces each {@code @} with the tag. */
     public Request {
       commands = commands.stream().map(command -> command.replace("@", tag)).toList();
+    }
+
+    /** Whether its keys may be in several segments. */
+    public boolean spansSegments() {
+      return !tag.startsWith("{");
     }
 
     static Request of(String tag, String... commands) {
