@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -142,13 +143,13 @@ public final class AccessControl {
 
   /** See {@link io.starling.node.command.CommandServices#scriptDenial}. */
   public @Nullable String scriptDenial(
-      String user, Command command, List<byte[]> arguments, LongConsumer work) {
+      String user, Command command, List<byte[]> arguments, LongConsumer work, Executor logging) {
     Denial denial = users.check(user, command, arguments, work);
     if (denial == null) {
       return null;
     }
     // The connection may be on another node.
-    log.add(denial, "lua", user, "cmd=" + command.name() + " user=" + user);
+    logging.execute(() -> log.add(denial, "lua", user, "cmd=" + command.name() + " user=" + user));
     return denial.textInScript();
   }
 }

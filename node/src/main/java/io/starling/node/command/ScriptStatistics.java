@@ -2,7 +2,10 @@ package io.starling.node.command;
 
 import io.starling.node.command.reply.ErrorCode;
 
-/** Counts the commands that scripts call in one event loop. */
+/**
+ * Counts the commands that scripts call in one event loop. Counts and log entries are held until
+ * the request ends, because it may be evaluated again.
+ */
 public interface ScriptStatistics {
   ScriptStatistics NONE = new ScriptStatistics() {};
 
@@ -17,4 +20,15 @@ public interface ScriptStatistics {
 
   /** A script got an error that it did not pass on to its client. */
   default void handled(ErrorCode error) {}
+
+  /** A script causes an entry in the node's log or the ACL log. */
+  default void log(Runnable write) {
+    write.run();
+  }
+
+  /** The request will be evaluated again: drops what is held. */
+  default void discard() {}
+
+  /** The evaluation of a request has ended: records what is held. */
+  default void flush() {}
 }

@@ -139,10 +139,6 @@ public interface SegmentView {
 
   CommandServices services();
 
-  default ScriptStatistics scriptStatistics() {
-    return services().scriptStatistics();
-  }
-
   /**
    * @throws RefusedException if another copy than the primary evaluates the request
    */

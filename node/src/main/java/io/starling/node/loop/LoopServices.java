@@ -26,6 +26,7 @@ final class LoopServices implements CommandServices {
   private final Executor loop;
   private final NodeClock clock;
   private final ScriptStatistics scriptStatistics;
+  private final Executor scriptLog;
   private final RequestDeadline deadline;
   private @Nullable AdmissionQueue admission;
 
@@ -35,6 +36,7 @@ final class LoopServices implements CommandServices {
     this.node = node;
     this.loop = loop;
     this.scriptStatistics = node.scriptStatistics().apply(loop);
+    this.scriptLog = scriptStatistics::log;
   }
 
   @Override
@@ -65,7 +67,7 @@ final class LoopServices implements CommandServices {
   @Override
   public @Nullable String scriptDenial(
       String user, Command command, List<byte[]> arguments, LongConsumer work) {
-    return node.access().scriptDenial(user, command, arguments, work);
+    return node.access().scriptDenial(user, command, arguments, work, scriptLog);
   }
 
   @Override
@@ -90,6 +92,7 @@ final class LoopServices implements CommandServices {
 
   @Override
   public void worked(long units) {
+    scriptStatistics.flush();
     deadline.requestEnded();
     if (units >= REPORTED_UNITS_MIN && admission != null) {
       admission.charge(units);

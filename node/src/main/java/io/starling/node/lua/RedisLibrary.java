@@ -216,11 +216,13 @@ final class RedisLibrary {
           message.add(LuaToReply.line(in.string(i)));
         }
       }
-      settings
-          .log()
-          .write(
-              level > LOG_NOTICE,
-              message.toString().substring(0, Math.min(message.length(), LOG_BYTES_MAX)));
+      String line = message.toString().substring(0, Math.min(message.length(), LOG_BYTES_MAX));
+      Runnable write = () -> settings.log().write(level > LOG_NOTICE, line);
+      if (host == null) {
+        write.run();
+      } else {
+        host.log(write);
+      }
     }
     return LuaValue.NONE;
   }

@@ -7,6 +7,7 @@ import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.blocking.WaitRequest;
 import io.starling.node.command.keyspace.KeyspaceCommands;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.transaction.TransactionRequests;
@@ -75,6 +76,10 @@ public record SegmentRequest(
       return reply;
     } catch (LimitExceededException exceeded) {
       view.rollBackTo(savepoint);
+      if (exceeded.code() == ErrorCode.CROSSSLOT || exceeded.code() == ErrorCode.TRYAGAIN) {
+        // It met a key of another segment, or a lock.
+        view.services().scriptStatistics().discard();
+      }
       return Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage()));
     } finally {
       view.services().worked(view.workUnits());

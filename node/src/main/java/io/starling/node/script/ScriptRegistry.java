@@ -68,7 +68,12 @@ public final class ScriptRegistry {
   }
 
   public boolean exists(String digest) {
-    return recent(digest) != null || stored(digest) != null;
+    return source(digest) != null;
+  }
+
+  public byte @Nullable [] source(String digest) {
+    Recent script = recent(digest);
+    return script == null ? stored(digest) : script.source;
   }
 
   /** The source for an EVALSHA whose primary may lack it; otherwise null. */

@@ -189,9 +189,14 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   CrossSegment across() {
     SegmentRouter down =
         (request, reply) -> reply.receive(Reply.failure(ErrorCode.CLUSTERDOWN, "no participant"));
+    CommandServices services =
+        new CommandServices() {
+          @Override
+          public SegmentLayout layout() {
+            return layout;
+          }
+        };
     return new CrossSegment(
-        new TransactionDriver(
-            down, CommandServices.DEFAULT, () -> 0, () -> 0, new SplittableRandom(1)),
-        level);
+        new TransactionDriver(down, services, () -> 0, () -> 0, new SplittableRandom(1)), level);
   }
 }

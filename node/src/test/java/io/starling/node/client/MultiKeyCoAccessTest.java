@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.node.chains.ChainSampler;
 import io.starling.node.chains.Transition;
+import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.routing.Levels;
 import io.starling.storage.id.SegmentLayout;
+import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
@@ -45,5 +47,18 @@ class MultiKeyCoAccessTest {
                 relatedAfterMgets(() -> Stream.of("a", "b", "key:" + random.nextInt())).stream(), 1)
             .getFirst();
     assertEquals(List.of(15, 3), List.of(top.first(), top.second()));
+  }
+
+  @Test
+  void transactionsRelateTheirSegments() throws IOException {
+    try (TestPort port = new TestPort();
+        RawClient client = port.connect(PortMode.PLAIN)) {
+      for (int i = 0; i < 3_000; i++) {
+        client.send("SUNION a b key:" + random.nextInt() + "\r\n");
+        client.readLine();
+      }
+      Transition<Integer> top = Transition.merge(port.chains().segments().stream(), 1).getFirst();
+      assertEquals(List.of(15, 3), List.of(top.first(), top.second()));
+    }
   }
 }

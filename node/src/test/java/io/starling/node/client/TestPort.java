@@ -3,6 +3,7 @@ package io.starling.node.client;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.handler.ssl.SslContext;
 import io.starling.gossip.transport.EventLoops;
+import io.starling.node.chains.ChainSummary;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.limits.ClientParameters;
 import io.starling.node.client.limits.ConnectionSettings;
@@ -96,6 +97,13 @@ final class TestPort implements AutoCloseable {
     Credentials credentials = Credentials.ofPassword(password, null);
     settings.updateAndGet(
         now -> ConnectionSettings.of(now.limits(), credentials, true, now.levels()));
+  }
+
+  ChainSummary chains() {
+    return loops
+        .submit(() -> metrics.of(loops.next()).chains().endSecond())
+        .syncUninterruptibly()
+        .getNow();
   }
 
   /** Runs something in the event loop, and waits for it. */

@@ -23,8 +23,10 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.SafeEncoder;
 
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ScriptsIT {
@@ -158,6 +160,41 @@ class ScriptsIT {
     }
     assertTrue(replies.getFirst().toString().contains("TRYAGAIN"), replies.toString());
     assertEquals(List.of(1L, 2L, 3L), replies.subList(1, 4));
+  }
+
+  @Test
+  void withoutAHashTagARareUndeclaredKeyKeepsThePipelinesOrder() {
+    String script = "return redis.call('incrby', ARGV[1], 1)";
+    for (int run = 0; run < 101; run++) {
+      client.eval(script, 1, "a", "a");
+    }
+    Pipeline pipeline = client.pipelined();
+    pipeline.set("b", "5");
+    pipeline.eval(script, 1, "a", "b");
+    pipeline.get("b");
+    assertEquals(List.of("OK", 6L, "6"), pipeline.syncAndReturnAll());
+  }
+
+  @Test
+  void onlyTheLastEvaluationIsCountedAndLogged() {
+    client.aclSetUser("limited", "on", "nopass", "+@all", "~*once");
+    client.auth("limited", "any");
+    onEveryNode(Jedis::configResetStat);
+    String script =
+        "redis.pcall('get', 'secret') for _, key in ipairs(ARGV) do redis.call('decr', key) end";
+    client.eval(script, 1, "{a}once", "{a}once", "{b}once", "{c}once");
+    String info = onEveryNode(node -> node.info("commandstats"));
+    assertEquals(3, sum(info, "cmdstat_decr:calls="));
+    assertEquals(1, sum(info, "cmdstat_get:calls=0.*rejected_calls="));
+    assertEquals(
+        1,
+        sum(
+            onEveryNode(
+                node ->
+                    SafeEncoder.encodeObject(node.sendCommand(Protocol.Command.ACL, "log"))
+                        .toString()),
+            "count, "));
+    assertEquals(1, client.waitReplicas(1, 0));
   }
 
   @Test

@@ -90,11 +90,20 @@ public final class BlockedClients implements ConnectionExtension {
           connection.misrouting(
               call.command().keys().keysOf(call.arguments()), Access.of(call.command()));
     }
-    if (refusal == null) {
-      start(connection, call, reply);
-    } else {
+    if (refusal != null) {
       reply.receive(refusal);
+    } else if (movesAcrossSegments(connection, call)) {
+      // Not within an attempt: that would never end if the connection closed first.
+      connection.holdUntilAnswered();
+      connection.whenAllBeforeAreAnswered(() -> start(connection, call, reply));
+    } else {
+      start(connection, call, reply);
     }
+  }
+
+  private boolean movesAcrossSegments(Connection connection, BlockingCall call) {
+    return call.keyCount() == 1
+        && across.isNeeded(connection, call.command().keys().keysOf(call.arguments()));
   }
 
   private void start(Connection connection, BlockingCall call, ReplyReceiver reply) {

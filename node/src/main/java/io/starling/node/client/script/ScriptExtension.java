@@ -56,7 +56,8 @@ public final class ScriptExtension implements ConnectionExtension {
       CrossSegment across,
       BooleanSupplier outOfMemory) {
     this.scripting = scripting;
-    this.routing = new ScriptRouting(router, layout, across);
+    this.routing =
+        new ScriptRouting(router, layout, across, new ScriptLocality(scripting.scripts()));
     this.outOfMemory = outOfMemory;
   }
 
@@ -75,7 +76,11 @@ public final class ScriptExtension implements ConnectionExtension {
       commands.put(
           "fcall" + suffix,
           (connection, arguments, reply) ->
-              routing.run(connection, new String(arguments.get(1), US_ASCII), arguments, reply));
+              routing.run(
+                  connection,
+                  "function " + new String(arguments.get(1), US_ASCII),
+                  arguments,
+                  reply));
     }
     return commands;
   }

@@ -1,29 +1,62 @@
 package io.starling.node.client.script;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.starling.node.script.ScriptRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Remembers which scripts and functions stay within the segment of their keys. Any thread. */
+/**
+ * Knows which scripts and functions stay within the segment of their keys. Any thread.
+ *
+ * <p>Past runs count only for keys with a hash tag. Without one, the application was not written
+ * for a cluster, and a rare branch may well use a key of another segment.
+ */
 final class ScriptLocality {
-  /** A script is pipelined once it has run so often, and has never left its segment. */
-  static final int LOCAL_RUNS_MIN = 100;
-
+  private static final int LOCAL_RUNS_MIN = 100;
   private static final int SCRIPTS_MAX = 4_096;
   private static final int LEFT_SEGMENT = -1;
+  private static final int DECLARED_KEYS_ONLY = Integer.MAX_VALUE;
 
-  /** By the hash of the name. Scripts that share one can only be trusted sooner or never. */
-  private final Map<Integer, Integer> localRuns = new ConcurrentHashMap<>();
+  private final ScriptRegistry scripts;
+  private final Map<String, Integer> localRuns = new ConcurrentHashMap<>();
 
-  boolean staysLocal(int script) {
-    return localRuns.getOrDefault(script, 0) >= LOCAL_RUNS_MIN;
+  ScriptLocality(ScriptRegistry scripts) {
+    this.scripts = scripts;
   }
 
-  void ranLocally(int script) {
+  boolean staysLocal(String script, byte[] firstKey) {
+    Integer known = localRuns.get(script);
+    int runs = known == null ? analyse(script) : known;
+    return runs == DECLARED_KEYS_ONLY || (runs == LOCAL_RUNS_MIN && hasHashTag(firstKey));
+  }
+
+  private int analyse(String script) {
+    byte[] source = scripts.source(script);
+    if (source == null) {
+      return 0;
+    }
+    int runs = KeyAnalysis.usesDeclaredKeysOnly(source) ? DECLARED_KEYS_ONLY : 0;
     makeRoom();
-    localRuns.merge(script, 1, (runs, one) -> runs == LEFT_SEGMENT ? runs : runs + one);
+    localRuns.putIfAbsent(script, runs);
+    return runs;
   }
 
-  void leftSegment(int script) {
+  private static boolean hasHashTag(byte[] key) {
+    String name = new String(key, ISO_8859_1);
+    int open = name.indexOf('{');
+    return open >= 0 && name.indexOf('}', open) > open + 1;
+  }
+
+  void ranLocally(String script) {
+    makeRoom();
+    localRuns.merge(
+        script,
+        1,
+        (runs, one) -> runs == LEFT_SEGMENT || runs >= LOCAL_RUNS_MIN ? runs : runs + one);
+  }
+
+  void leftSegment(String script) {
     makeRoom();
     localRuns.put(script, LEFT_SEGMENT);
   }

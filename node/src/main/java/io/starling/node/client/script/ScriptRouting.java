@@ -34,23 +34,26 @@ final class ScriptRouting {
   private final SegmentRouter router;
   private final SegmentLayout layout;
   private final CrossSegment across;
-  private final ScriptLocality locality = new ScriptLocality();
+  private final ScriptLocality locality;
 
-  ScriptRouting(SegmentRouter router, SegmentLayout layout, CrossSegment across) {
+  ScriptRouting(
+      SegmentRouter router, SegmentLayout layout, CrossSegment across, ScriptLocality locality) {
+    this.locality = locality;
     this.router = router;
     this.layout = layout;
     this.across = across;
   }
 
   /**
-   * @param name of the function, or the digest of the script
+   * @param name the digest of a script, or another name that identifies a function
    */
   void run(Connection connection, String name, List<byte[]> arguments, ReplyReceiver reply) {
     Command command = Objects.requireNonNull(CommandTable.find(arguments.getFirst()));
     if (command.isWritingScript()) {
       connection.session().noteWrite();
     }
-    if (command.keys().firstKey(arguments) == null) {
+    byte[] firstKey = command.keys().firstKey(arguments);
+    if (firstKey == null) {
       runKeyless(connection, command, arguments, reply);
     } else if (layout.segmentCount() == 1 || !across.isAvailable(connection)) {
       connection.route(command, arguments, reply);
@@ -58,13 +61,17 @@ final class ScriptRouting {
       across.route(connection, command, arguments, reply);
     } else {
       connection.route(
-          command, arguments, withFallback(connection, name.hashCode(), arguments, reply));
+          command, arguments, withFallback(connection, name, firstKey, arguments, reply));
     }
   }
 
   private ReplyReceiver withFallback(
-      Connection connection, int script, List<byte[]> arguments, ReplyReceiver reply) {
-    boolean pipelined = locality.staysLocal(script);
+      Connection connection,
+      String script,
+      byte[] firstKey,
+      List<byte[]> arguments,
+      ReplyReceiver reply) {
+    boolean pipelined = locality.staysLocal(script, firstKey);
     BooleanSupplier lateHold = connection.lateHold();
     if (!pipelined) {
       connection.holdUntilAnswered();

@@ -16,4 +16,9 @@ public interface ScriptHost {
   void charge(long units);
 
   long randomSeed();
+
+  /** Writes to a log, perhaps later, and not at all if this run will be repeated. */
+  default void log(Runnable write) {
+    write.run();
+  }
 }

@@ -40,7 +40,7 @@ final class SegmentHost implements ScriptHost {
   SegmentHost(
       SegmentView view, NestedEvaluator nested, boolean mayWrite, @Nullable Reply memoryRefusal) {
     this.view = view;
-    this.statistics = view.scriptStatistics();
+    this.statistics = view.services().scriptStatistics();
     this.nested = nested;
     this.mayWrite = mayWrite;
     this.memoryRefusal = memoryRefusal;
@@ -145,5 +145,10 @@ final class SegmentHost implements ScriptHost {
   @Override
   public long randomSeed() {
     return view.random().nextLong();
+  }
+
+  @Override
+  public void log(Runnable write) {
+    statistics.log(write);
   }
 }

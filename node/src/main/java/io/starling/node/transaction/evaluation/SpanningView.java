@@ -7,7 +7,6 @@ import io.starling.node.command.Effect;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.Pages;
-import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.reply.ErrorCode;
@@ -56,7 +55,7 @@ public final class SpanningView implements SegmentView {
   private final CommandServices services;
   private final long nowMillis;
   private final RandomGenerator random;
-  private final DeferredStatistics statistics = new DeferredStatistics();
+
   private final UndoLog undo = new UndoLog();
   private final EvaluationBudget budget;
   private final SpanningPages pages;
@@ -88,10 +87,10 @@ public final class SpanningView implements SegmentView {
     } catch (LimitExceededException exceeded) {
       return Result.of(Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage())));
     } finally {
-      services.worked(workUnits());
-      if (reads.incomplete().isEmpty()) {
-        statistics.addTo(services.scriptStatistics());
+      if (!reads.incomplete().isEmpty()) {
+        services.scriptStatistics().discard();
       }
+      services.worked(workUnits());
     }
   }
 
@@ -199,11 +198,6 @@ public final class SpanningView implements SegmentView {
     return reads.isOutOfMemory()
         ? Reply.failure(ErrorCode.OOM, "command not allowed when used memory > 'maxmemory'.")
         : null;
-  }
-
-  @Override
-  public ScriptStatistics scriptStatistics() {
-    return statistics;
   }
 
   @Override
