@@ -51,6 +51,7 @@ public final class TransactionDriver implements TransactionRunner {
   private final Deque<Task> ready = new ArrayDeque<>();
   private final List<Task> delayed = new ArrayList<>();
   private final TransactionCounters counters = new TransactionCounters();
+  private final UnusedKeys unusedKeys = new UnusedKeys();
   private long attempts;
   private long heldBytes;
   private long workUnits;
@@ -159,5 +160,9 @@ public final class TransactionDriver implements TransactionRunner {
 
   public TransactionCounters counters() {
     return counters;
+  }
+
+  UnusedKeys unusedKeys() {
+    return unusedKeys;
   }
 }

@@ -10,7 +10,7 @@ import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.evaluation.SpanningView;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.storage.entry.Key;
-import io.starling.storage.id.SegmentLayout;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -34,11 +34,12 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
 
   /** The first round locks the declared and watched keys. */
   void start() {
-    SegmentLayout layout = driver().services().layout();
-    for (byte[] key : command.keys().keysOf(transaction().arguments())) {
-      reads()
-          .of(layout.segmentOfKey(key))
-          .needHead(new DatabaseKey(transaction().context().database(), Key.of(key)));
+    long unused = isScript() ? driver().unusedKeys().of(scriptHash()) : 0;
+    List<DatabaseKey> keys = declaredKeys();
+    for (int i = 0; i < keys.size(); i++) {
+      if (i >= Long.SIZE || (unused & (1L << i)) == 0) {
+        reads().of(segmentOf(keys.get(i))).needHead(keys.get(i));
+      }
     }
     transaction().watches().keySet().forEach(reads()::of);
     advance();
@@ -71,6 +72,9 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
   /** The reply waits for the delivery of messages, so that later ones cannot overtake them. */
   @Override
   public void committed() {
+    if (isScript()) {
+      noteUnusedKeys();
+    }
     List<Effect> effects = result.effects();
     if (effects.stream().anyMatch(Effect.Publication.class::isInstance)) {
       driver().services().publish(effects, () -> finish(result.reply()));
@@ -90,5 +94,32 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
   @Override
   public void unknown(Reply failure) {
     finish(failure);
+  }
+
+  private void noteUnusedKeys() {
+    List<DatabaseKey> keys = declaredKeys();
+    long unused = 0;
+    for (int i = 0; i < Math.min(keys.size(), Long.SIZE); i++) {
+      unused |= reads().wasUsed(segmentOf(keys.get(i)), keys.get(i)) ? 0 : 1L << i;
+    }
+    driver().unusedKeys().note(scriptHash(), unused);
+  }
+
+  private boolean isScript() {
+    return command.is(CommandFlag.NO_MANDATORY_KEYS);
+  }
+
+  private int scriptHash() {
+    return Arrays.hashCode(transaction().arguments().get(1));
+  }
+
+  private List<DatabaseKey> declaredKeys() {
+    return command.keys().keysOf(transaction().arguments()).stream()
+        .map(key -> new DatabaseKey(transaction().context().database(), Key.of(key)))
+        .toList();
+  }
+
+  private int segmentOf(DatabaseKey key) {
+    return driver().services().layout().segmentOfKey(key.key().bytes());
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.node.transaction.evaluation;
 
+import io.starling.node.command.observe.DatabaseKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,11 @@ public final class ReadSet {
 
   public List<Integer> incomplete() {
     return segments.keySet().stream().filter(segment -> of(segment).isIncomplete()).toList();
+  }
+
+  /** Whether an evaluation has asked for a key. */
+  public boolean wasUsed(int segment, DatabaseKey key) {
+    return segments.containsKey(segment) && of(segment).wasUsed(key);
   }
 
   /** Forgets what was read under a segment's grant. */

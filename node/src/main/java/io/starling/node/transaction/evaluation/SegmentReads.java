@@ -38,6 +38,7 @@ public final class SegmentReads {
   private final LinkedHashSet<DatabaseKey> missingHeads = new LinkedHashSet<>();
   private final Set<Key> missingPages = new LinkedHashSet<>();
   private final LinkedHashSet<Invocation> missingResults = new LinkedHashSet<>();
+  private final Set<DatabaseKey> used = new LinkedHashSet<>();
   private final List<Invocation> trials = new ArrayList<>();
   private long grant;
   private long bytes;
@@ -106,7 +107,12 @@ public final class SegmentReads {
     return holdsWhole;
   }
 
+  boolean wasUsed(DatabaseKey key) {
+    return used.contains(key);
+  }
+
   @Nullable Entry head(DatabaseKey key) {
+    used.add(key);
     return heads.getOrDefault(key, Optional.empty()).orElse(null);
   }
 

@@ -45,6 +45,11 @@ public final class LockTable {
     return owner != null && !owner.equals(own);
   }
 
+  boolean isPrepared(Key stored) {
+    Grant owner = owners.get(stored);
+    return owner != null && owner.intent() != null;
+  }
+
   long lastToken() {
     return lastToken;
   }

@@ -108,6 +108,12 @@ public final class Participant {
     if (contended != null && lock.getWait()) {
       throw wait.stopAt(contended);
     }
+    if (contended != null
+        && locks.isPrepared(contended)
+        && !queue.isClaimedBefore(wait, contended)) {
+      // Its owner needs no further lock, so this wait cannot be circular. It claims nothing.
+      throw wait.stopAt(null);
+    }
     if (contended != null) {
       return StepStatus.CONFLICT.reply();
     }
