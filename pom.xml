@@ -572,7 +572,9 @@
               <exclude>io/starling/node/client/**</exclude>
               <exclude>io/starling/node/controlloop/**</exclude>
               <exclude>io/starling/node/disk/**</exclude>
+              <exclude>io/starling/node/importing/**</exclude>
               <exclude>io/starling/node/input/**</exclude>
+              <exclude>io/starling/node/remote/**</exclude>
               <exclude>io/starling/node/loop/**</exclude>
               <exclude>io/starling/node/platform/**</exclude>
               <exclude>io/starling/node/server/**</exclude>

@@ -11,6 +11,7 @@ import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.EntrySize;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -37,7 +38,7 @@ public final class Census {
   private Space spaceZero = new Space();
   private KeyTally all = new KeyTally();
 
-  /** The heads that a database has; kept only while the map is a stored one. */
+  /** The heads that are not retired; kept only while the map is a stored one. */
   private KeyTally mapped = new KeyTally();
 
   private RankCounts reserved = new RankCounts();
@@ -86,6 +87,7 @@ public final class Census {
     if (key.equals(StoredKeys.DATABASES)) {
       databases = value == null ? DatabaseMap.INITIAL : DatabaseMap.decode(value);
       mapped = new KeyTally();
+      addTo(mapped, DatabaseMap.STAGING_SPACE);
       for (int database = 0; database < DatabaseMap.DATABASES; database++) {
         addTo(mapped, databases.spaceOf(database));
       }
@@ -100,7 +102,7 @@ public final class Census {
       spaceOf(key).tally.count(key, header, sign);
       pagedValues += header.isPaged() ? sign : 0;
       pagedStrings += header.valueFlags() == EntryHeader.PAGED ? sign : 0;
-      if (databases.isStored() && databases.databaseOf(StoredKeys.spaceOf(key)) >= 0) {
+      if (databases.isStored() && !databases.isRetired(StoredKeys.spaceOf(key))) {
         mapped.count(key, header, sign);
       }
     } else if (header.isTombstone()) {
@@ -200,9 +202,9 @@ public final class Census {
     return databases.isStored() ? mapped : all;
   }
 
-  /** The highest space that has a head; 0 if none has. */
+  /** The highest space that has a head, the staging space aside; 0 if none has. */
   public long highestSpace() {
-    return spaces.isEmpty() ? 0 : spaces.lastKey();
+    return Objects.requireNonNullElse(spaces.lowerKey(DatabaseMap.STAGING_SPACE), 0L);
   }
 
   /**
@@ -227,7 +229,7 @@ public final class Census {
     }
     return spaces.keySet().stream()
         .mapToLong(Long::longValue)
-        .filter(space -> databases.databaseOf(space) < 0)
+        .filter(databases::isRetired)
         .findFirst();
   }
 

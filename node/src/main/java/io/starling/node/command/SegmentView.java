@@ -137,6 +137,13 @@ public interface SegmentView {
 
   void setContext(ClientContext context);
 
+  /**
+   * While it is on, keys refer to the staging space, which no client sees, and not to a database.
+   */
+  default void useStaging(boolean on) {
+    throw new RefusedException("values cannot be staged here");
+  }
+
   CommandServices services();
 
   /**

@@ -55,6 +55,7 @@ public final class CommandView implements SegmentView {
   private @Nullable Key inspected;
   private int replacedDatabases;
   private boolean sawWhole;
+  private boolean staging;
   private int segment;
   private int hits;
   private int misses;
@@ -232,6 +233,11 @@ public final class CommandView implements SegmentView {
   }
 
   @Override
+  public void useStaging(boolean on) {
+    staging = on;
+  }
+
+  @Override
   public CommandServices services() {
     return source.services();
   }
@@ -340,7 +346,7 @@ public final class CommandView implements SegmentView {
   }
 
   private Key accessed(Key key) {
-    Key stored = storedKey(context.database(), key);
+    Key stored = staging ? heads.stagedKey(key) : storedKey(context.database(), key);
     guard.checkKey(stored);
     return stored;
   }

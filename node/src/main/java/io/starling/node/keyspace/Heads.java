@@ -11,6 +11,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,11 @@ final class Heads {
   Key storedKey(int database, Key key) {
     long space = spaceOf(database);
     return hasSpaces ? StoredKeys.head(space, key) : key;
+  }
+
+  Key stagedKey(Key key) {
+    requireSpaces();
+    return StoredKeys.head(DatabaseMap.STAGING_SPACE, key);
   }
 
   Key clientKey(Key stored) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** Reads the numbers and strings of the RDB format from untrusted bytes. It never reads ahead. */
@@ -15,10 +16,12 @@ public final class RdbInput {
   static final int LENGTH_64_BITS = 0x81;
   private static final int INTEGER_8_BITS = 0xC0;
   private static final int COMPRESSED = 0xC3;
+  private static final int SKIP_BYTES = 8 << 10;
   private static final String TRUNCATED = "the data ends early";
 
   private final InputStream in;
   private final LongConsumer work;
+  private final Consumer<RdbException> oversized;
   private long remaining;
 
   /**
@@ -27,6 +30,18 @@ public final class RdbInput {
    *     it
    */
   public RdbInput(InputStream in, long length, LongConsumer work) {
+    this(
+        in,
+        length,
+        work,
+        refusal -> {
+          throw refusal;
+        });
+  }
+
+  /** If {@code oversized} returns, an element that is too long is skipped, and read as empty. */
+  RdbInput(InputStream in, long length, LongConsumer work, Consumer<RdbException> oversized) {
+    this.oversized = oversized;
     this.in = in;
     this.remaining = length;
     this.work = work;
@@ -99,10 +114,12 @@ public final class RdbInput {
    * At most the bytes of one element. Memory is taken as they arrive, not as they are announced.
    */
   public byte[] bytes(long count) {
-    consume(count);
-    if (count > Entry.VALUE_LENGTH_MAX) {
-      throw RdbException.tooLong("an element", count, Entry.VALUE_LENGTH_MAX);
+    if (count > Entry.VALUE_LENGTH_MAX && count <= remaining) {
+      reportOversized("an element", count);
+      skip(count);
+      return new byte[0];
     }
+    consume(count);
     work.accept(1 + count / BYTES_PER_UNIT);
     try {
       byte[] bytes = in.readNBytes((int) count);
@@ -128,7 +145,7 @@ public final class RdbInput {
       long compressed = count();
       long length = count();
       RdbException.require(length > 0, "a compressed string is empty");
-      return new RdbInput(new LzfStream(slice(compressed), length), length, work);
+      return new RdbInput(new LzfStream(slice(compressed), length), length, work, oversized);
     }
     if (first >= INTEGER_8_BITS && first < COMPRESSED) {
       byte[] text = integer(1 << (first - INTEGER_8_BITS));
@@ -137,9 +154,24 @@ public final class RdbInput {
     return slice(numberFrom(first));
   }
 
+  void reportOversized(String what, long bytes) {
+    oversized.accept(RdbException.tooLong(what, bytes, Entry.VALUE_LENGTH_MAX));
+  }
+
+  void skipString() {
+    RdbInput content = openString();
+    content.skip(content.remaining);
+  }
+
+  void skip(long count) {
+    for (long left = count; left > 0; left -= SKIP_BYTES) {
+      bytes(Math.min(left, SKIP_BYTES));
+    }
+  }
+
   private RdbInput slice(long length) {
     consume(length);
-    return new RdbInput(in, length, work);
+    return new RdbInput(in, length, work, oversized);
   }
 
   private void consume(long count) {

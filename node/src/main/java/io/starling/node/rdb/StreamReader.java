@@ -13,6 +13,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.ValueType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -38,6 +39,7 @@ final class StreamReader {
   private ItemId first = ItemId.ZERO;
   private ItemId last = ItemId.ZERO;
   private long length;
+  private boolean oversized;
 
   StreamReader(int code, RdbInput in, Consumer<ValuePart> visitor) {
     this.code = code;
@@ -87,7 +89,9 @@ final class StreamReader {
         first = id;
       }
       last = id;
-      visitor.accept(new StreamItem(id, shared ? interleave(names, stored) : stored));
+      if (!oversized) {
+        visitor.accept(new StreamItem(id, shared ? interleave(names, stored) : stored));
+      }
     }
   }
 
@@ -151,14 +155,19 @@ final class StreamReader {
     return new ItemId(from.bigEndian(Long.BYTES), from.bigEndian(Long.BYTES));
   }
 
-  private static List<byte[]> strings(Elements node, long count) {
+  private List<byte[]> strings(Elements node, long count) {
     List<byte[]> strings = new ArrayList<>();
     long bytes = 0;
     while (strings.size() < count) {
       strings.add(node.next());
       bytes += ValuePart.OVERHEAD_BYTES + strings.getLast().length;
       if (bytes > FIELDS_BYTES_MAX) {
-        throw RdbException.tooLong("a stream entry", bytes, Entry.VALUE_LENGTH_MAX);
+        oversized = true;
+        in.reportOversized("a stream entry", bytes);
+        for (long left = count - strings.size(); left > 0; left--) {
+          node.next();
+        }
+        return Collections.nCopies((int) Math.min(count, Integer.MAX_VALUE), new byte[0]);
       }
     }
     return strings;

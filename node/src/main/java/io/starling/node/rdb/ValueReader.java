@@ -141,7 +141,7 @@ public final class ValueReader {
     }
   }
 
-  private static Scored scored(byte[] member, double score) {
+  static Scored scored(byte[] member, double score) {
     RdbException.require(!Double.isNaN(score), BAD_SCORE);
     return new Scored(member, score);
   }

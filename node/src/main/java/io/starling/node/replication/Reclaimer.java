@@ -59,7 +59,7 @@ final class Reclaimer {
           budget.spend(ScanCost.ofVisit(key));
           if (header.isHead()
               && !removal.isFull()
-              && census.databases().databaseOf(StoredKeys.spaceOf(key)) < 0
+              && census.databases().isRetired(StoredKeys.spaceOf(key))
               && !stream.isQueued(key)) {
             removal.add(key, header, value);
           }

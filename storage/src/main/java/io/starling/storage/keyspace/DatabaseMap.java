@@ -8,6 +8,12 @@ import java.util.stream.LongStream;
 public final class DatabaseMap {
   public static final int DATABASES = 16;
 
+  /**
+   * The space of values that are being loaded in pieces. No database has it, and all its heads
+   * expire.
+   */
+  public static final long STAGING_SPACE = (1L << 56) - 1;
+
   /** Database n has space n. */
   public static final DatabaseMap INITIAL =
       new DatabaseMap(LongStream.range(0, DATABASES).toArray());
@@ -39,7 +45,7 @@ public final class DatabaseMap {
     return spaces[database];
   }
 
-  /** The database that has a space; -1 if the space is retired. */
+  /** The database that has a space; -1 if none has. */
   public int databaseOf(long space) {
     for (int database = 0; database < DATABASES; database++) {
       if (spaces[database] == space) {
@@ -47,6 +53,10 @@ public final class DatabaseMap {
       }
     }
     return -1;
+  }
+
+  public boolean isRetired(long space) {
+    return space != STAGING_SPACE && databaseOf(space) < 0;
   }
 
   /** Gives a database an empty space, above all that are mapped and above {@code highestUsed}. */

@@ -7,6 +7,7 @@ import io.starling.node.cli.anomalies.DetectCommand;
 import io.starling.node.cli.autoscale.AutoscaleCommand;
 import io.starling.node.cli.forecast.EventCommand;
 import io.starling.node.cli.forecast.HistoryCommand;
+import io.starling.node.cli.importing.ImportCommand;
 import io.starling.node.cli.operate.AcceptLossCommand;
 import io.starling.node.cli.operate.BroadcastCommand;
 import io.starling.node.cli.operate.ChainsCommand;
@@ -53,6 +54,7 @@ public final class OperatorCommands implements CommandContribution {
               new BroadcastCommand.ResumeMoves(),
               new DrainCommand(),
               new ForgetCommand(),
+              new ImportCommand(),
               new UpgradeCommand(),
               new AutoscaleCommand(),
               new VerifyCommand(),

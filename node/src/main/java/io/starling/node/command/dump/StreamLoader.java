@@ -35,6 +35,9 @@ final class StreamLoader {
   }
 
   void setState(StreamState state) {
+    RdbException.require(
+        !stream.lastGeneratedId().isAfter(id(state.lastGenerated())),
+        "a stream has entries above its last ID");
     stream.setLastGeneratedId(id(state.lastGenerated()));
     stream.setMaxDeletedId(id(state.maxDeleted()));
     stream.setEntriesAdded(state.entriesAdded());

@@ -141,10 +141,12 @@ public final class Dictionary {
     return 0;
   }
 
+  /** A large dictionary is in the order of this number, taken as unsigned. */
+  public static int hashOf(byte[] key) {
+    return (int) Entry.hashValue(key);
+  }
+
   private static byte[] hashed(byte[] key) {
-    return ByteBuffer.allocate(Integer.BYTES + key.length)
-        .putInt((int) Entry.hashValue(key))
-        .put(key)
-        .array();
+    return ByteBuffer.allocate(Integer.BYTES + key.length).putInt(hashOf(key)).put(key).array();
   }
 }

@@ -65,6 +65,7 @@ public enum AclCategory {
       case "asking", "command", "readonly", "readwrite", "wait" -> List.of(CONNECTION);
       case "flushall", "flushdb", "swapdb", "restore", "keys" -> List.of(KEYSPACE, DANGEROUS);
       case "sort", "sort_ro" -> List.of(SET, SORTEDSET, LIST, DANGEROUS);
+      case "loadkeys", "loadpiece", "loadend" -> List.of(KEYSPACE, DANGEROUS);
       case "dbsize" -> List.of(KEYSPACE);
       case "info" -> List.of(DANGEROUS);
       case "role" -> List.of(ADMIN, DANGEROUS);

@@ -76,6 +76,7 @@ public enum KeyUsage {
       case "xautoclaim", "xdel", "xtrim", "xgroup|destroy", "xgroup|delconsumer" -> TRIM;
       case "mset", "setex", "psetex", "restore", "bitop", "sdiffstore", "sunionstore" -> OVERWRITE;
       case "zdiffstore", "zinterstore", "zunionstore", "zrangestore", "geosearchstore" -> OVERWRITE;
+      case "loadkeys", "loadpiece", "loadend" -> OVERWRITE;
       case "setnx", "msetnx" -> CREATE;
       case "del", "unlink" -> REMOVE;
       case "set", "bitfield" -> VARIABLE;

@@ -7,6 +7,7 @@ import io.starling.node.command.SegmentView;
 import io.starling.node.command.bitmap.BitmapCommands;
 import io.starling.node.command.blocking.BlockingAttempts;
 import io.starling.node.command.dump.DumpCommands;
+import io.starling.node.command.dump.LoadCommands;
 import io.starling.node.command.geo.GeoCommands;
 import io.starling.node.command.hash.HashCommands;
 import io.starling.node.command.hyperloglog.HyperLogLogCommands;
@@ -49,6 +50,7 @@ public final class CommandTable {
               KeyspaceCommands.ROWS,
               SortCommands.ROWS,
               DumpCommands.ROWS,
+              LoadCommands.ROWS,
               TransactionCommands.ROWS,
               ScriptCommands.rows(NestedCommands.EVALUATOR),
               ConnectionCommands.ROWS));

@@ -14,6 +14,7 @@ public final class SampleCalls {
           .filter(
               row ->
                   !row.description().since().startsWith("7.2")
+                      && !row.name().startsWith("load")
                       && !row.name().equals("client|levels"))
           .toList();
 

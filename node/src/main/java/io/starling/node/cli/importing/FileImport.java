@@ -1,0 +1,195 @@
+package io.starling.node.cli.importing;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.importing.LoadTotals;
+import io.starling.node.importing.Loader;
+import io.starling.node.importing.Omission;
+import io.starling.node.importing.RdbSurvey;
+import io.starling.node.importing.TargetCluster;
+import io.starling.node.remote.Endpoint;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One import of a file: a pass that checks all of it, and a pass that loads it. */
+final class FileImport {
+  private static final int LISTED_OMISSIONS_MAX = 1000;
+
+  private final PrintWriter err;
+  private final ExistingOption existing;
+  private final boolean skipUnsupported;
+  private final long startNanos = System.nanoTime();
+  private final List<Omission> listed = new ArrayList<>();
+  private final RdbSurvey survey = new RdbSurvey(this::name);
+  private @Nullable LoadTotals totals;
+  private @Nullable String error;
+  private long omitted;
+  private volatile Supplier<String> progress = () -> "Connecting";
+
+  FileImport(PrintWriter err, ExistingOption existing, boolean skipUnsupported) {
+    this.err = err;
+    this.existing = existing;
+    this.skipUnsupported = skipUnsupported;
+  }
+
+  /** Only checks the file if there is no target. Returns whether it succeeded. */
+  boolean run(Path path, @Nullable Endpoint target) {
+    try (SourceFile file = SourceFile.open(path);
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+      var unused = timer.scheduleWithFixedDelay(() -> say(progress.get()), 1, 1, TimeUnit.SECONDS);
+      if (target == null) {
+        check(file);
+      } else {
+        checkAndLoad(file, target);
+      }
+    } catch (IOException | CommandFailedException e) {
+      error = String.valueOf(e.getMessage());
+      say(error);
+      say(
+          totals == null
+              ? "Nothing was written."
+              : "The import is incomplete. The keys loaded so far are whole, and stay. To go on, run it again with --existing keep or replace.");
+    }
+    return error == null;
+  }
+
+  private void check(SourceFile file) throws IOException, CommandFailedException {
+    progress = () -> "Checking: " + file.progress();
+    if (!file.read(survey)) {
+      say("Warning: the file has no checksum, so only its structure was checked.");
+    }
+    requireAccepted();
+  }
+
+  private void checkAndLoad(SourceFile file, Endpoint target)
+      throws IOException, CommandFailedException {
+    try (Loader loader = Loader.open(target, existing.forLoader(), this::nameIfNew)) {
+      check(file);
+      checkTarget(target);
+      progress =
+          () ->
+              String.format(
+                  Locale.ROOT,
+                  "Loading: %s, %,d of %,d keys",
+                  file.progress(),
+                  loader.totals().loaded(),
+                  survey.keys());
+      try {
+        file.read(loader);
+        loader.finish();
+      } finally {
+        totals = loader.totals();
+      }
+      if (existing == ExistingOption.REFUSE && loader.totals().kept() > 0) {
+        throw new CommandFailedException(
+            "Keys that another client wrote first, or that the file has twice, kept their first value: "
+                + loader.totals().kept());
+      }
+      requireAccepted();
+    }
+  }
+
+  private void checkTarget(Endpoint target) throws IOException, CommandFailedException {
+    List<Integer> occupied =
+        existing == ExistingOption.REFUSE
+            ? TargetCluster.occupiedDatabases(target, survey.databases())
+            : List.of();
+    if (!occupied.isEmpty()) {
+      throw new CommandFailedException(
+          "Database %d at %s is not empty. Choose --existing keep or --existing replace."
+              .formatted(occupied.getFirst(), target));
+    }
+    if (TargetCluster.evicts(target)) {
+      say(
+          "Warning: if the data exceeds maxmemory, the cluster's policy evicts keys, imported ones too.");
+    }
+  }
+
+  private void requireAccepted() throws CommandFailedException {
+    if (omitted > 0 && !skipUnsupported) {
+      throw new CommandFailedException(
+          "Items that cannot be imported: "
+              + omitted
+              + ". To accept their loss, add --skip-unsupported.");
+    }
+  }
+
+  private void nameIfNew(Omission omission) {
+    if (omission.byCluster()) {
+      name(omission);
+    }
+  }
+
+  private void name(Omission omission) {
+    say("Cannot import " + omission);
+    if (omitted++ < LISTED_OMISSIONS_MAX) {
+      listed.add(omission);
+    }
+  }
+
+  private void say(String line) {
+    err.println(line);
+    err.flush();
+  }
+
+  String text() {
+    if (totals != null) {
+      return String.format(
+          Locale.ROOT,
+          "Loaded %,d of %,d keys in %.1f s. Already present: %,d. Expired: %,d. Function libraries: %,d. Left out: %,d.%n",
+          totals.loaded(),
+          survey.keys(),
+          seconds(),
+          totals.kept(),
+          totals.expired(),
+          totals.functions(),
+          omitted);
+    }
+    return error != null
+        ? ""
+        : String.format(
+            Locale.ROOT,
+            "The file can be imported. Keys: %,d. Databases: %s. Function libraries: %,d. Left out: %,d.%n",
+            survey.keys(),
+            survey.databases(),
+            survey.functions(),
+            omitted);
+  }
+
+  String json() throws IOException {
+    LoadTotals done = totals == null ? LoadTotals.NONE : totals;
+    Map<String, @Nullable Object> json = new LinkedHashMap<>();
+    json.put("ok", error == null);
+    json.put("error", error);
+    json.put("keys", survey.keys());
+    json.put("databases", survey.databases());
+    json.put("functions", survey.functions());
+    json.put("loaded", done.loaded());
+    json.put("kept", done.kept());
+    json.put("expired", done.expired());
+    json.put("omitted", omitted);
+    json.put(
+        "omissions",
+        listed.stream()
+            .map(each -> new TreeMap<>(Map.of("subject", each.subject(), "reason", each.reason())))
+            .toList());
+    json.put("seconds", seconds());
+    return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(json) + "\n";
+  }
+
+  private double seconds() {
+    return (System.nanoTime() - startNanos) / 1e9;
+  }
+}

@@ -1,0 +1,70 @@
+package io.starling.node.cli.importing;
+
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.ConnectionOptions;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code starling import}. */
+@Command(
+    name = "import",
+    header = "Import the data of Redis or Valkey.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    usageHelpWidth = 100,
+    description =
+        "%nLoads the keys, expiries and function libraries of an RDB file into a running cluster. The whole file is checked before anything is written.",
+    footer = {
+      "%nExamples:",
+      "    starling import dump.rdb --check",
+      "    starling import dump.rdb --host 10.0.0.1",
+      "    starling import shard2.rdb.gz --existing keep",
+      "%nProgress, and each key that cannot be imported, go to standard error.",
+      "Exit codes: 0 imported, 1 refused or incomplete, 2 usage error."
+    })
+public final class ImportCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(
+      paramLabel = "SOURCE",
+      description = "An RDB file, which may be compressed with gzip.")
+  private String source = "";
+
+  @Option(names = "--check", description = "Only check the file. Needs no cluster.")
+  private boolean check;
+
+  @Option(
+      names = "--existing",
+      paramLabel = "RULE",
+      description =
+          "If a target database has keys: refuse (default), keep them, or replace those that the source has too.")
+  private ExistingOption existing = ExistingOption.REFUSE;
+
+  @Option(
+      names = "--skip-unsupported",
+      description = "Accept the loss of what Starling cannot hold. Each such key is still named.")
+  private boolean skipUnsupported;
+
+  @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(names = "--json", description = "Print JSON.")
+  private boolean json;
+
+  @Override
+  public Integer call() throws CommandFailedException, IOException {
+    FileImport job = new FileImport(spec.commandLine().getErr(), existing, skipUnsupported);
+    boolean succeeded = job.run(Path.of(source), check ? null : connection.endpoint());
+    PrintWriter out = spec.commandLine().getOut();
+    out.print(json ? job.json() : job.text());
+    out.flush();
+    return succeeded ? 0 : 1;
+  }
+}

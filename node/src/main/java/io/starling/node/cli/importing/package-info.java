@@ -1,0 +1,5 @@
+/** {@code starling import}: its options, progress and report. */
+@NullMarked
+package io.starling.node.cli.importing;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,172 @@
+package io.starling.node.command.dump;
+
+import static io.starling.node.command.CommandFlag.DENYOOM;
+import static io.starling.node.command.CommandFlag.NOSCRIPT;
+import static io.starling.node.command.CommandFlag.NO_MULTI;
+import static io.starling.node.command.CommandFlag.WRITE;
+
+import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandGroup;
+import io.starling.node.command.EventClass;
+import io.starling.node.command.KeyRange;
+import io.starling.node.command.SegmentCommand;
+import io.starling.node.command.SegmentView;
+import io.starling.node.command.argument.Ascii;
+import io.starling.node.command.argument.Integers;
+import io.starling.node.command.argument.Limits;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.dump.LoadProgress.Outcome;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.rdb.RdbException;
+import io.starling.node.rdb.RdbInput;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands behind {@code starling import} and {@code restore}; see docs/design/rdb.md. Each may
+ * be repeated.
+ */
+public final class LoadCommands {
+  private static final CommandGroup GENERIC = new CommandGroup("generic");
+  private static final Set<CommandFlag> ADDS =
+      CommandGroup.flags(WRITE, DENYOOM, NOSCRIPT, NO_MULTI);
+
+  public static final List<Command> ROWS =
+      List.of(
+          GENERIC
+              .row(
+                  "loadkeys",
+                  -4,
+                  ADDS,
+                  new KeyRange(2, -1, 2),
+                  refusingDamage(LoadCommands::loadKeys))
+              .since("7.0.0", "Stores a batch of imported keys."),
+          GENERIC
+              .row("loadpiece", -7, ADDS, KeyRange.ONE, refusingDamage(LoadCommands::loadPiece))
+              .since(
+                  "7.0.0",
+                  "Adds a piece to an imported value, which stays hidden until its last piece."),
+          GENERIC
+              .row(
+                  "loadend",
+                  3,
+                  CommandGroup.flags(WRITE, NOSCRIPT, NO_MULTI),
+                  KeyRange.ONE,
+                  LoadCommands::loadEnd)
+              .since("7.0.0", "Frees the hidden state of LOADPIECE."));
+
+  private LoadCommands() {}
+
+  /** {@code LOADKEYS KEEP|REPLACE (key payload)...} */
+  private static Reply loadKeys(SegmentView view, List<byte[]> arguments) {
+    boolean replace = choice(arguments.get(1), "replace", "keep");
+    if (arguments.size() % 2 != 0) {
+      throw RefusedException.syntaxError();
+    }
+    List<Outcome> outcomes = new ArrayList<>();
+    for (int i = 2; i < arguments.size(); i += 2) {
+      outcomes.add(
+          loadKey(view, Key.of(arguments.get(i)), open(view, arguments.get(i + 1)), replace));
+    }
+    return counts(outcomes);
+  }
+
+  private static Outcome loadKey(SegmentView view, Key key, RdbInput payload, boolean replace) {
+    long deadline = payload.count();
+    Outcome skipped = reasonToSkip(view, key, deadline, replace);
+    if (skipped != null) {
+      return skipped;
+    }
+    ValueLoader loader = new ValueLoader(view, key);
+    LoadProgress progress = new LoadProgress();
+    progress.apply(0, payload, loader);
+    progress.requireComplete();
+    loader.save(deadline);
+    view.notify(EventClass.GENERIC, "restore", key);
+    return Outcome.LOADED;
+  }
+
+  /** {@code LOADPIECE key id KEEP|REPLACE position MORE|LAST payload...} */
+  private static Reply loadPiece(SegmentView view, List<byte[]> arguments) {
+    Key key = Key.of(arguments.get(1));
+    Limits.check(key, 0);
+    boolean replace = choice(arguments.get(3), "replace", "keep");
+    long position = Integers.parseCount(arguments.get(4));
+    boolean last = choice(arguments.get(5), "last", "more");
+    ByteArrayOutputStream joined = new ByteArrayOutputStream();
+    arguments.subList(6, arguments.size()).forEach(joined::writeBytes);
+    RdbInput payload = open(view, joined.toByteArray());
+    long deadline = payload.count();
+
+    StagedValue staged = new StagedValue(view, arguments.get(2));
+    if (staged.outcome() == Outcome.OPEN) {
+      Outcome skipped = reasonToSkip(view, key, deadline, replace);
+      if (skipped != null) {
+        staged.close(skipped);
+      } else {
+        staged.append(position, payload);
+      }
+    }
+    if (last && staged.outcome() == Outcome.OPEN) {
+      staged.publish(key, deadline);
+      view.notify(EventClass.GENERIC, "restore", key);
+    }
+    return counts(last ? List.of(staged.outcome()) : List.of());
+  }
+
+  /** {@code LOADEND key id} */
+  private static Reply loadEnd(SegmentView view, List<byte[]> arguments) {
+    new StagedValue(view, arguments.get(2)).discard();
+    return Reply.OK;
+  }
+
+  private static @Nullable Outcome reasonToSkip(
+      SegmentView view, Key key, long deadline, boolean replace) {
+    if (isPast(view, deadline)) {
+      return Outcome.EXPIRED;
+    }
+    return !replace && view.header(key) != null ? Outcome.KEPT : null;
+  }
+
+  private static boolean isPast(SegmentView view, long deadline) {
+    return deadline != EntryHeader.NEVER && deadline <= view.nowMillis();
+  }
+
+  private static Reply counts(List<Outcome> outcomes) {
+    return new Reply.Array(
+        Stream.of(Outcome.LOADED, Outcome.KEPT, Outcome.EXPIRED)
+            .map(each -> Reply.number(Collections.frequency(outcomes, each)))
+            .toList());
+  }
+
+  private static RdbInput open(SegmentView view, byte[] payload) {
+    return new RdbInput(new ByteArrayInputStream(payload), payload.length, view::charge);
+  }
+
+  private static boolean choice(byte[] word, String yes, String no) {
+    if (!Ascii.spells(word, yes) && !Ascii.spells(word, no)) {
+      throw RefusedException.syntaxError();
+    }
+    return Ascii.spells(word, yes);
+  }
+
+  private static SegmentCommand refusingDamage(SegmentCommand command) {
+    return (view, arguments) -> {
+      try {
+        return command.evaluate(view, arguments);
+      } catch (RdbException damaged) {
+        throw new RefusedException(Objects.requireNonNull(damaged.getMessage()));
+      }
+    };
+  }
+}

@@ -1,0 +1,153 @@
+package io.starling.node.importing;
+
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.importing.LoadRequest.Batch;
+import io.starling.node.importing.LoadRequest.Piece;
+import io.starling.node.importing.LoadRequest.Staging;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Keeps a bounded number of requests in flight. After a failure it collects all replies, and
+ * repeats the failed requests one at a time in their order.
+ */
+final class LoadPipeline {
+  private static final int REQUESTS_MAX = 128;
+  private static final long COST_MAX = 16 * LoadRequest.COST_MAX;
+
+  /** A request that cannot be cut may still have been refused only because the node was slow. */
+  private static final int ATTEMPTS_MAX = 5;
+
+  private record Failed(LoadRequest request, boolean maybeApplied) {}
+
+  private final LoadConnection connection;
+  private final ExistingKeys existing;
+  private final Consumer<LoadTotals> confirmed;
+  private final Deque<LoadRequest> inFlight = new ArrayDeque<>();
+  private final Deque<Failed> failed = new ArrayDeque<>();
+  private final Set<Staging> staged = new LinkedHashSet<>();
+
+  /**
+   * Freed only once their last piece is confirmed, since a repeated piece needs the recorded
+   * outcome.
+   */
+  private final Deque<Staging> completed = new ArrayDeque<>();
+
+  private long cost;
+
+  LoadPipeline(LoadConnection connection, ExistingKeys existing, Consumer<LoadTotals> confirmed) {
+    this.connection = connection;
+    this.existing = existing;
+    this.confirmed = confirmed;
+  }
+
+  void submit(LoadRequest request) throws IOException {
+    send(request);
+    freeCompleted();
+  }
+
+  /** Returns when all requests are confirmed. */
+  void finish() throws IOException {
+    drain();
+    freeCompleted();
+    drain();
+  }
+
+  /** Makes one attempt to free unfinished values, which otherwise expire. */
+  void abandon() {
+    for (; !inFlight.isEmpty(); inFlight.remove()) {
+      connection.read();
+    }
+    for (Staging staging : staged) {
+      connection.send(staging.command(existing));
+      connection.read();
+    }
+    staged.clear();
+  }
+
+  private void freeCompleted() throws IOException {
+    while (!completed.isEmpty()) {
+      send(completed.remove());
+    }
+  }
+
+  private void send(LoadRequest request) throws IOException {
+    while (inFlight.size() >= REQUESTS_MAX || cost >= COST_MAX) {
+      receive();
+    }
+    if (!failed.isEmpty() || !connection.isAt(request.key().database())) {
+      drain();
+      connection.select(request.key().database());
+    }
+    if (request instanceof Piece piece) {
+      staged.add(piece.staging());
+    }
+    connection.send(request.command(existing));
+    inFlight.add(request);
+    cost += request.cost();
+  }
+
+  private void receive() throws IOException {
+    LoadRequest request = inFlight.remove();
+    cost -= request.cost();
+    Reply reply = connection.read();
+    if (reply instanceof Reply.Failure failure) {
+      failed.add(new Failed(request, failure.code() == ErrorCode.UNKNOWN));
+    } else {
+      confirm(request, reply, false);
+    }
+  }
+
+  private void drain() throws IOException {
+    while (!inFlight.isEmpty()) {
+      receive();
+    }
+    while (!failed.isEmpty()) {
+      Failed next = failed.remove();
+      repeat(next.request(), next.maybeApplied(), 1);
+    }
+  }
+
+  /** Halving gets a request under the server's limits, or finds the key that is at fault. */
+  private void repeat(LoadRequest request, boolean maybeApplied, int attempt) throws IOException {
+    LoadConnection.Answer answer =
+        connection.insist(request.key().database(), request.command(existing));
+    boolean repeated = maybeApplied || answer.repeated();
+    if (!(answer.reply() instanceof Reply.Failure failure)) {
+      confirm(request, answer.reply(), repeated);
+    } else if (failure.code() != ErrorCode.ERR || attempt == ATTEMPTS_MAX) {
+      throw new IOException("cannot load " + request.key() + ": " + failure.line());
+    } else if (request.halves().isEmpty()) {
+      repeat(request, repeated, attempt + 1);
+    } else {
+      for (LoadRequest half : request.halves()) {
+        repeat(half, repeated, 1);
+      }
+    }
+  }
+
+  private void confirm(LoadRequest request, Reply reply, boolean repeated) throws IOException {
+    switch (request) {
+      case Batch batch -> {
+        LoadTotals totals = LoadTotals.of(reply);
+        // A repeated batch finds the keys that its first attempt has stored.
+        confirmed.accept(
+            repeated && totals.loaded() == 0
+                ? new LoadTotals(totals.kept(), 0, totals.expired(), 0, 0)
+                : totals);
+      }
+      case Piece piece -> {
+        confirmed.accept(LoadTotals.of(reply));
+        if (piece.last()) {
+          completed.add(piece.staging());
+        }
+      }
+      case Staging staging -> staged.remove(staging);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.starling.node.remote;
+
+import io.starling.node.settings.HostAndPort;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client port, and how to log in there.
+ *
+ * @param user null for the default user
+ * @param tls null for plain TCP
+ */
+public record Endpoint(
+    HostAndPort address,
+    @Nullable String user,
+    @Nullable String password,
+    @Nullable SSLSocketFactory tls) {
+  /** Leaves out the credentials. */
+  @Override
+  public String toString() {
+    return address.toString();
+  }
+}

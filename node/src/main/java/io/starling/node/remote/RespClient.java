@@ -1,0 +1,248 @@
+package io.starling.node.remote;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * A blocking RESP2 connection that can pipeline. One thread may write while another reads. It is
+ * unusable after any exception but {@link ErrorReplyException}.
+ */
+public final class RespClient implements AutoCloseable {
+  private static final int CONNECT_MILLIS = 10_000;
+  private static final int LINE_BYTES_MAX = 64 << 10;
+  private static final int DEPTH_MAX = 16;
+  private static final byte[] LINE_END = {'\r', '\n'};
+
+  private final Endpoint endpoint;
+  private final Socket socket;
+  private final InputStream in;
+  private final OutputStream out;
+
+  private RespClient(Endpoint endpoint, Socket socket, Duration timeout) throws IOException {
+    this.endpoint = endpoint;
+    this.socket = socket;
+    Socket channel = secured(socket, endpoint);
+    this.in = new FastInput(channel.getInputStream());
+    this.out =
+        new BufferedOutputStream(
+            new TimedOutput(channel.getOutputStream(), timeout, () -> abort(socket)), 64 << 10);
+  }
+
+  /**
+   * Connects to the first address of the host that answers, and logs in.
+   *
+   * @param timeout of each read and write; positive
+   */
+  public static RespClient connect(Endpoint endpoint, Duration timeout) throws IOException {
+    RespClient client = open(endpoint, timeout);
+    try {
+      if (endpoint.user() != null) {
+        client.call("AUTH", endpoint.user(), Objects.requireNonNullElse(endpoint.password(), ""));
+      } else if (endpoint.password() != null) {
+        client.call("AUTH", endpoint.password());
+      }
+      return client;
+    } catch (IOException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private static RespClient open(Endpoint endpoint, Duration timeout) throws IOException {
+    String problem = "no address";
+    for (InetAddress address : InetAddress.getAllByName(endpoint.address().host())) {
+      Socket socket = new Socket();
+      try {
+        socket.connect(new InetSocketAddress(address, endpoint.address().port()), CONNECT_MILLIS);
+        socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+        socket.setTcpNoDelay(true);
+        return new RespClient(endpoint, socket, timeout);
+      } catch (IOException e) {
+        abort(socket);
+        problem = e.getMessage();
+      }
+    }
+    throw new IOException("cannot connect to " + endpoint + ": " + problem);
+  }
+
+  private static Socket secured(Socket socket, Endpoint endpoint) throws IOException {
+    SSLSocketFactory factory = endpoint.tls();
+    if (factory == null) {
+      return socket;
+    }
+    SSLSocket tls =
+        (SSLSocket)
+            factory.createSocket(
+                socket, endpoint.address().host(), endpoint.address().port(), true);
+    SSLParameters parameters = tls.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    tls.setSSLParameters(parameters);
+    tls.startHandshake();
+    return tls;
+  }
+
+  /** A mutable list of the words in UTF-8. */
+  public static List<byte[]> words(String... words) {
+    List<byte[]> encoded = new ArrayList<>();
+    for (String word : words) {
+      encoded.add(word.getBytes(UTF_8));
+    }
+    return encoded;
+  }
+
+  /** The text of a string, number or error; empty for any other reply. */
+  public static String text(Reply reply) {
+    return switch (reply) {
+      case Reply.Status status -> status.text();
+      case Reply.Bulk bulk -> new String(bulk.bytes(), UTF_8);
+      case Reply.Number number -> Long.toString(number.value());
+      case Reply.Failure failure -> failure.line();
+      default -> "";
+    };
+  }
+
+  public Reply call(String... words) throws IOException {
+    return call(words(words));
+  }
+
+  /** Runs a command that must succeed, while no other reply is due. */
+  public Reply call(List<byte[]> command) throws IOException {
+    send(command);
+    flush();
+    Reply reply = read();
+    if (reply instanceof Reply.Failure failure) {
+      throw new ErrorReplyException(endpoint, new String(command.getFirst(), UTF_8), failure);
+    }
+    return reply;
+  }
+
+  public void send(String... words) throws IOException {
+    send(words(words));
+  }
+
+  /** Buffers a command until {@link #flush}. */
+  public void send(List<byte[]> command) throws IOException {
+    out.write(("*" + command.size() + "\r\n").getBytes(UTF_8));
+    for (byte[] argument : command) {
+      out.write(("$" + argument.length + "\r\n").getBytes(UTF_8));
+      out.write(argument);
+      out.write(LINE_END);
+    }
+  }
+
+  public void flush() throws IOException {
+    out.flush();
+  }
+
+  /** The next reply, which may be a {@link Reply.Failure}. */
+  public Reply read() throws IOException {
+    return read(0);
+  }
+
+  private Reply read(int depth) throws IOException {
+    String line = readLine();
+    if (line.isEmpty() || depth > DEPTH_MAX) {
+      throw notResp();
+    }
+    String rest = line.substring(1);
+    try {
+      return switch (line.charAt(0)) {
+        case '+' -> new Reply.Status(rest);
+        case '-' -> failure(rest);
+        case ':' -> Reply.number(Long.parseLong(rest));
+        case '$' -> bulk(Integer.parseInt(rest));
+        case '*' -> array(Integer.parseInt(rest), depth);
+        default -> throw notResp();
+      };
+    } catch (NumberFormatException malformed) {
+      throw notResp();
+    }
+  }
+
+  private static Reply failure(String line) {
+    for (ErrorCode code : ErrorCode.values()) {
+      if (line.startsWith(code.name() + ' ')) {
+        return Reply.failure(code, line.substring(code.name().length() + 1));
+      }
+    }
+    return Reply.failure(ErrorCode.CUSTOM, line);
+  }
+
+  private Reply bulk(int length) throws IOException {
+    if (length < 0) {
+      return Reply.NIL;
+    }
+    byte[] bytes = in.readNBytes(length);
+    if (!readLine().isEmpty()) {
+      throw notResp();
+    }
+    return new Reply.Bulk(bytes);
+  }
+
+  private Reply array(int count, int depth) throws IOException {
+    List<Reply> items = new ArrayList<>();
+    while (items.size() < count) {
+      items.add(read(depth + 1));
+    }
+    return count < 0 ? Reply.NIL : new Reply.Array(items);
+  }
+
+  /** The next line without its end, which may be a bare line feed. */
+  public String readLine() throws IOException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    for (int octet = in.read(); octet != '\n'; octet = in.read()) {
+      if (octet < 0) {
+        throw new EOFException(endpoint + " closed the connection");
+      }
+      if (line.size() == LINE_BYTES_MAX) {
+        throw notResp();
+      }
+      if (octet != '\r') {
+        line.write(octet);
+      }
+    }
+    return line.toString(UTF_8);
+  }
+
+  /** The buffered bytes from the server, for transfers that are not replies. */
+  public InputStream input() {
+    return in;
+  }
+
+  private IOException notResp() {
+    return new IOException(
+        endpoint + " does not answer in the Redis protocol; check the port and the TLS options");
+  }
+
+  /** Any thread may call it, to end a blocked read or write. */
+  @Override
+  public void close() {
+    abort(socket);
+  }
+
+  private static void abort(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException ignored) {
+      // The descriptor is released in any case.
+    }
+  }
+}
