@@ -35,6 +35,9 @@ final class SegmentLocks implements LockQueue.Server {
 
   private boolean resumeScheduled;
 
+  /** Of the request that is being resubmitted. */
+  private @Nullable CommandView resumedView;
+
   SegmentLocks(Replica replica, ReplicaContext context, PendingWrites pending) {
     this.replica = replica;
     this.context = context;
@@ -97,6 +100,9 @@ final class SegmentLocks implements LockQueue.Server {
   @Nullable LockWait attach(CommandView view, SegmentRequest request, ReplyReceiver receiver) {
     boolean step = request.isTransactionStep();
     active |= step;
+    if (active && receiver instanceof LockWait) {
+      resumedView = view;
+    }
     if (!step && (!active || ignoresLocks(request))) {
       return null;
     }
@@ -143,6 +149,7 @@ final class SegmentLocks implements LockQueue.Server {
     if (!active) {
       return;
     }
+    queue.beginTick();
     active = !table.isEmpty() || !queue.isEmpty();
     if (!table.isEmpty()) {
       participant.expire(this::isGone);
@@ -160,9 +167,15 @@ final class SegmentLocks implements LockQueue.Server {
 
   @Override
   public boolean resubmit(LockWait wait) {
-    return replica.isServing()
-        && replica.submit(wait.request().with(Levels.FollowerRead.OVER), wait)
-            instanceof Evaluation.Taken;
+    boolean taken =
+        replica.isServing()
+            && replica.submit(wait.request().with(Levels.FollowerRead.OVER), wait)
+                instanceof Evaluation.Taken;
+    if (resumedView != null) {
+      queue.worked(resumedView.workUnits());
+      resumedView = null;
+    }
+    return taken;
   }
 
   @Override

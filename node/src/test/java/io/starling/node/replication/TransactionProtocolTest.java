@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.ClientContext;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -148,5 +150,28 @@ class TransactionProtocolTest {
     cluster.deliver();
 
     assertEquals(List.of(3, 0, 2), reported);
+  }
+
+  @Test
+  void expensiveWaitersAreNotAllEvaluatedInOneTick() {
+    cluster.await(cluster.plain(0, "SET {b}large " + "x".repeat(1_000_000)));
+    abandonAt(Step.KindCase.RESOLVE, "SET a 1; SET b 1");
+    var first = cluster.plain(0, "GET b");
+    var counts =
+        IntStream.range(0, 60).mapToObj(i -> cluster.plain(0, "BITCOUNT {b}large")).toList();
+    assertEquals("1", cluster.show(first));
+    assertFalse(counts.getLast().isDone());
+    counts.forEach(count -> assertEquals("4000000", cluster.show(count)));
+  }
+
+  @Test
+  void changesThatWouldTakeTooLongToApplyAreRefusedBeforeTheyCommit() {
+    String keys =
+        IntStream.range(0, 5_000).mapToObj(i -> " {b}" + i + " 1").collect(Collectors.joining());
+    assertTrue(
+        cluster
+            .show(cluster.multi("MSET" + keys + "; SWAPDB 0 1".repeat(256)))
+            .contains("work limit"));
+    assertEquals("[0, OK, OK]", cluster.show(cluster.multi("DBSIZE; MSET" + keys + "; FLUSHALL")));
   }
 }

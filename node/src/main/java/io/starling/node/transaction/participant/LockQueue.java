@@ -1,5 +1,6 @@
 package io.starling.node.transaction.participant;
 
+import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
@@ -27,6 +28,9 @@ public final class LockQueue {
   private static final int WAITING_MAX = 16_384;
   private static final int EVALUATIONS_PER_TURN = 256;
 
+  /** Waiters have passed admission control at no cost, and together could outlast a lease. */
+  private static final long TICK_WORK_UNITS = Limits.WORK_UNITS_MAX / 10;
+
   /** The primary. */
   public interface Server {
     /** Whether a request should wait for earlier writes, which may take until a later tick. */
@@ -46,6 +50,7 @@ public final class LockQueue {
   private final Map<Key, TreeSet<Long>> ticketsByClaim = new LinkedHashMap<>();
   private @Nullable LockWait running;
   private long nextTicket;
+  private long tickWorkUnits;
 
   public LockQueue(LockTable locks, Server server) {
     this.locks = locks;
@@ -101,10 +106,23 @@ public final class LockQueue {
     return tickets != null && tickets.first() < wait.ticket();
   }
 
+  /** Counts the evaluation of a resubmitted request, stopped or not. */
+  public void worked(long units) {
+    tickWorkUnits += units;
+  }
+
+  /** Renews the budget of {@link #resume}. */
+  public void beginTick() {
+    tickWorkUnits = 0;
+  }
+
   /** Evaluates the requests that may get through now. */
   public void resume() {
     int evaluated = 0;
     for (LockWait wait : List.copyOf(waiting)) {
+      if (tickWorkUnits >= TICK_WORK_UNITS) {
+        return;
+      }
       if (!isReady(wait)) {
         continue;
       }

@@ -73,7 +73,9 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
   }
 
   boolean isStillLockedOut() {
-    return blocker != null && locks.isLocked(blocker);
+    return blocker == null
+        ? stopped && locks.hasIntentThrough(lastTokenAtArrival)
+        : locks.isLocked(blocker);
   }
 
   void restart() {
