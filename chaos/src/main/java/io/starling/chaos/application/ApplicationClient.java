@@ -24,7 +24,7 @@ public interface ApplicationClient {
    */
   record Request(int database, String tag, boolean anyCopy, List<String> commands) {
     /** Not 0, which the simulator's string workload flushes. */
-    static final int DATABASE = 1;
+    public static final int DATABASE = 1;
 
     /** Replaces each {@code @} with the tag. */
     public Request {

@@ -8,8 +8,15 @@ import java.util.List;
  * The result of {@code starling survive-apps}.
  *
  * @param moves those that were ordered and seen to complete
+ * @param lockWaitMillisMax the longest time from the end of a failover until all keys were read
  */
-public record ApplicationsReport(int kills, int moves, List<Row> workloads, List<String> violations)
+public record ApplicationsReport(
+    int kills,
+    int pauses,
+    int moves,
+    long lockWaitMillisMax,
+    List<Row> workloads,
+    List<String> violations)
     implements Verdict {
   /** The requests of one workload, by outcome. */
   public record Row(String name, long applied, long notApplied, long unknown) {}
@@ -29,7 +36,14 @@ public record ApplicationsReport(int kills, int moves, List<Row> workloads, List
                 Long.toString(row.applied()),
                 Long.toString(row.notApplied()),
                 Long.toString(row.unknown())));
-    return "%s%n%d kills, %d moves%n%s%n%s"
-        .formatted(table, kills, moves, String.join("\n", violations).indent(0), result());
+    return "%s%n%d kills, %d pauses, %d moves; all keys readable within %d ms of each failover%n%s%n%s"
+        .formatted(
+            table,
+            kills,
+            pauses,
+            moves,
+            lockWaitMillisMax,
+            String.join("\n", violations).indent(0),
+            result());
   }
 }

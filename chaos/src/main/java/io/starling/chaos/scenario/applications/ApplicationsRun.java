@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.chaos.application.Application;
 import io.starling.chaos.application.ApplicationClient.Fate;
+import io.starling.chaos.application.Bank;
 import io.starling.chaos.application.FencedLock;
 import io.starling.chaos.application.JobQueue;
+import io.starling.chaos.application.ListAppend;
 import io.starling.chaos.application.PageChurn;
 import io.starling.chaos.application.Transfers;
 import io.starling.chaos.harness.arena.Arena;
@@ -34,17 +36,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Rounds of a move and a kill under the application workloads, and then the checks. */
+/** Rounds of moves, a kill and a pause under the application workloads, and then the checks. */
 final class ApplicationsRun {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-  /** Long enough for a failover. */
-  private static final Duration DOWNTIME = Duration.ofSeconds(3);
+  /** From when all segments serve. A dead driver's locks last up to 3 s, and then waiters queue. */
+  private static final Duration LOCK_WAIT_MAX = Duration.ofSeconds(8);
 
-  private static final int THREADS = 8;
+  private static final int THREADS = 12;
   private static final int THINK_MILLIS_MAX = 20;
 
   /** Elements of a collection: several pages. */
@@ -53,26 +56,34 @@ final class ApplicationsRun {
   /** The system entries that a copy keeps without any key: less than half a page. */
   private static final long EMPTY_COPY_BYTES_MAX = 400;
 
-  private final List<Application> applications =
+  private final List<Application> tagged =
       List.of(
           new JobQueue("{queue}", SIZE),
           new FencedLock("{lock}"),
           new Transfers("{transfers}", SIZE),
           new PageChurn("{churn}", SIZE));
+  private final List<Application> spanning =
+      List.of(new Bank("bank:", SIZE), new ListAppend("append:", SIZE));
+  private final List<Application> applications =
+      Stream.concat(tagged.stream(), spanning.stream()).toList();
   private final List<String> violations = new ArrayList<>();
   private final Arena arena;
   private final Operator operator;
   private final List<Address> addresses;
+  private final SegmentLayout layout;
   private final SplittableRandom random;
   private final PrintWriter progress;
   private volatile boolean stopped;
   private int kills;
+  private int pauses;
   private int moves;
+  private long lockWaitMillisMax;
 
-  ApplicationsRun(Arena arena, long seed, PrintWriter progress) {
+  ApplicationsRun(Arena arena, long seed, PrintWriter progress) throws IOException {
     this.arena = arena;
     this.operator = arena.operator();
     this.addresses = arena.cluster().addresses(ClientPort.ANY_KEY);
+    this.layout = new SegmentLayout(segments(operator).size());
     this.random = new SplittableRandom(seed);
     this.progress = progress;
   }
@@ -88,7 +99,9 @@ final class ApplicationsRun {
     applications.forEach(each -> violations.addAll(each.violations()));
     return new ApplicationsReport(
         kills,
+        pauses,
         moves,
+        lockWaitMillisMax,
         applications.stream()
             .map(
                 each ->
@@ -108,9 +121,12 @@ final class ApplicationsRun {
           random.splits(THREADS).map(own -> threads.submit(() -> work(own))).toList();
       try {
         for (int round = 0; round < rounds; round++) {
-          String tag = applications.get(round % applications.size()).tag();
+          String tag = tagged.get(round % tagged.size()).busyKey();
           move(tag);
           killPrimary(tag);
+          String key = spanning.get(round % spanning.size()).busyKey();
+          move(key);
+          pausePrimary(key);
         }
       } finally {
         stopped = true;
@@ -124,7 +140,8 @@ final class ApplicationsRun {
   private boolean work(RandomGenerator own) throws InterruptedException {
     try (JedisApplicationClient client = new JedisApplicationClient(addresses, own)) {
       while (!stopped) {
-        applications.get(own.nextInt(applications.size())).step(client, own, () -> {});
+        List<Application> kind = own.nextBoolean() ? tagged : spanning;
+        kind.get(own.nextInt(kind.size())).step(client, own, () -> {});
         Thread.sleep(own.nextInt(THINK_MILLIS_MAX));
       }
     }
@@ -132,8 +149,8 @@ final class ApplicationsRun {
   }
 
   /** Moves the primary role to a node without a copy, if there is one. */
-  private void move(String tag) throws IOException, InterruptedException {
-    SegmentReport before = segmentOf(tag);
+  private void move(String key) throws IOException, InterruptedException {
+    SegmentReport before = segmentOf(key);
     String target =
         operator.byId().keySet().stream()
             .filter(id -> !id.equals(before.primary()))
@@ -144,29 +161,62 @@ final class ApplicationsRun {
         "cluster/move",
         Map.of("segment", Integer.toString(before.segment()), "to", target),
         TIMEOUT);
-    if (!Poll.until(TIMEOUT, () -> segmentOf(tag).primary().equals(target))) {
+    if (!Poll.until(TIMEOUT, () -> segmentOf(key).primary().equals(target))) {
       throw new IOException("the move of segment " + before.segment() + " timed out");
     }
     moves++;
-    progress.println("moved the segment of " + tag);
+    progress.println("moved the segment of " + key);
   }
 
-  private void killPrimary(String tag) throws IOException, InterruptedException {
-    ServerProcess victim = Objects.requireNonNull(operator.byId().get(segmentOf(tag).primary()));
+  private void killPrimary(String key) throws IOException, InterruptedException {
+    ServerProcess victim = primaryOf(key);
     victim.kill();
     kills++;
     progress.println("killed its primary, " + victim.server().name());
-    Thread.sleep(DOWNTIME);
+    checkLocksWithout(victim);
     victim.start();
     arena.cluster().awaitReady(TIMEOUT);
   }
 
-  private SegmentReport segmentOf(String tag) throws IOException {
+  /** The node resumes with transactions that the others have finished without it. */
+  private void pausePrimary(String key) throws IOException, InterruptedException {
+    ServerProcess victim = primaryOf(key);
+    victim.pause();
+    pauses++;
+    progress.println("paused its primary, " + victim.server().name());
+    try {
+      checkLocksWithout(victim);
+    } finally {
+      victim.resume();
+    }
+    arena.cluster().awaitReady(TIMEOUT);
+  }
+
+  /** Waits for the failover. The victim's locks must end without its help. */
+  private void checkLocksWithout(ServerProcess victim) throws IOException, InterruptedException {
+    Address survivor =
+        addresses.get((arena.cluster().members().indexOf(victim) + 1) % addresses.size());
+    long millis = new LockProbe(survivor, layout).measure(TIMEOUT).toMillis();
+    lockWaitMillisMax = Math.max(lockWaitMillisMax, millis);
+    if (millis > LOCK_WAIT_MAX.toMillis()) {
+      violations.add("keys stayed locked for " + millis + " ms after a failover");
+    }
+  }
+
+  private ServerProcess primaryOf(String key) throws IOException {
+    return Objects.requireNonNull(operator.byId().get(segmentOf(key).primary()));
+  }
+
+  private SegmentReport segmentOf(String key) throws IOException {
+    return segments(operator).get(layout.segmentOfKey(key.getBytes(UTF_8)));
+  }
+
+  private static List<SegmentReport> segments(Operator operator) throws IOException {
     List<SegmentReport> segments = operator.segments();
     if (segments.isEmpty()) {
       throw new IOException("no node reports its segments");
     }
-    return segments.get(new SegmentLayout(segments.size()).segmentOfKey(tag.getBytes(UTF_8)));
+    return segments;
   }
 
   private void audit() throws IOException, InterruptedException {

@@ -20,14 +20,15 @@ import redis.clients.jedis.util.IOUtils;
 
 /**
  * A blocking client on the plain port, which reconnects to a random node after an error. It sends
- * half of its LMOVEs as BLMOVE, and half of its conditional requests as a script.
+ * half of its LMOVEs as BLMOVE, and half of its conditional requests and transactions across
+ * segments as a script, which does not declare the keys of the commands.
  */
 final class JedisApplicationClient implements ApplicationClient, AutoCloseable {
   private static final int TIMEOUT_MILLIS = 4_000;
   private static final String BLOCK_SECONDS = "0.1";
-  private static final String IF_EQUALS =
+  private static final String SCRIPT =
       """
-      if redis.call('GET', KEYS[1]) ~= ARGV[1] then return false end
+      if KEYS[1] and redis.call('GET', KEYS[1]) ~= ARGV[1] then return false end
       local replies = {}
       for i = 2, #ARGV do
         local words = {}
@@ -53,13 +54,16 @@ final class JedisApplicationClient implements ApplicationClient, AutoCloseable {
 
   @Override
   public void send(Request request, Consumer<Response> then) {
-    then.accept(
-        perform(
-            request,
-            () ->
-                request.commands().size() > 1
-                    ? transact(request)
-                    : Optional.of(single(request.commands().getFirst()))));
+    then.accept(perform(request, () -> unconditional(request)));
+  }
+
+  private Optional<Object> unconditional(Request request) {
+    if (request.commands().size() == 1) {
+      return Optional.of(single(request.commands().getFirst()));
+    }
+    return request.spansSegments() && random.nextBoolean()
+        ? script(List.of(), "", request)
+        : transact(request);
   }
 
   private Object single(String command) {
@@ -75,17 +79,17 @@ final class JedisApplicationClient implements ApplicationClient, AutoCloseable {
             request,
             () ->
                 random.nextBoolean()
-                    ? script(key, expected, request)
+                    ? script(List.of(key), expected, request)
                     : watch(key, expected, request)));
   }
 
-  private Optional<Object> script(String key, String expected, Request request) {
+  private Optional<Object> script(List<String> conditionKeys, String expected, Request request) {
     committing = true;
     return Optional.ofNullable(
         connection()
             .eval(
-                IF_EQUALS,
-                List.of(key),
+                SCRIPT,
+                conditionKeys,
                 Stream.concat(Stream.of(expected), request.commands().stream()).toList()));
   }
 

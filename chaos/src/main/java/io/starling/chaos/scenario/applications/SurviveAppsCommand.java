@@ -14,10 +14,11 @@ import picocli.CommandLine.Option;
 /** {@code starling survive-apps}. */
 @Command(
     name = "survive-apps",
-    header = "Check queues, locks and transactions through kills and moves.",
+    header = "Check queues, locks and transactions through kills, pauses and moves.",
     description =
-        "%nRuns a job queue, a fenced lock, transfers and short-lived lists on four local nodes."
-            + " Each round moves the segment of one workload and then kills its primary.",
+        "%nRuns a job queue, a fenced lock, transfers, short-lived lists and transactions across"
+            + " segments on four local nodes. Each round moves two busy segments, kills the primary"
+            + " of one and pauses that of the other.",
     footer = {
       "%nExamples:",
       "    starling survive-apps --rounds 12",
@@ -32,20 +33,27 @@ public final class SurviveAppsCommand extends ScenarioCommand {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Moves and kills. Default: ${DEFAULT-VALUE}.")
+      description = "Rounds of faults. Default: ${DEFAULT-VALUE}.")
   private int rounds = 4;
 
   @Option(names = "--seed", paramLabel = "N", description = SEED_HELP)
   private long seed = 1;
 
+  @Option(
+      names = "--default-nodes",
+      description = "Use three nodes with default settings instead of four with four segments.")
+  private boolean defaultNodes;
+
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     ClusterOptions cluster = new ClusterOptions();
-    cluster.provide(NODES);
+    if (!defaultNodes) {
+      cluster.provide(NODES);
+    }
     cluster.check(spec, rounds);
     Staging staging =
         Staging.of(/* parted= */ false, Recovery.BY_CALLER)
-            .withFlags(new Staging.Flags(List.of(), NODE_FLAGS));
+            .withFlags(new Staging.Flags(List.of(), defaultNodes ? List.of() : NODE_FLAGS));
     try (Arena arena = Arena.open(cluster, staging)) {
       ApplicationsReport result = new ApplicationsRun(arena, seed, progress()).run(rounds);
       cluster.settle(arena, result, progress());
