@@ -17,7 +17,7 @@ public final class DumpPayload {
   /** Later versions add type codes and keep the meaning of the old ones. */
   private static final int REDIS_VERSION_MAX = 14;
 
-  private static final int VALKEY_VERSION = 80;
+  static final int VALKEY_VERSION = 80;
   private static final int FOOTER_BYTES = Short.BYTES + Long.BYTES;
 
   private DumpPayload() {}

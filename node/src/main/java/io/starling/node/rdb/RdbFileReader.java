@@ -81,6 +81,8 @@ public final class RdbFileReader {
     RdbException.require(header.matches("(REDIS0|VALKEY)\\d{3}"), "this is not an RDB file");
     valkey = header.startsWith("VALKEY");
     int version = Integer.parseInt(header.substring("VALKEY".length()));
+    RdbException.require(
+        version >= (valkey ? DumpPayload.VALKEY_VERSION : 1), "the version is wrong");
     if (!DumpPayload.isReadable(version)) {
       throw RdbException.unsupported("RDB version " + version);
     }

@@ -147,7 +147,7 @@ public final class StoredSegment implements CommandServices {
         ScanOrder.LEAF_COUNT,
         (leaf, key, header, value) -> {
           if (header.isHead()
-              && copy.census().databases().databaseOf(StoredKeys.spaceOf(key)) < 0
+              && copy.census().databases().isRetired(StoredKeys.spaceOf(key))
               && queue.stream().allMatch(changes -> changes.find(key) == null)) {
             assertFalse(cleanup.maintenance().evict(key));
           }

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Values of all types, and payloads in the encodings that Redis 7.0 does not write. */
-final class Samples {
+public final class Samples {
   /** The command that shows all of a value, whose key is its second or third word. */
-  static final Map<String, String> READS =
+  public static final Map<String, String> READS =
       new TreeMap<>(
           Map.of(
               "string",
@@ -94,7 +94,7 @@ final class Samples {
   }
 
   /** Creates the keys of {@link #READS}. */
-  static List<String> commands(int size) {
+  public static List<String> commands(int size) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       long number = (i % 2 == 0 ? 1L : -1L) << (i % 63);
