@@ -579,6 +579,7 @@
               <exclude>io/starling/node/platform/**</exclude>
               <exclude>io/starling/node/server/**</exclude>
               <exclude>io/starling/node/settings/**</exclude>
+              <exclude>io/starling/node/snapshot/**</exclude>
               <exclude>io/starling/node/status/**</exclude>
               <exclude>io/starling/node/table/**</exclude>
               <exclude>io/starling/node/tls/**</exclude>

@@ -479,4 +479,12 @@ public final class SegmentCopy {
   public void scanLeaves(int fromRank, int endRank, LeafVisitor visitor) {
     entries.scanLeaves(fromRank, endRank, visitor);
   }
+
+  public CopySnapshot snapshot(CopySnapshot.Keeper keeper) {
+    return entries.beginSnapshot(keeper);
+  }
+
+  public OpenSnapshots snapshots() {
+    return entries.snapshots();
+  }
 }

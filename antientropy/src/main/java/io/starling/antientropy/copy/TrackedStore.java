@@ -37,6 +37,8 @@ final class TrackedStore {
   private long highestEpoch;
   private long highestSequence;
 
+  private OpenSnapshots snapshots = OpenSnapshots.NONE;
+
   TrackedStore(SegmentStore store) {
     this.store = store;
     count();
@@ -104,6 +106,20 @@ final class TrackedStore {
     return census;
   }
 
+  OpenSnapshots snapshots() {
+    return snapshots;
+  }
+
+  CopySnapshot beginSnapshot(CopySnapshot.Keeper keeper) {
+    CopySnapshot snapshot = new CopySnapshot(this, keeper);
+    snapshots = snapshots.with(snapshot);
+    return snapshot;
+  }
+
+  void detach(CopySnapshot snapshot) {
+    snapshots = snapshots.without(snapshot);
+  }
+
   Version highest() {
     return new Version(highestEpoch, highestSequence);
   }
@@ -118,7 +134,14 @@ final class TrackedStore {
 
   /** Replaces what is held for a key, which is {@code old}. */
   void put(Key key, @Nullable EntryHeader old, Entry now) {
-    store.replace(key, old, now);
+    // The repair of a damaged entry puts back the same one.
+    if (snapshots.any() && !now.header().equals(old)) {
+      Entry original = snapshots.beforeChange(store, key, old);
+      store.replace(key, old, now);
+      snapshots.changed(key, original, now.header());
+    } else {
+      store.replace(key, old, now);
+    }
     track(key, old, now.header());
     if (now.header().type() == ValueType.SYSTEM) {
       census.systemEntry(key, now.value());
@@ -186,12 +209,17 @@ final class TrackedStore {
     if (old == null) {
       return false;
     }
+    Entry original = snapshots.any() ? snapshots.beforeChange(store, key, old) : null;
     store.remove(key);
+    if (original != null) {
+      snapshots.changed(key, original, null);
+    }
     track(key, old, null);
     return true;
   }
 
   void clear() {
+    snapshots.fail("the segment was flushed after a change of its primary");
     store.clear();
     deadlines.reset(0, ScanOrder.LEAF_COUNT);
     tree.clear();

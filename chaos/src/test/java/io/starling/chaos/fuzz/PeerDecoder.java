@@ -11,6 +11,7 @@ import io.starling.gossip.membership.EnvelopeMessageCodec;
 import io.starling.gossip.membership.RecodedMember;
 import io.starling.gossip.status.StatusCodec;
 import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.snapshot.SnapshotCodec;
 import io.starling.node.wire.CallCodec;
 import io.starling.node.wire.CatalogCodec;
 import io.starling.node.wire.CoAccessCodec;
@@ -47,6 +48,7 @@ enum PeerDecoder {
   MEMBER,
   CO_ACCESS,
   WAKE_UP,
+  SNAPSHOT,
   PUBSUB,
   CATALOG,
   CALL;
@@ -85,6 +87,7 @@ enum PeerDecoder {
       case CO_ACCESS -> CoAccessCodec.encode(CoAccessCodec.decode(bytes));
       case CATALOG -> CatalogCodec.encode(CatalogCodec.decode(bytes));
       case WAKE_UP -> WakeUpCodec.encode(WakeUpCodec.decode(buffer));
+      case SNAPSHOT -> SnapshotCodec.decode(buffer).toByteArray();
       case PUBSUB -> PubSubCodec.encode(PubSubCodec.decode(buffer));
       case MEMBER -> RecodedMember.of(bytes);
       case FACTS -> ClusterMetadata.decode(buffer).encode();

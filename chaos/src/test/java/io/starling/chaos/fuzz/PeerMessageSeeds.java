@@ -74,6 +74,7 @@ import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.rpc.CallMessage;
+import io.starling.node.snapshot.proto.SnapshotProto;
 import io.starling.node.wire.CallCodec;
 import io.starling.node.wire.CatalogCodec;
 import io.starling.node.wire.CoAccessCodec;
@@ -355,6 +356,13 @@ public final class PeerMessageSeeds {
         .forEach(message -> add(PeerDecoder.HISTORY, HistoryMessageCodec.encode(message)));
     Member member = new Member(A, 9, new PeerAddress("host", 7946), 6379, 7379, 9379, "zone");
     add(PeerDecoder.MEMBER, RecodedMember.sample(member));
+    add(
+        PeerDecoder.SNAPSHOT,
+        SnapshotProto.SnapshotMessage.newBuilder()
+            .setSnapshot(7)
+            .setRead(SnapshotProto.Read.newBuilder().setSequence(1).addParts(3))
+            .build()
+            .toByteArray());
     add(PeerDecoder.WAKE_UP, WakeUpCodec.encode(1024));
     add(PeerDecoder.CO_ACCESS, CoAccessCodec.encode(List.of(new SegmentPair(3, 170, 25.5f))));
   }

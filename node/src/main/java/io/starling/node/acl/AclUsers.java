@@ -152,4 +152,13 @@ public final class AclUsers {
     work.accept(budget.spentUnits());
     return allowed;
   }
+
+  /** The lines of ACL LIST. */
+  public List<String> lines() {
+    return byName.entrySet().stream()
+        .map(
+            each ->
+                "user " + each.getKey() + " " + String.join(" ", each.getValue().user().rules()))
+        .toList();
+  }
 }

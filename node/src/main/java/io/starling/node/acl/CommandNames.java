@@ -16,7 +16,7 @@ final class CommandNames {
       List.of(
           """
       bgrewriteaof bgsave debug dump failover lastsave lolwut migrate module pfdebug pfselftest
-      psync replconf replicaof restore restore-asking save shutdown slaveof sync
+      replicaof restore restore-asking save shutdown slaveof
       client|caching client|getredir client|pause client|reply client|tracking
       client|trackinginfo client|unpause client|help config|help config|rewrite script|debug
       cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|count-failure-reports

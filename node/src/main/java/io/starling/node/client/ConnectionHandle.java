@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Offers the parts of a {@link ClientConnection} to its commands. */
@@ -210,5 +211,11 @@ record ConnectionHandle(
   @Override
   public BooleanSupplier lateHold() {
     return connection.barrier().lateHold();
+  }
+
+  @Override
+  public void stream(byte[] bytes, Consumer<Boolean> sent) {
+    connection.end();
+    replies.stream(bytes, sent);
   }
 }

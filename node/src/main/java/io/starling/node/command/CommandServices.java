@@ -3,6 +3,7 @@ package io.starling.node.command;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.Programs;
 import io.starling.node.command.observe.WaiterId;
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -92,4 +93,9 @@ public interface CommandServices {
    * Throws {@link LimitExceededException} if a long request puts the leases of this loop at risk.
    */
   default void checkDeadline() {}
+
+  /** See {@link PrimaryState#beginSnapshot}. */
+  default Reply beginSnapshot(long id, SegmentCut cut) {
+    throw new RefusedException("this node cannot take snapshots");
+  }
 }

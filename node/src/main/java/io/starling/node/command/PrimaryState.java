@@ -1,5 +1,6 @@
 package io.starling.node.command;
 
+import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.Reply;
@@ -18,5 +19,10 @@ public interface PrimaryState {
   /** The accesses to a stored key; null unless the eviction policy tracks them. */
   default @Nullable KeyActivity activityOf(Key stored) {
     return null;
+  }
+
+  /** Begins this segment's part of a snapshot. No client's write may be uncommitted. */
+  default Reply beginSnapshot(long id) {
+    throw new RefusedException("this segment cannot take snapshots");
   }
 }

@@ -303,7 +303,9 @@ public final class CommandView implements SegmentView {
   /** A flush that leaves no key in any database becomes a floor, which frees everything at once. */
   @Override
   public void finish() {
-    if (replacedDatabases != 0 && (!heads.hasSpaces() || entries.holdsOnlyGarbage())) {
+    if (replacedDatabases != 0
+        && (!heads.hasSpaces()
+            || (entries.holdsOnlyGarbage() && !source.copy().snapshots().any()))) {
       entries.own().becomeFloor();
       replacedDatabases = ALL_DATABASES;
     }

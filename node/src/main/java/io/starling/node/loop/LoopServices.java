@@ -7,9 +7,11 @@ import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.ScriptStatistics;
+import io.starling.node.command.SegmentCut;
 import io.starling.node.command.engine.Programs;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.AdmissionQueue;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
@@ -122,5 +124,10 @@ final class LoopServices implements CommandServices {
   @Override
   public boolean isClockHeld() {
     return clock.isHeld();
+  }
+
+  @Override
+  public Reply beginSnapshot(long id, SegmentCut cut) {
+    return node.snapshots().begin(id, cut, loop);
   }
 }

@@ -7,6 +7,7 @@ import io.starling.node.command.ScriptStatistics;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.pubsub.EffectPublisher;
 import io.starling.node.script.Scripting;
+import io.starling.node.snapshot.Snapshots;
 import io.starling.storage.id.SegmentLayout;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -24,6 +25,7 @@ public record NodeServices(
     SegmentLayout layout,
     Scripting scripting,
     WakeUps wakeUps,
+    Snapshots snapshots,
     EffectPublisher publisher,
     Function<Executor, ScriptStatistics> scriptStatistics,
     Map<EncodingParameter, Long> encodings) {}

@@ -104,6 +104,7 @@ final class CommandExecution {
     return (crowded && !stream.isBlocked())
         || (stream.awaitsPassingBatch() && !followers.tooManyDisksFull())
         || context.output().isDiskBacklogged()
+        || replica.ownCopy().snapshots().isBacklogged()
         || (request.mayNeedMemory() && context.eviction().mustWait(context.nanos()));
   }
 

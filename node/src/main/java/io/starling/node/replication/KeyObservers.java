@@ -2,6 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.node.command.KeyActivity;
 import io.starling.node.command.PrimaryState;
+import io.starling.node.command.SegmentCut;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.observe.WakeChain;
@@ -48,6 +49,15 @@ final class KeyObservers implements PrimaryState {
   @Override
   public @Nullable KeyActivity activityOf(Key stored) {
     return context.eviction().activityOf(stored, context.nanos());
+  }
+
+  @Override
+  public Reply beginSnapshot(long id) {
+    return context
+        .output()
+        .commandServices()
+        .beginSnapshot(
+            id, new SegmentCut(replica.segment(), replica.ownCopy(), context.now().wallMillis()));
   }
 
   @Override

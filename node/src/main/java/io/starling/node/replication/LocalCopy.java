@@ -132,9 +132,12 @@ final class LocalCopy {
     replica.role().copyChanged();
   }
 
-  /** Drops a non-member's copy. If the disk is too full to record that, the copy stays for now. */
+  /**
+   * Drops a non-member's copy. It stays for now if a snapshot reads it, or if the disk is too full
+   * to record the drop.
+   */
   void dropLearnerCopy() {
-    if (copy != null) {
+    if (copy != null && !copy.snapshots().any()) {
       drop();
       replica.role().copyChanged();
       replica.record().markDropped();
@@ -142,6 +145,9 @@ final class LocalCopy {
   }
 
   private void drop() {
+    if (copy != null) {
+      copy.snapshots().fail("the copy is damaged and was dropped");
+    }
     context.output().dropCopy(replica.segment());
     copy = null;
     replica.order().forgetPosition();

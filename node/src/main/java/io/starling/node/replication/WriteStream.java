@@ -254,6 +254,7 @@ final class WriteStream {
   boolean maintain(CommandView view, long freedBytes, int evictedKeys) {
     if (!view.hasChanges()
         || queue.groupCount() >= GROUPS_FOR_REMOVALS_MAX
+        || replica.ownCopy().snapshots().isBacklogged()
         || (isBlocked() && !mayPass(view))) {
       return false;
     }

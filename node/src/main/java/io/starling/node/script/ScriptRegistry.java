@@ -140,4 +140,12 @@ public final class ScriptRegistry {
       recent.clear();
     }
   }
+
+  /** The scripts that all nodes know. */
+  public List<byte[]> sharedSources() {
+    return catalog.snapshot().section(Section.SCRIPTS).entrySet().stream()
+        .filter(each -> !each.getKey().equals(GENERATION))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
 }

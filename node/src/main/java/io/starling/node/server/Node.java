@@ -22,6 +22,8 @@ import io.starling.node.client.connection.ClusterPortRules;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.LevelGate;
+import io.starling.node.client.export.RdbExport;
+import io.starling.node.client.export.SyncExtension;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.pubsub.PubSubService;
 import io.starling.node.client.script.ScriptExtension;
@@ -50,6 +52,7 @@ import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.server.catalog.ReplicatedCatalog;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.shard.Shard.LoopPlace;
+import io.starling.node.snapshot.SnapshotService;
 import io.starling.node.status.ClusterPicture;
 import io.starling.node.status.LiveClusterView;
 import io.starling.node.status.NodeFacts;
@@ -91,6 +94,7 @@ public final class Node implements RunningNode {
   private final ClusterMetadata facts;
   private final KnownConfigurations configurations;
   private final ReplicatedCatalog catalog;
+  private final SnapshotService snapshots;
   private final NodeServices services;
   private final NodeLoops loops;
   private final ScaleCubeMembership membership;
@@ -132,6 +136,12 @@ public final class Node implements RunningNode {
     AccessControl access =
         AccessControl.following(catalog, configured, InstantSource.system(), random::nextLong);
     CommandStatistics commands = new CommandStatistics();
+    this.snapshots =
+        new SnapshotService(
+            disk.nodeId(),
+            transport,
+            settings.data().directory(),
+            WireSettings.disk(settings).reserveBytes());
     this.services =
         new NodeServices(
             disk.level(),
@@ -140,6 +150,7 @@ public final class Node implements RunningNode {
             facts.layout(),
             ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
             new WakeUps(disk.nodeId(), transport),
+            snapshots.snapshots(),
             broker,
             commands::ofScripts,
             new ConcurrentHashMap<>());
@@ -200,6 +211,10 @@ public final class Node implements RunningNode {
         new ScriptExtension(
             services.scripting(), loops.router(), facts.layout(), across, served::isOutOfMemory));
     extensions.add(blockedClients(cluster, across));
+    extensions.add(
+        new SyncExtension(
+            new RdbExport(
+                services.snapshots(), loops.transactions(), services.scripting(), access)));
     extensions.addAll(pubSub.extensions());
     ImportHold hold = new ImportHold(catalog, clock, quota, InstantSource.system());
     hold.start(eventLoops.iterator().next());
@@ -320,6 +335,8 @@ public final class Node implements RunningNode {
     loops.listenTo(transport);
     plane.listen();
     catalog.start(membership);
+    snapshots.start(
+        () -> membership.members().stream().map(Member::nodeId).toList(), eventLoops, metrics);
     transport.start();
     membership
         .start()
@@ -368,6 +385,7 @@ public final class Node implements RunningNode {
   public void stop(Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
     plane.handOver(deadline - limit.toNanos() / 3);
+    snapshots.stop();
     clients.drainWithin(Duration.ofNanos(deadline - System.nanoTime()));
     plane.stop();
     admin.close();

@@ -50,5 +50,8 @@ public final class PeerKind {
   /** Publications and PUBSUB queries. */
   public static final int PUBSUB = MessageKind.FIRST_FREE + 17;
 
+  /** The transfer of snapshots. */
+  public static final int SNAPSHOT = MessageKind.FIRST_FREE + 19;
+
   private PeerKind() {}
 }

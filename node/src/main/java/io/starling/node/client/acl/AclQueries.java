@@ -26,7 +26,6 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -85,16 +84,7 @@ final class AclQueries {
   }
 
   private Reply list() {
-    AclUsers users = access.users();
-    return array(
-        users.names().stream()
-            .map(
-                name ->
-                    "user "
-                        + name
-                        + " "
-                        + String.join(" ", Objects.requireNonNull(users.get(name)).rules()))
-            .toList());
+    return array(access.users().lines());
   }
 
   private Reply getUser(String name) {

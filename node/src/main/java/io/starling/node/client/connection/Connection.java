@@ -16,6 +16,7 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A client connection as its commands see it. Used in its event loop unless noted. */
@@ -69,6 +70,14 @@ public interface Connection {
 
   /** Writes a message now, ahead of the replies that are still to come. */
   void push(Reply message);
+
+  /**
+   * Sends bytes in place of the reply to the held request, which becomes the connection's last. All
+   * earlier requests must be answered.
+   *
+   * @param sent is told whether the socket took them
+   */
+  void stream(byte[] bytes, Consumer<Boolean> sent);
 
   void setReplyMode(ReplyMode mode);
 

@@ -13,6 +13,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.resp.RespVersion;
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -243,6 +244,18 @@ public final class ReplyStream {
         handOver(context.voidPromise());
       }
     }
+  }
+
+  /** Sends bytes in place of the next reply. */
+  public void stream(byte[] bytes, Consumer<Boolean> sent) {
+    if (released) {
+      sent.accept(false);
+      return;
+    }
+    waiting.element().mute();
+    buffer().writeBytes(bytes);
+    handOver(context.newPromise().addListener(write -> sent.accept(write.isSuccess())));
+    flush();
   }
 
   /** Applies from the request that is being dispatched. */

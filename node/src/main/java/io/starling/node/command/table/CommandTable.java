@@ -8,6 +8,7 @@ import io.starling.node.command.bitmap.BitmapCommands;
 import io.starling.node.command.blocking.BlockingAttempts;
 import io.starling.node.command.dump.DumpCommands;
 import io.starling.node.command.dump.LoadCommands;
+import io.starling.node.command.dump.SnapshotCommands;
 import io.starling.node.command.geo.GeoCommands;
 import io.starling.node.command.hash.HashCommands;
 import io.starling.node.command.hyperloglog.HyperLogLogCommands;
@@ -51,6 +52,7 @@ public final class CommandTable {
               SortCommands.ROWS,
               DumpCommands.ROWS,
               LoadCommands.ROWS,
+              SnapshotCommands.ROWS,
               TransactionCommands.ROWS,
               ScriptCommands.rows(NestedCommands.EVALUATOR),
               ConnectionCommands.ROWS));
@@ -59,6 +61,7 @@ public final class CommandTable {
   private static final List<Command> INTERNAL =
       Stream.of(
               KeyspaceCommands.INTERNAL,
+              SnapshotCommands.INTERNAL,
               new BlockingAttempts(NestedCommands.EVALUATOR).internal(),
               new TransactionCommands(NestedCommands.EVALUATOR).internal())
           .flatMap(List::stream)

@@ -1,0 +1,78 @@
+package io.starling.node.client.export;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.starling.node.acl.AccessControl;
+import io.starling.node.rdb.RdbFileWriter;
+import io.starling.node.script.FunctionLibrary;
+import io.starling.node.script.Scripting;
+import io.starling.node.snapshot.ClusterSnapshot;
+import io.starling.node.snapshot.Snapshots;
+import io.starling.node.transaction.TransactionRunner;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Writes the answer to SYNC: an RDB file between two copies of a random mark. The second says that
+ * the file is whole.
+ */
+public record RdbExport(
+    Snapshots snapshots,
+    TransactionRunner transactions,
+    Scripting scripting,
+    AccessControl access) {
+  private static final int MARK_RANDOM_BYTES = 20;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** Blocks. Writes nothing unless the snapshot could be taken. */
+  void write(SyncOptions options, OutputStream client) throws IOException {
+    byte[] random = new byte[MARK_RANDOM_BYTES];
+    RANDOM.nextBytes(random);
+    String mark = HexFormat.of().formatHex(random);
+    OutputStream out = new BufferedOutputStream(client, ClientOutput.PIECE_BYTES);
+    try (ClusterSnapshot snapshot =
+        options.keys() ? snapshots.take(RANDOM.nextLong(), transactions) : null) {
+      out.write(("$EOF:" + mark + "\r\n").getBytes(ISO_8859_1));
+      RdbFileWriter file = new RdbFileWriter(out);
+      if (snapshot != null) {
+        describe(snapshot, file);
+      }
+      writeCatalog(options, file);
+      out.flush();
+      if (snapshot != null) {
+        snapshot.writeTo(file.records());
+      }
+      file.finish();
+    } catch (UncheckedIOException e) {
+      throw Objects.requireNonNull(e.getCause());
+    }
+    out.write(mark.getBytes(ISO_8859_1));
+    out.flush();
+  }
+
+  private static void describe(ClusterSnapshot snapshot, RdbFileWriter file) {
+    file.aux("ctime", TimeUnit.MILLISECONDS.toSeconds(snapshot.instantMillis()));
+    file.aux("starling-instant", snapshot.instantMillis());
+    file.aux("starling-keys", snapshot.keyCount());
+    file.aux("starling-segments", snapshot.segmentCount());
+  }
+
+  private void writeCatalog(SyncOptions options, RdbFileWriter file) {
+    List<FunctionLibrary> libraries = scripting.functions().libraries();
+    if (options.catalog()) {
+      List<byte[]> scripts = scripting.scripts().sharedSources();
+      access.users().lines().forEach(line -> file.aux("starling-user", line.getBytes(ISO_8859_1)));
+      scripts.forEach(source -> file.aux("starling-script", source));
+    }
+    if (options.functions()) {
+      libraries.forEach(library -> file.function(library.source()));
+    }
+  }
+}
