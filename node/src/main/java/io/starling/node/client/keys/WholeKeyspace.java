@@ -2,7 +2,6 @@ package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.keyspace.Databases;
 import io.starling.node.command.keyspace.ScanCursor;
@@ -25,7 +24,6 @@ public final class WholeKeyspace {
   private static final byte[] COUNT = ascii("segment.count");
   private static final byte[] FLUSH = ascii("segment.flush");
   private static final byte[] FLUSH_ALL = ascii("segment.flushall");
-  private static final byte[] SWAP = ascii("segment.swapdb");
 
   private final SegmentRouter router;
   private final SegmentLayout layout;
@@ -62,7 +60,7 @@ public final class WholeKeyspace {
       case "randomkey" ->
           new RandomKeySearch(selected, coveredSegments(), levels, reply).start(random);
       case "dbsize" -> count(caller, reply);
-      case "flushall", "flushdb", "swapdb" -> change(command, arguments, caller, reply);
+      case "flushall", "flushdb" -> change(command, arguments, caller, reply);
       default -> reply.receive(CommandErrors.unknownCommand(arguments));
     }
   }
@@ -118,10 +116,6 @@ public final class WholeKeyspace {
   }
 
   private List<byte[]> forSegment(Command command, List<byte[]> arguments) {
-    if (command.name().equals("swapdb")) {
-      List<Integer> pair = Databases.parseSwap(arguments);
-      return List.of(SWAP, Integers.format(pair.getFirst()), Integers.format(pair.getLast()));
-    }
     Databases.checkFlushMode(arguments);
     // Level 1 has one database, and primaries that know no other flush.
     return List.of(command.name().equals("flushall") && level.hasDataTypes() ? FLUSH_ALL : FLUSH);
