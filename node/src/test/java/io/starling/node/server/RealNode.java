@@ -107,7 +107,7 @@ public final class RealNode implements AutoCloseable {
     return new HostAndPort("127.0.0.1", settings.network().adminPort());
   }
 
-  int port() {
+  public int port() {
     return settings.network().port();
   }
 

@@ -5,6 +5,8 @@ import io.starling.node.cli.CommandContribution.Group;
 import io.starling.node.cli.anomalies.BacktestFailuresCommand;
 import io.starling.node.cli.anomalies.DetectCommand;
 import io.starling.node.cli.autoscale.AutoscaleCommand;
+import io.starling.node.cli.backup.BackupCommand;
+import io.starling.node.cli.backup.RestoreCommand;
 import io.starling.node.cli.forecast.EventCommand;
 import io.starling.node.cli.forecast.HistoryCommand;
 import io.starling.node.cli.importing.ImportCommand;
@@ -58,6 +60,8 @@ public final class OperatorCommands implements CommandContribution {
               new UpgradeCommand(),
               new AutoscaleCommand(),
               new VerifyCommand(),
+              new BackupCommand(),
+              new RestoreCommand(),
               new NginxUpstreamCommand(),
               new AcceptLossCommand(),
               new RecoverCommand());

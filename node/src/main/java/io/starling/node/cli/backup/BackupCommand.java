@@ -1,0 +1,103 @@
+package io.starling.node.cli.backup;
+
+import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.ConnectionOptions;
+import io.starling.node.remote.Endpoint;
+import io.starling.node.remote.RespClient;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code starling backup}: writes or verifies an archive. */
+@Command(
+    name = "backup",
+    header = "Save one instant of the whole cluster to a file.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "%nThe file holds keys, functions, loaded scripts and ACL users, compressed and checksummed."
+          + " The cluster keeps serving. An earlier backup of that name is replaced only when the new one is on disk."
+    },
+    footer = {
+      "%nExamples:",
+      "    starling backup monday.lz4",
+      "    starling backup monday.lz4 --host 10.0.0.2 --password-file password",
+      "    starling backup --verify monday.lz4",
+      "%nExit codes: 0 the backup is complete and intact, 1 otherwise, 2 usage error."
+    })
+public final class BackupCommand implements Callable<Integer> {
+  private static final int TIMEOUT_SECONDS_MAX = 86_400;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "FILE", description = "The backup file.")
+  private Path file = Path.of("");
+
+  @Option(
+      names = "--verify",
+      description = "Check an existing FILE instead of writing one. Needs no cluster.")
+  private boolean verify;
+
+  @Mixin private ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "SECONDS",
+      defaultValue = "120",
+      description = "How long the node may send nothing. Default: ${DEFAULT-VALUE}.")
+  private int timeoutSeconds;
+
+  @Mixin private OutputOptions output = new OutputOptions();
+
+  @Override
+  public Integer call() throws CommandFailedException, IOException {
+    if (timeoutSeconds < 1 || timeoutSeconds > TIMEOUT_SECONDS_MAX) {
+      throw new ParameterException(
+          spec.commandLine(), "--timeout must be from 1 to " + TIMEOUT_SECONDS_MAX);
+    }
+    if (file.toString().equals("-")) {
+      throw new ParameterException(
+          spec.commandLine(), "FILE must be a file, not standard input or output");
+    }
+    output.print(verify ? verify() : write());
+    return 0;
+  }
+
+  private Report verify() throws CommandFailedException, IOException {
+    try (Archive archive = Archive.open(file)) {
+      return new Report(
+          "Verified", file, archive.size(), archive.verify(output.progress()).manifest());
+    }
+  }
+
+  private Report write() throws CommandFailedException {
+    Endpoint source = connection.endpoint();
+    try (PendingFile pending = PendingFile.replacing(file)) {
+      Manifest manifest = download(source, pending.output());
+      return new Report("Wrote", file, pending.commit(), manifest);
+    } catch (IOException e) {
+      throw new CommandFailedException(
+          "The backup failed: %s%n%s was not %s."
+              .formatted(Report.reason(e), file, Files.exists(file) ? "changed" : "created"));
+    }
+  }
+
+  private Manifest download(Endpoint source, OutputStream out) throws IOException {
+    try (RespClient client = RespClient.connect(source, Duration.ofSeconds(timeoutSeconds))) {
+      return ArchiveWriter.write(
+          SnapshotInput.request(client),
+          out,
+          new Progress(output.progress(), "Backing up", "keys"));
+    }
+  }
+}
