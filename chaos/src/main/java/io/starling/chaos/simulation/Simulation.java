@@ -10,6 +10,7 @@ import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.check.Trace;
 import io.starling.chaos.simulation.client.Applications;
 import io.starling.chaos.simulation.client.Clients;
+import io.starling.chaos.simulation.client.TransactionCleanup;
 import io.starling.chaos.simulation.cluster.Availability;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Health;
@@ -163,6 +164,7 @@ public final class Simulation {
   private void live() {
     upgrade.start();
     clients.start();
+    applications.draw();
     applications.start();
     faults.start();
     availability.watch();
@@ -177,6 +179,9 @@ public final class Simulation {
     cluster.witness().moves().calm(queue.nowNanos());
     runUntil(upgrade::isComplete, RECOVERY_MAX, () -> everywhere("the upgrade is not finalized"));
     recover();
+    if (applications.spanSegments()) {
+      runUntil(new TransactionCleanup(cluster)::isComplete, RECOVERY_MAX, health::whyNotWhole);
+    }
     cluster.character().rest().ifPresent(this::comeToRest);
     clients.readAll();
     applications.audit();

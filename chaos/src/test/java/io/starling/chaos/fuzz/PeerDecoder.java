@@ -11,7 +11,11 @@ import io.starling.gossip.membership.EnvelopeMessageCodec;
 import io.starling.gossip.membership.RecodedMember;
 import io.starling.gossip.status.StatusCodec;
 import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.command.argument.RefusedException;
 import io.starling.node.snapshot.SnapshotCodec;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.Locked;
+import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.node.wire.CallCodec;
 import io.starling.node.wire.CatalogCodec;
 import io.starling.node.wire.CoAccessCodec;
@@ -51,7 +55,9 @@ enum PeerDecoder {
   SNAPSHOT,
   PUBSUB,
   CATALOG,
-  CALL;
+  CALL,
+  STEP,
+  LOCKED;
 
   /** What the message in these bytes is written as; null if there is none and it was refused. */
   byte @Nullable [] recoded(byte[] bytes) {
@@ -60,6 +66,7 @@ enum PeerDecoder {
     } catch (IllegalArgumentException
         | MalformedSyncMessageException
         | CorruptFrameException
+        | RefusedException
         | IOException refused) {
       return null;
     }
@@ -89,6 +96,8 @@ enum PeerDecoder {
       case WAKE_UP -> WakeUpCodec.encode(WakeUpCodec.decode(buffer));
       case SNAPSHOT -> SnapshotCodec.decode(buffer).toByteArray();
       case PUBSUB -> PubSubCodec.encode(PubSubCodec.decode(buffer));
+      case STEP -> Steps.parse(Step.parser(), bytes).toByteArray();
+      case LOCKED -> Steps.parse(Locked.parser(), bytes).toByteArray();
       case MEMBER -> RecodedMember.of(bytes);
       case FACTS -> ClusterMetadata.decode(buffer).encode();
     };

@@ -132,6 +132,7 @@ public final class PeerMessageSeeds {
     made.outlook();
     made.calls();
     made.catalog();
+    made.seeds.addAll(TransactionSeeds.all());
     return made.seeds;
   }
 

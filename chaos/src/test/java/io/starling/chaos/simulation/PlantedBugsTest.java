@@ -2,12 +2,17 @@ package io.starling.chaos.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.planted.PlantedBug;
 import io.starling.chaos.simulation.scenario.Scenario;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The simulator is worth something only if it finds bugs. Two proposals in one ballot take it
@@ -18,27 +23,53 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugsTest {
   private static final int SEEDS_MAX = 1_000;
 
+  private static final Set<PlantedBug> PROVOKED_ELSEWHERE =
+      EnumSet.of(
+          PlantedBug.TWO_PROPOSALS_IN_A_BALLOT,
+          PlantedBug.FORGOTTEN_LEASE,
+          PlantedBug.FORGOTTEN_MOVE,
+          PlantedBug.FORGOTTEN_PROMISE,
+          PlantedBug.LEARNERS_COUNT,
+          PlantedBug.WORD_OF_ANOTHER,
+          PlantedBug.INCOMPLETE_SOURCE,
+          PlantedBug.MAP_BEFORE_JOURNAL,
+          PlantedBug.FORGOTTEN_GAP,
+          PlantedBug.UNSTAGED_NEWCOMER,
+          PlantedBug.UNNOTICED_POWER_LOSS,
+          PlantedBug.UNNOTICED_DAMAGE,
+          PlantedBug.ORDER_BY_WALL_CLOCK,
+          PlantedBug.RESUMED_STREAM,
+          PlantedBug.RENEWAL_KEEPS_THE_BASE,
+          PlantedBug.WRITES_AFTER_THE_SEAL);
+
+  static Stream<PlantedBug> foundByRandomSeeds() {
+    return Stream.of(PlantedBug.values())
+        .filter(bug -> !PROVOKED_ELSEWHERE.contains(bug))
+        .filter(bug -> transactionScenarios().noneMatch(each -> each.bugs().contains(bug)));
+  }
+
+  static Stream<Arguments> transactionBugs() {
+    return transactionScenarios()
+        .flatMap(each -> each.bugs().stream().map(bug -> Arguments.of(bug, each)));
+  }
+
+  private static Stream<Scenario> transactionScenarios() {
+    return Scenario.all().stream().filter(Scenario::runsTransactions);
+  }
+
   @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {
-        "TWO_PROPOSALS_IN_A_BALLOT",
-        "FORGOTTEN_LEASE",
-        "FORGOTTEN_MOVE",
-        "FORGOTTEN_PROMISE",
-        "LEARNERS_COUNT",
-        "WORD_OF_ANOTHER",
-        "INCOMPLETE_SOURCE",
-        "MAP_BEFORE_JOURNAL",
-        "FORGOTTEN_GAP",
-        "UNSTAGED_NEWCOMER",
-        "UNNOTICED_POWER_LOSS",
-        "UNNOTICED_DAMAGE",
-        "ORDER_BY_WALL_CLOCK",
-        "RESUMED_STREAM",
-        "RENEWAL_KEEPS_THE_BASE",
-        "WRITES_AFTER_THE_SEAL"
-      })
+  @MethodSource("transactionBugs")
+  void findsABugInEachStepOfATransaction(PlantedBug bug, Scenario scenario) {
+    Set<Invariant> ofTransactions = EnumSet.range(Invariant.I21, Invariant.I23);
+    assertTrue(
+        LongStream.rangeClosed(1, 100)
+            .mapToObj(seed -> scenario.play(seed, bug.sabotage()))
+            .anyMatch(failure -> failure != null && ofTransactions.contains(failure.invariant())),
+        () -> bug + " was not found: " + bug.story());
+  }
+
+  @ParameterizedTest
+  @MethodSource("foundByRandomSeeds")
   void findsWhatIsWrong(PlantedBug bug) {
     assertTrue(
         LongStream.rangeClosed(1, SEEDS_MAX)

@@ -44,7 +44,7 @@ final class SegmentLocks implements LockQueue.Server {
     this.pending = pending;
     this.table = new LockTable(replica.configuration().epoch(), this::resumeSoon);
     this.queue = new LockQueue(table, this);
-    this.participant = new Participant(table, queue, context::nanos);
+    this.participant = new Participant(table, queue, context::nanos, this::isLost);
   }
 
   LockQueue queue() {
@@ -136,6 +136,12 @@ final class SegmentLocks implements LockQueue.Server {
             waiter.answerIfDone();
           }
         });
+  }
+
+  private boolean isLost(TransactionRecord record) {
+    SegmentCopy copy = replica.ownCopy();
+    return copy.census().records(record.kind()).contains(record)
+        && copy.header(record.key()) == null;
   }
 
   private boolean isGone(TransactionRecord intent) {

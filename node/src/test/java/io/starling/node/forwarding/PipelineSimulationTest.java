@@ -18,6 +18,9 @@ import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.participant.LockQueue;
+import io.starling.node.transaction.participant.LockTable;
+import io.starling.node.transaction.participant.LockWait;
 import io.starling.storage.id.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -34,9 +37,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Desks of several nodes under virtual time: the primary moves, each node learns of it at another
- * moment, single requests are refused, and links keep their order and nothing else. Whatever
- * happens, the writes of a connection are evaluated in the order in which it sent them, and its
- * reads see those before them and none behind them.
+ * moment, single requests are refused or wait for locks, and links keep their order and nothing
+ * else. Whatever happens, the writes of a connection are evaluated in the order in which it sent
+ * them, and its reads see those before them and none behind them.
  */
 class PipelineSimulationTest {
   private static final int SEEDS = 400;
@@ -165,7 +168,8 @@ class PipelineSimulationTest {
   }
 
   /** A node: its desk, and what it believes. */
-  private static final class Place implements RequestDispatcher.Context {
+  private static final class Place implements RequestDispatcher.Context, LockQueue.Server {
+    final LockQueue locks = new LockQueue(new LockTable(1, () -> {}), this);
     final World world;
     final int index;
     final RequestDispatcher dispatcher;
@@ -182,6 +186,9 @@ class PipelineSimulationTest {
 
     void learn(int primary) {
       believed = primary;
+      if (primary != index) {
+        locks.handBack();
+      }
       dispatcher.adopted(SEGMENT, node(primary), world.now());
     }
 
@@ -193,10 +200,19 @@ class PipelineSimulationTest {
     @Override
     public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
       if (world.primary != index || believed != index) {
+        locks.handBack();
         return new NotServed(Reason.NOT_PRIMARY, believed == index ? null : node(believed));
+      }
+      if (locks.holdsBack(request, reply, world.nanos)) {
+        return new Taken();
       }
       if (world.random.nextInt(20) == 0) {
         return new NotServed(Reason.OPENING, null);
+      }
+      if (!(reply instanceof LockWait) && world.random.nextInt(20) == 0) {
+        locks.add(locks.waitOf(request, reply, world.nanos));
+        resumeSoon();
+        return new Taken();
       }
       Reply answer;
       if (request.mayWrite()) {
@@ -207,6 +223,23 @@ class PipelineSimulationTest {
       }
       world.in(world.random.nextLong(MILLI), () -> reply.receive(answer));
       return new Taken();
+    }
+
+    @Override
+    public boolean isBacklogged(SegmentRequest request) {
+      return false;
+    }
+
+    @Override
+    public boolean resubmit(LockWait wait) {
+      return world.primary == index
+          && believed == index
+          && submit(wait.request(), wait, world.now()) instanceof Taken;
+    }
+
+    @Override
+    public void resumeSoon() {
+      world.in(world.random.nextLong(3 * MILLI), locks::resume);
     }
 
     @Override

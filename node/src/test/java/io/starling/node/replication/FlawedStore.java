@@ -28,7 +28,11 @@ final class FlawedStore implements SegmentStore {
 
   /** The entry is gone, and nothing of the store says so. */
   void lose(String key) {
-    sound.remove(Key.of(key));
+    lose(Key.of(key));
+  }
+
+  void lose(Key key) {
+    sound.remove(key);
   }
 
   /** The key of a record is damaged: a scan shows it, and nothing is found under it. */

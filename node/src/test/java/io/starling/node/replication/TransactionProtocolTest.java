@@ -11,6 +11,7 @@ import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Entry;
+import io.starling.storage.keyspace.TransactionRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -173,5 +174,30 @@ class TransactionProtocolTest {
             .show(cluster.multi("MSET" + keys + "; SWAPDB 0 1".repeat(256)))
             .contains("work limit"));
     assertEquals("[0, OK, OK]", cluster.show(cluster.multi("DBSIZE; MSET" + keys + "; FLUSHALL")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,INTENT", "3,COMMIT"})
+  void aRecordThatThePrimaryLosesWithoutATraceStillCounts(
+      int segment, TransactionRecord.Kind kind) {
+    TestNode primary = cluster.group.awaitPrimary(segment);
+    abandonAt(Step.KindCase.RESOLVE, "SET a 1; SET b 1");
+    primary
+        .store(segment)
+        .lose(primary.copy(segment).census().records(kind).iterator().next().key());
+    assertEquals("[1, 1]", cluster.show(cluster.multi("GET a; GET b")));
+    cluster.assertNothingIsLeft();
+  }
+
+  @Test
+  void aSoleCopyThatLosesAnIntentServesAgain() {
+    TransactionGroup alone = new TransactionGroup(1);
+    TestNode node = alone.group.awaitPrimary(0);
+    alone.lost = Step::hasDecide;
+    alone.multi("SET a 1; SET b 1");
+    alone.deliver();
+    node.store(0).lose(node.copy(0).census().intents().iterator().next().key());
+    assertEquals("[nil, nil]", alone.show(alone.multi("GET a; GET b")));
+    alone.assertNothingIsLeft();
   }
 }

@@ -14,6 +14,7 @@ import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.Shortage;
 import io.starling.node.routing.ForwardMessage;
+import io.starling.node.transaction.StepStatus;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SortedMap;
@@ -39,7 +40,8 @@ public final class Coverage {
           MoveEvent.class,
           ReplicaEvent.class,
           Evaluation.Reason.class,
-          ForwardMessage.class);
+          ForwardMessage.class,
+          StepStatus.class);
 
   /** What a replica may answer; the other codes are those of the ports for clients. */
   private static final List<ErrorCode> REFUSALS =

@@ -21,6 +21,9 @@ public enum Invariant {
       "a lock has one holder, fencing tokens rise, and a conditional release removes no other holder"),
   I19("no read sees part of a transaction, even at level one"),
   I20("no page of a value is missing, and none outlives its value"),
+  I21("transactions across segments are strictly serializable"),
+  I22("a transaction across segments is applied in all of them or in none"),
+  I23("no lock, intent or commit record remains for long once all segments serve"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

@@ -4,29 +4,37 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.chaos.application.Application;
 import io.starling.chaos.application.ApplicationClient;
+import io.starling.chaos.application.Bank;
 import io.starling.chaos.application.FencedLock;
 import io.starling.chaos.application.JobQueue;
+import io.starling.chaos.application.ListAppend;
 import io.starling.chaos.application.PageChurn;
+import io.starling.chaos.application.Swaps;
 import io.starling.chaos.application.Transfers;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Incidents;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.EnumMap;
-import java.util.Map;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The clients that run queues, locks, transfers and page churn (I17 to I20). Each run has a random
- * subset of these, perhaps none.
+ * The clients that run application workloads, within a segment (I17 to I20) and across segments
+ * (I21, I22).
  */
 public final class Applications {
   private static final int ONE_RUN_IN = 4;
   private static final int CLIENTS = 2;
+  private static final int SPANNING_CLIENTS = 3;
+  private static final int ONE_STALLED_STEP_IN = 100;
+
+  /** Longer than an unprepared lock lasts. */
+  private static final long STALL_NANOS_MAX = 1_500_000_000;
 
   /** Above the numbers of {@link Clients}. */
   private static final int FIRST_CLIENT = 12;
@@ -35,9 +43,11 @@ public final class Applications {
   private static final long THINK_NANOS_MAX = 10_000_000;
   private static final long PAUSE_NANOS_MAX = 1_500_000_000;
 
+  private record Running(Invariant invariant, Application application, boolean spansSegments) {}
+
   private final Cluster cluster;
   private final SplittableRandom random;
-  private final Map<Invariant, Application> running = new EnumMap<>(Invariant.class);
+  private final List<Running> running = new ArrayList<>();
   private int nextClient = FIRST_CLIENT;
   private int active;
   private long operations;
@@ -46,33 +56,66 @@ public final class Applications {
   public Applications(Cluster cluster, SplittableRandom random) {
     this.cluster = cluster;
     this.random = random;
+  }
+
+  /** Adds a random subset of the workloads, perhaps none. */
+  public void draw() {
     perhaps(Invariant.I20, tag -> new PageChurn(tag, 8));
+    perhapsSpanning(Invariant.I20, prefix -> new PageChurn(prefix, 8));
     // The other checkers would take an eviction for a loss.
     if (!cluster.character().memory().evicts()) {
       perhaps(Invariant.I17, tag -> new JobQueue(tag, random.nextInt(4, 30)));
       perhaps(Invariant.I18, FencedLock::new);
       perhaps(Invariant.I19, tag -> new Transfers(tag, 16));
+      perhapsSpanning(Invariant.I21, prefix -> new ListAppend(prefix, 12));
+      perhapsSpanning(Invariant.I22, prefix -> new Bank(prefix, 8));
+      perhapsSpanning(Invariant.I22, Swaps::new);
     }
+    SplittableRandom stalls = random.split();
+    cluster
+        .stepFaults()
+        .start(
+            (sender, segment, step) ->
+                stalls.nextInt(ONE_STALLED_STEP_IN) == 0 ? stalls.nextLong(STALL_NANOS_MAX) : 0);
   }
 
   private void perhaps(Invariant invariant, Function<String, Application> application) {
     if (random.nextInt(ONE_RUN_IN) == 0) {
-      running.put(invariant, application.apply("{app" + random.nextInt(1000) + "}"));
+      running.add(
+          new Running(invariant, application.apply("{app" + random.nextInt(1000) + "}"), false));
     }
   }
 
+  private void perhapsSpanning(Invariant invariant, Function<String, Application> application) {
+    if (cluster.character().layout().segmentCount() > 1 && random.nextInt(ONE_RUN_IN) == 0) {
+      addSpanning(invariant, application);
+    }
+  }
+
+  /** Adds a workload, which is given a prefix without a hash tag. */
+  public void addSpanning(Invariant invariant, Function<String, Application> application) {
+    String prefix = "app" + running.size() + "-" + random.nextInt(1000) + ":";
+    running.add(new Running(invariant, application.apply(prefix), true));
+  }
+
+  public boolean spanSegments() {
+    return running.stream().anyMatch(Running::spansSegments);
+  }
+
   public void start() {
-    for (Application application : running.values()) {
+    for (Running each : running) {
+      int clients = each.spansSegments() ? SPANNING_CLIENTS : CLIENTS;
       plan(
-          application,
-          new ArrayDeque<>(Stream.generate(this::newClient).limit(CLIENTS).toList()),
+          each.application(),
+          new ArrayDeque<>(Stream.generate(this::newClient).limit(clients).toList()),
           random.split());
     }
   }
 
   private ApplicationClient newClient() {
+    SplittableRandom own = random.split();
     return new SimulatedApplicationClient(
-        new SimulatedClient(nextClient++, cluster, random.split()), cluster);
+        new SimulatedClient(nextClient++, cluster, own), cluster, own);
   }
 
   /** Requests are due at times that depend on no reply, so leaving one out moves no other. */
@@ -109,19 +152,24 @@ public final class Applications {
 
   private void ended() {
     active--;
-    running.forEach(
-        (invariant, application) -> {
-          if (!application.violations().isEmpty()) {
-            throw new InvariantViolatedException(
-                invariant,
-                cluster.character().layout().segmentOfKey(application.tag().getBytes(UTF_8)),
-                application.violations().getFirst());
-          }
-        });
+    for (Running each : running) {
+      List<String> violations = each.application().violations();
+      if (!violations.isEmpty()) {
+        int segment =
+            each.spansSegments()
+                ? InvariantViolatedException.NO_SEGMENT
+                : cluster
+                    .character()
+                    .layout()
+                    .segmentOfKey(each.application().tag().getBytes(UTF_8));
+        throw new InvariantViolatedException(each.invariant(), segment, violations.getFirst());
+      }
+    }
   }
 
   public void stop() {
     stopped = true;
+    cluster.stepFaults().stop();
   }
 
   public boolean isIdle() {
@@ -135,7 +183,7 @@ public final class Applications {
   /** Reads the final states, until each read succeeds, and checks the histories; call when idle. */
   public void audit() {
     active = running.size();
-    running.values().forEach(application -> audit(application, newClient()));
+    running.forEach(each -> audit(each.application(), newClient()));
   }
 
   private void audit(Application application, ApplicationClient client) {

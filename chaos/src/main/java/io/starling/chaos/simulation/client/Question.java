@@ -6,6 +6,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.TransactionRunner;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,9 +20,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param call what it means for the history; null if the history does not care
  * @param outcome what a reply that is no failure means
+ * @param driven if not null, the node's transaction driver is given this in place of the request
  */
-record Question(SegmentRequest request, @Nullable Call call, Function<Reply, Outcome> outcome) {
+record Question(
+    SegmentRequest request,
+    @Nullable Call call,
+    Function<Reply, Outcome> outcome,
+    @Nullable Driven driven) {
+  /** A request across segments. */
+  @FunctionalInterface
+  interface Driven {
+    void start(TransactionRunner runner, TransactionRunner.Listener listener);
+  }
+
   private static final String FLUSH = "SEGMENT.FLUSH";
+
+  Question(SegmentRequest request, @Nullable Call call, Function<Reply, Outcome> outcome) {
+    this(request, call, outcome, null);
+  }
 
   static Question of(
       int segment, Levels levels, Call call, Function<Reply, Outcome> outcome, String... words) {

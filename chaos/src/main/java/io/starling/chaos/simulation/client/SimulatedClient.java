@@ -64,7 +64,7 @@ final class SimulatedClient {
     whenDone = then;
     long number = ++asked;
     followerRead = FollowerRead.POSSIBLE;
-    if (asksAnyNode) {
+    if (asksAnyNode || next.driven() != null) {
       target = random.nextInt(STAY_LENGTH) > 0 ? target : anyNode();
     } else if (next.request().levels().read() == ReadLevel.ONE && !next.request().mayWrite()) {
       target = anyNode();
@@ -108,8 +108,13 @@ final class SimulatedClient {
   /** A request arrives even if its client has given up. */
   private void arrive(long number, Question sent) {
     NodeProcess process = cluster.machines().get(target).process();
+    Question.Driven driven = sent.driven();
     if (process == null) {
       onTheWay(() -> refused(number, null));
+    } else if (driven != null) {
+      process.drive(
+          runner ->
+              driven.start(runner, (reply, segments) -> onTheWay(() -> answered(number, reply))));
     } else if (asksAnyNode) {
       SegmentRequest words = sent.request();
       process.ask(

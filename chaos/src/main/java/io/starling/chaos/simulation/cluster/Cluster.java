@@ -26,6 +26,7 @@ public final class Cluster implements Post {
   private final Sabotage sabotage;
   private final Incidents incidents;
   private final ScriptedMoves wishes = new ScriptedMoves();
+  private final StepFaults stepFaults = new StepFaults();
   private final List<Machine> machines = new ArrayList<>();
 
   /**
@@ -47,7 +48,8 @@ public final class Cluster implements Post {
     this.sabotage = sabotage;
     this.incidents = incidents;
     SimulationContext shared =
-        new SimulationContext(queue, character, this, witness, wishes, sabotage, gossips);
+        new SimulationContext(
+            queue, character, this, witness, wishes, stepFaults, sabotage, gossips);
     for (int i = 0; i < character.machines(); i++) {
       machines.add(new Machine(i, shared, random.split()));
     }
@@ -232,5 +234,9 @@ public final class Cluster implements Post {
 
   public EventQueue queue() {
     return queue;
+  }
+
+  public StepFaults stepFaults() {
+    return stepFaults;
   }
 }

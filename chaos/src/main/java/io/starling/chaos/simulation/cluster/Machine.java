@@ -308,6 +308,7 @@ public final class Machine implements SimulatedDisk.Observer {
 
   @Override
   public void appended(int segment, Write write) {
+    context.sabotage().journalled(write);
     newestWrites.merge(
         segment,
         new Journalled(write.version(), disk.length() + 1),

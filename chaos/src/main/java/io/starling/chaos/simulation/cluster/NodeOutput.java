@@ -17,29 +17,23 @@ import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.segment.StoreExtent;
 import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The outlets of a shard: simulated network and disk, with the witness looking on. */
 final class NodeOutput implements ShardOutput {
-  /** With tiny pages, a few elements make a tree. */
-  private static final CommandServices SERVICES =
-      new CommandServices() {
-        @Override
-        public int pageBytes() {
-          return 64;
-        }
-      };
-
   private final Machine machine;
   private final SimulationContext context;
   private final NodeProcess process;
+  private final CommandServices services;
 
   NodeOutput(Machine machine, SimulationContext context, NodeProcess process) {
     this.machine = machine;
     this.context = context;
     this.process = process;
+    this.services = new Services(context.character().layout());
   }
 
   @Override
@@ -192,6 +186,14 @@ final class NodeOutput implements ShardOutput {
 
   @Override
   public CommandServices commandServices() {
-    return SERVICES;
+    return services;
+  }
+
+  /** With tiny pages, a few elements make a tree. */
+  record Services(SegmentLayout layout) implements CommandServices {
+    @Override
+    public int pageBytes() {
+      return 64;
+    }
   }
 }

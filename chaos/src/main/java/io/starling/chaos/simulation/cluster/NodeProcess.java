@@ -1,15 +1,10 @@
 package io.starling.chaos.simulation.cluster;
 
-import io.starling.antientropy.copy.SegmentCopy;
-import io.starling.chaos.simulation.check.EntryLedger;
-import io.starling.chaos.simulation.check.Invariant;
-import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.assignment.AssignmentExchange;
 import io.starling.gossip.assignment.AssignmentMap;
 import io.starling.gossip.assignment.AssignmentMessage;
 import io.starling.gossip.assignment.AssignmentOutput;
-import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.control.maintenance.MaintenanceStatus;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
@@ -24,17 +19,14 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.Shard.LoopPlace;
-import io.starling.storage.entry.Key;
-import io.starling.storage.entry.Version;
-import io.starling.storage.entry.Write;
+import io.starling.node.transaction.TransactionRunner;
 import io.starling.storage.id.NodeId;
-import io.starling.storage.keyspace.StoredKeys;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One process of a node: a shard with what a real node puts around it, on simulated outlets. While
@@ -58,6 +50,7 @@ public final class NodeProcess {
   private final Shard shard;
   private final NodeDispatcher dispatcher;
   private final NodeControl control;
+  private final NodeTransactions transactions;
   private final AssignmentMap map;
   private final AssignmentExchange exchange;
   private final Deque<Runnable> backlog = new ArrayDeque<>();
@@ -97,6 +90,7 @@ public final class NodeProcess {
             ? Double.POSITIVE_INFINITY
             : random.nextDouble(SHIPPED_MIN, SHIPPED_MAX) * context.character().replicas(),
         now());
+    this.transactions = new NodeTransactions(machine, context, this, incarnation);
     this.map = new AssignmentMap(context.character().layout().segmentCount());
     this.exchange =
         new AssignmentExchange(machine.id(), map, GOSSIP_BYTES_MAX, random, new MapOutput());
@@ -183,6 +177,7 @@ public final class NodeProcess {
     machine.ticked(shard.replicas());
     shard.replicas().forEach(this::watch);
     dispatcher.tick();
+    transactions.tick();
   }
 
   /** To be called after a step of the shard: only then does it know what time it is. */
@@ -237,7 +232,11 @@ public final class NodeProcess {
           SegmentRequest request = understood(asked);
           Acknowledgement acknowledgement =
               new Acknowledgement(
-                  asked, reply -> receiver.receive(context.sabotage().reply(reply)));
+                  machine,
+                  context,
+                  shard,
+                  asked,
+                  reply -> receiver.receive(context.sabotage().reply(reply)));
           if (evaluate(request, acknowledgement) instanceof Evaluation.NotServed refused
               && !isReadHere(request, acknowledgement, refusals, refused)) {
             refusals.refused(refused);
@@ -245,9 +244,15 @@ public final class NodeProcess {
         });
   }
 
+  /** Takes a request across segments. It gets no reply if the process dies first. */
+  public void drive(Consumer<TransactionRunner> request) {
+    inLoop(() -> request.accept(transactions.runner()));
+  }
+
   /** Evaluates a request that has come to the desk of this node. */
   Evaluation evaluate(SegmentRequest asked, ReplyReceiver receiver) {
-    return evaluate(understood(asked), new Acknowledgement(asked, receiver));
+    return evaluate(
+        understood(asked), new Acknowledgement(machine, context, shard, asked, receiver));
   }
 
   private Evaluation evaluate(SegmentRequest request, Acknowledgement acknowledgement) {
@@ -277,7 +282,9 @@ public final class NodeProcess {
     SegmentRequest request = context.sabotage().request(asked);
     Replica replica = shard.replica(asked.segment());
     return replica != null && replica.isServing()
-        ? context.sabotage().evaluated(request, now().wallMillis())
+        ? context
+            .sabotage()
+            .evaluated(context.sabotage().servedBy(replica, request), now().wallMillis())
         : request;
   }
 
@@ -313,115 +320,6 @@ public final class NodeProcess {
   @FunctionalInterface
   public interface RefusalReceiver {
     void refused(Evaluation.NotServed refusal);
-  }
-
-  /** Notes what is committed once a client is told so. */
-  private final class Acknowledgement implements ReplyReceiver {
-    private final SegmentRequest request;
-    private final ReplyReceiver receiver;
-    private List<Write> writes = List.of();
-
-    /** Those that were members when it wrote. */
-    private List<NodeId> members = List.of();
-
-    /** For a write that was queued: the version of the write that it waited for. */
-    private @Nullable Version queuedAfter;
-
-    private long journalledThrough;
-    private boolean succeeded;
-    private boolean failed;
-
-    Acknowledgement(SegmentRequest request, ReplyReceiver receiver) {
-      this.request = request;
-      this.receiver = receiver;
-    }
-
-    /**
-     * @param made in the segment meanwhile. A command makes one write, or none if it was refused;
-     *     those before it have made room for it, perhaps by removing the very key
-     */
-    void rests(List<Write> made) {
-      List<Key> named = request.arguments().stream().map(Key::of).toList();
-      boolean wrote =
-          !failed
-              && !made.isEmpty()
-              && concerns(made.getLast(), named)
-              && !madeRoom(made.getLast());
-      writes = wrote ? List.of(made.getLast()) : List.of();
-      Replica replica = shard.replica(request.segment());
-      members = replica == null ? List.of() : replica.configuration().members();
-      if (context.character().memory().evicts()) {
-        context.witness().removals().asked(request.segment(), writes, named);
-      }
-      SegmentCopy copy = shard.copy(request.segment());
-      if (!wrote && replica != null && copy != null && alwaysWrites()) {
-        Version epochStart = new Version(replica.configuration().epoch(), 0);
-        queuedAfter =
-            copy.highestVersion().isAfter(epochStart) ? copy.highestVersion() : epochStart;
-      }
-      journalledThrough = machine.disk().length();
-      noteIfCommitted();
-    }
-
-    /** An eviction is the last write made if the command itself is queued behind it. */
-    private boolean madeRoom(Write write) {
-      return context.character().memory().evicts()
-          && request.is(CommandFlag.DENYOOM)
-          && write instanceof Write.Put put
-          && !put.setsValue();
-    }
-
-    private boolean alwaysWrites() {
-      return request.command() != null
-          && List.of("set", "mset", "getset", "incr", "append").contains(request.command().name());
-    }
-
-    private static boolean concerns(Write write, List<Key> named) {
-      return !(write instanceof Write.Put put)
-          || put.entries().stream()
-              .anyMatch(it -> named.contains(StoredKeys.clientKeyOf(it.key())));
-    }
-
-    @Override
-    public void receive(Reply reply) {
-      failed = reply instanceof Reply.Failure;
-      succeeded = !failed;
-      if (reply instanceof Reply.Failure failure) {
-        context.witness().coverage().happened(failure.code());
-      }
-      noteIfCommitted();
-      receiver.receive(reply);
-    }
-
-    private void noteIfCommitted() {
-      if (succeeded && queuedAfter != null) {
-        Key key = Key.of(request.arguments().get(1));
-        writes =
-            List.of(
-                context.witness().entries().firstWriteAfter(request.segment(), key, queuedAfter));
-      }
-      if (!succeeded || writes.isEmpty()) {
-        return;
-      }
-      EntryLedger entries = context.witness().entries();
-      int segment = request.segment();
-      switch (request.levels().write()) {
-        case QUORUM -> entries.committed(segment, writes);
-        case ALL -> {
-          entries.committed(segment, writes);
-          entries.heldByAll(segment, writes, members);
-        }
-        case ONE -> checkSynced();
-      }
-    }
-
-    /** Nobody but this node is said to hold it. */
-    private void checkSynced() {
-      if (context.character().syncsEachWrite() && !machine.disk().isSynced(journalledThrough)) {
-        throw new InvariantViolatedException(
-            Invariant.I3, request.segment(), "a write of level one is acknowledged unsynced");
-      }
-    }
   }
 
   /** The replicas of this process, to look at. */

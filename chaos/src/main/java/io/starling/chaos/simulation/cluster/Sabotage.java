@@ -6,6 +6,8 @@ import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.ShardOutput;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
 
 /**
@@ -95,4 +97,17 @@ public interface Sabotage {
   default boolean repeatsWhatMayHaveHappened() {
     return false;
   }
+
+  /** What a serving primary takes a request for. */
+  default SegmentRequest servedBy(Replica primary, SegmentRequest asked) {
+    return asked;
+  }
+
+  /** What the sender of a transaction's step takes for its reply. */
+  default Reply stepReply(Step step, Reply given) {
+    return given;
+  }
+
+  /** A node has appended a write to its journal. */
+  default void journalled(Write write) {}
 }

@@ -16,5 +16,6 @@ record SimulationContext(
     Post post,
     Witness witness,
     ScriptedMoves scriptedMoves,
+    StepFaults stepFaults,
     Sabotage sabotage,
     boolean gossips) {}

@@ -11,6 +11,7 @@ import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.SegmentRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** Bugs in the evaluation of commands, which every replica then copies faithfully. */
 final class BrokenCommands {
@@ -53,33 +54,37 @@ final class BrokenCommands {
     return changed;
   }
 
-  private static Sabotage replacing(String namePrefix, SegmentCommand evaluator) {
-    ExecutionScope scope = new ExecutionScope.BySegment(evaluator, ExecutionScope.Split.REFUSED);
+  static Sabotage replacing(String namePrefix, SegmentCommand evaluator) {
     return new Sabotage() {
       @Override
       public SegmentRequest request(SegmentRequest asked) {
         Command row = asked.command();
-        if (row == null || !row.name().startsWith(namePrefix)) {
-          return asked;
-        }
-        Command broken =
-            new Command(
-                row.name(),
-                row.arity(),
-                row.flags(),
-                row.keys(),
-                scope,
-                row.description(),
-                row.subcommands(),
-                row.id());
-        return new SegmentRequest(
-            asked.segment(),
-            asked.arguments(),
-            asked.levels(),
-            asked.connection(),
-            broken,
-            asked.context());
+        return row != null && row.name().startsWith(namePrefix)
+            ? evaluatedBy(evaluator, asked)
+            : asked;
       }
     };
+  }
+
+  static SegmentRequest evaluatedBy(SegmentCommand evaluator, SegmentRequest asked) {
+    Command row = Objects.requireNonNull(asked.command());
+    ExecutionScope scope = new ExecutionScope.BySegment(evaluator, ExecutionScope.Split.REFUSED);
+    Command broken =
+        new Command(
+            row.name(),
+            row.arity(),
+            row.flags(),
+            row.keys(),
+            scope,
+            row.description(),
+            row.subcommands(),
+            row.id());
+    return new SegmentRequest(
+        asked.segment(),
+        asked.arguments(),
+        asked.levels(),
+        asked.connection(),
+        broken,
+        asked.context());
   }
 }

@@ -145,7 +145,48 @@ public enum PlantedBug {
   MAP_BEFORE_JOURNAL(
       "I15", "the map is written before the journal is synced", BrokenOrder.WritesAhead::new),
   FORWARDED_AGAIN(
-      "I14", "a node forwards an already forwarded request", BrokenAnswers.PassesOn::new);
+      "I14", "a node forwards an already forwarded request", BrokenAnswers.PassesOn::new),
+  UNLOCKED_KEYS(
+      "lock", "a transaction reads keys without keeping them locked", BrokenSteps::locksNothing),
+  READ_PAST_A_LOCK("lock", "reads ignore the locks of transactions", BrokenLocks::letsReadsPass),
+  UNRESTORED_LOCKS(
+      "lock",
+      "a new primary lets commands pass the intents that it inherits",
+      BrokenLocks::ignoresInheritedIntents),
+  UNVALIDATED_READS(
+      "prepare",
+      "a transaction commits although a segment that it only read has lost its locks",
+      BrokenSteps::skipsValidation),
+  PREPARED_WITHOUT_GRANT(
+      "prepare",
+      "a segment stores an intent after its locks have ended",
+      BrokenSteps::preparesWithoutGrant),
+  IGNORED_VOTE(
+      "prepare",
+      "a transaction commits although a segment has not prepared",
+      BrokenSteps::ignoresVotes),
+  DECIDED_WITHOUT_GRANT(
+      "decide", "the anchor commits after its locks have ended", BrokenSteps::decidesWithoutGrant),
+  RERUN_AFTER_UNKNOWN(
+      "decide",
+      "a transaction with an unknown outcome is aborted and run again",
+      BrokenSteps::rerunsAfterUnknown),
+  ABORT_APPLIED(
+      "resolve",
+      "the intent of an aborted transaction is applied",
+      BrokenSteps::appliesAbortedIntents),
+  ABORTED_WITHOUT_REVOKING(
+      "inquire",
+      "the anchor reports an abort while the driver can still commit",
+      BrokenSteps::abortsWithoutRevoking),
+  FORGOTTEN_BEFORE_SETTLING(
+      "settle",
+      "a commit record is removed before its intent is resolved",
+      BrokenSteps::forgetsBeforeSettling),
+  LEAKED_COMMIT_RECORD("I23", "commit records are never removed", BrokenSteps::neverForgets),
+  UNSYNCED_INTENT("prepare", "an intent counts before it is on disk", BrokenRecordSync::ofIntents),
+  UNSYNCED_COMMIT_RECORD(
+      "decide", "a commit record counts before it is on disk", BrokenRecordSync::ofCommitRecords);
 
   private final String guarded;
   private final String story;

@@ -11,11 +11,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A failure that was published of another system, and the bug that leads to its like here. */
+/** A known failure of another system or of a protocol, and the bug that leads to its like here. */
 public enum Scenario {
   TWO_REPLICA_SETS(
       "RethinkDB 2.2.3",
@@ -130,7 +131,19 @@ public enum Scenario {
       "the primary changes repeatedly until two nodes route to each other",
       3,
       PlantedBug.FORWARDED_AGAIN,
-      Scripts::passTheRoleToWhoHearsOfItLate);
+      Scripts::passTheRoleToWhoHearsOfItLate),
+  INTERRUPTED_COMMITS(
+      "two-phase commit",
+      "steps of transactions stall, and meet crashes, moves and damaged records",
+      5,
+      PlantedBug.DECIDED_WITHOUT_GRANT,
+      TransactionScripts::interruptCommits),
+  POWER_LOSS_DURING_COMMITS(
+      "two-phase commit",
+      "all nodes lose power during a transaction, with unsynced journals",
+      5,
+      PlantedBug.UNSYNCED_INTENT,
+      TransactionScripts::losePowerDuringCommits);
 
   /** Those in which a segment has one copy, so that nothing makes up for its loss. */
   private static final Set<Scenario> ALONE =
@@ -194,12 +207,7 @@ public enum Scenario {
    */
   public @Nullable Failure play(long seed, Sabotage sabotage) {
     try {
-      int replicas = ALONE.contains(this) ? 1 : 3;
-      boolean synced = SYNCED.contains(this);
-      Predicate<RunCharacter> fits =
-          drawn -> Stage.isPlain(drawn, replicas, machines) && (!synced || drawn.syncsEachWrite());
-      Stage stage = new Stage(seed, fits, sabotage);
-      stage.open();
+      Stage stage = open(seed, sabotage);
       script.accept(stage);
       stage.settle();
       stage.judge();
@@ -209,5 +217,39 @@ public enum Scenario {
     } catch (RuntimeException broken) {
       return new Failure(Invariant.CODE, broken.toString());
     }
+  }
+
+  private Stage open(long seed, Sabotage sabotage) {
+    if (runsTransactions()) {
+      Stage stage =
+          new Stage(
+              new SplittableRandom(seed),
+              random -> TransactionScripts.drawCharacter(machines, random),
+              sabotage);
+      stage.openIdle();
+      return stage;
+    }
+    int replicas = ALONE.contains(this) ? 1 : 3;
+    boolean synced = SYNCED.contains(this);
+    Predicate<RunCharacter> fits =
+        drawn -> Stage.isPlain(drawn, replicas, machines) && (!synced || drawn.syncsEachWrite());
+    Stage stage = new Stage(seed, fits, sabotage);
+    stage.open();
+    return stage;
+  }
+
+  /** Whether its clients run transactions across segments instead of string commands. */
+  public boolean runsTransactions() {
+    return this == INTERRUPTED_COMMITS || this == POWER_LOSS_DURING_COMMITS;
+  }
+
+  /** All bugs that it is written to expose. */
+  public Set<PlantedBug> bugs() {
+    return switch (this) {
+      case INTERRUPTED_COMMITS ->
+          EnumSet.range(PlantedBug.UNLOCKED_KEYS, PlantedBug.LEAKED_COMMIT_RECORD);
+      case POWER_LOSS_DURING_COMMITS -> EnumSet.of(bug, PlantedBug.UNSYNCED_COMMIT_RECORD);
+      default -> EnumSet.of(bug);
+    };
   }
 }

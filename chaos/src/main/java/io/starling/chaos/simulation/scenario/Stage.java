@@ -88,7 +88,7 @@ public final class Stage {
     this.health = new Health(cluster);
   }
 
-  private static RunCharacter drawFitting(Predicate<RunCharacter> fits, RandomGenerator random) {
+  static RunCharacter drawFitting(Predicate<RunCharacter> fits, RandomGenerator random) {
     RunCharacter character = RunCharacter.draw(random);
     while (!fits.test(character)) {
       character = RunCharacter.draw(random);
@@ -112,13 +112,22 @@ public final class Stage {
 
   /** The cluster comes up, as far as there are machines for it, and clients begin to use it. */
   public void open() {
+    openIdle();
+    clients.start();
+    use(50);
+  }
+
+  /** The same without clients. */
+  void openIdle() {
     cluster.start(FeatureLevel.LATEST);
     new Availability(cluster).watch();
     if (cluster.character().startsWith() >= cluster.character().replicas()) {
       await("full replication", () -> health.whyNotWhole() == null);
     }
-    clients.start();
-    use(50);
+  }
+
+  SplittableRandom splitRandom() {
+    return random.split();
   }
 
   /** Lets clients ask so many more questions. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record PlantedSearch(long first, int seedsMax) {
   /** Of a scenario; each brings its bug about on purpose. */
-  private static final int PLAYS = 20;
+  private static final int PLAYS = 100;
 
   /**
    * What came of one bug.
@@ -83,7 +83,7 @@ public record PlantedSearch(long first, int seedsMax) {
       }
     }
     for (Scenario scenario : Scenario.all()) {
-      for (int i = 0; scenario.bug() == bug && i < PLAYS; i++) {
+      for (int i = 0; scenario.bugs().contains(bug) && i < PLAYS; i++) {
         RunReport.Failure failure = scenario.play(first + i, bug.sabotage());
         if (failure != null) {
           return new Result(bug, seedsMax, scenario, i + 1, failure);

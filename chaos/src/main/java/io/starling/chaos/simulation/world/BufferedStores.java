@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,11 @@ public final class BufferedStores {
   boolean isMapped(int segment, Write.KeyedEntry written) {
     SimulatedStore map = maps.get(segment);
     return map != null && map.holds(written);
+  }
+
+  /** Damages the matching entries that have reached their maps. */
+  public void damageAll(Predicate<Key> which) {
+    maps().forEach(map -> map.keys().stream().filter(which).forEach(map::damage));
   }
 
   public void tick() {

@@ -39,10 +39,7 @@ final class SimulatedStore implements SegmentStore {
 
   /** Damages about one entry of so many, at least one; false if there is none. */
   boolean damage(RandomGenerator random, int oneOf) {
-    List<Key> keys = new ArrayList<>();
-    for (int slice = 0; slice < entries.sliceCount(); slice++) {
-      entries.scan(slice, (key, header, value) -> keys.add(key));
-    }
+    List<Key> keys = keys();
     if (keys.isEmpty()) {
       return false;
     }
@@ -51,7 +48,15 @@ final class SimulatedStore implements SegmentStore {
     return true;
   }
 
-  private void damage(Key key) {
+  List<Key> keys() {
+    List<Key> keys = new ArrayList<>();
+    for (int slice = 0; slice < entries.sliceCount(); slice++) {
+      entries.scan(slice, (key, header, value) -> keys.add(key));
+    }
+    return keys;
+  }
+
+  void damage(Key key) {
     if (checks) {
       damaged.add(key);
     } else {

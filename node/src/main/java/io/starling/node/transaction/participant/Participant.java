@@ -19,6 +19,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionId;
 import io.starling.storage.keyspace.TransactionRecord;
+import io.starling.storage.segment.DamagedEntryException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,11 +42,17 @@ public final class Participant {
   private final LockTable locks;
   private final LockQueue queue;
   private final LongSupplier nanos;
+  private final Predicate<TransactionRecord> isLost;
 
-  public Participant(LockTable locks, LockQueue queue, LongSupplier nanos) {
+  /**
+   * @param isLost whether a record was stored and has vanished, as when its key is damaged
+   */
+  public Participant(
+      LockTable locks, LockQueue queue, LongSupplier nanos, Predicate<TransactionRecord> isLost) {
     this.locks = locks;
     this.queue = queue;
     this.nanos = nanos;
+    this.isLost = isLost;
   }
 
   public Reply evaluate(CommandView view, byte[] message, LockWait wait) {
@@ -181,9 +188,10 @@ public final class Participant {
   }
 
   /** The write may still fail, so the locks stay until {@link #releaseResolved}. */
-  private static Reply resolve(CommandView view, @Nullable Grant grant, boolean commit) {
+  private Reply resolve(CommandView view, @Nullable Grant grant, boolean commit) {
     TransactionRecord intent = grant == null ? null : grant.intent();
     if (intent != null) {
+      requireNotLost(intent);
       if (commit) {
         Intents.apply(view, Intents.read(view.storedEntries(), intent));
       }
@@ -197,6 +205,7 @@ public final class Participant {
     if (view.storedEntries().header(commit.key()) != null) {
       return StepStatus.COMMITTED;
     }
+    requireNotLost(commit);
     boolean undecided = grant != null && !grant.isOverdue(nanos.getAsLong());
     return undecided || !revoke(grant) ? StepStatus.PENDING : StepStatus.ABORTED;
   }
@@ -213,6 +222,13 @@ public final class Participant {
     return new Reply.Bulk(Ids.newBuilder().addAllIds(resolved).build().toByteArray());
   }
 
+  /** The absence of a record decides an outcome, which no later repair could take back. */
+  private void requireNotLost(TransactionRecord record) {
+    if (isLost.test(record)) {
+      throw new DamagedEntryException(record.key());
+    }
+  }
+
   private static Reply forget(CommandView view, Forget forget) {
     for (Id id : forget.getIdsList()) {
       view.storedEntries()
@@ -225,6 +241,7 @@ public final class Participant {
   public void restoreLocks(CommandView view, Collection<TransactionRecord> intents) {
     for (TransactionRecord intent : intents) {
       if (locks.find(intent.id()) == null) {
+        requireNotLost(intent);
         List<Key> keys = Intents.keysOf(view, Intents.read(view.storedEntries(), intent));
         Grant grant = locks.open(intent.id());
         grant.prepared(intent);

@@ -1,0 +1,83 @@
+package io.starling.chaos.simulation.client;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.check.InvariantViolatedException;
+import io.starling.chaos.simulation.cluster.Cluster;
+import io.starling.chaos.simulation.cluster.NodeProcess;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.replication.Replica;
+import io.starling.node.transaction.driver.TransactionDriver;
+import io.starling.storage.id.NodeId;
+import io.starling.storage.keyspace.TransactionRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Checks that transactions leave nothing behind (I23). To be created when the cluster is whole and
+ * its clients have stopped.
+ */
+public final class TransactionCleanup {
+  /** A driver whose client has given up may go on for half of this. */
+  private static final Duration CLEANUP_MAX = TransactionDriver.DEADLINE.multipliedBy(2);
+
+  private final Cluster cluster;
+  private final long deadlineNanos;
+  private boolean probing;
+  private boolean unlocked;
+
+  public TransactionCleanup(Cluster cluster) {
+    this.cluster = cluster;
+    this.deadlineNanos = cluster.queue().nowNanos() + CLEANUP_MAX.toNanos();
+  }
+
+  /**
+   * Whether no record is left and all segments could be locked whole; throws if that is overdue.
+   */
+  public boolean isComplete() {
+    List<TransactionRecord> records = records();
+    if (cluster.queue().nowNanos() > deadlineNanos) {
+      throw new InvariantViolatedException(
+          Invariant.I23,
+          InvariantViolatedException.NO_SEGMENT,
+          records.isEmpty()
+              ? "a lock remains"
+              : records.size() + " records remain, such as " + records.getFirst());
+    }
+    if (!unlocked && !probing) {
+      probe();
+    }
+    return unlocked && records.isEmpty();
+  }
+
+  private void probe() {
+    NodeId node = cluster.witness().configurations().latest().getFirst().primary();
+    NodeProcess process =
+        Objects.requireNonNull(cluster.machines().get(cluster.indexOf(node)).process());
+    probing = true;
+    process.drive(
+        runner ->
+            runner.atOneInstant(
+                RequestRouting.words("GET probe"),
+                (reply, segments) -> {
+                  probing = false;
+                  unlocked = reply instanceof Reply.Array;
+                }));
+  }
+
+  private List<TransactionRecord> records() {
+    List<TransactionRecord> records = new ArrayList<>();
+    for (Configuration latest : cluster.witness().configurations().latest()) {
+      Replica primary = cluster.replica(latest.primary(), latest.segment());
+      SegmentCopy copy = primary == null ? null : primary.copy();
+      if (copy != null) {
+        records.addAll(copy.census().intents());
+        records.addAll(copy.census().records(TransactionRecord.Kind.COMMIT));
+      }
+    }
+    return records;
+  }
+}

@@ -1,0 +1,85 @@
+package io.starling.chaos.simulation.cluster;
+
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.StepStatus;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.driver.TransactionDriver;
+import io.starling.node.transaction.driver.TransactionRecovery;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import java.util.SplittableRandom;
+
+/**
+ * Runs the real driver and recovery of transactions on a simulated node. Steps are queued, as in an
+ * event loop.
+ */
+final class NodeTransactions {
+  private final Machine machine;
+  private final SimulationContext context;
+  private final NodeProcess process;
+  private final TransactionDriver driver;
+  private final TransactionRecovery recovery;
+
+  NodeTransactions(
+      Machine machine, SimulationContext context, NodeProcess process, long incarnation) {
+    this.machine = machine;
+    this.context = context;
+    this.process = process;
+    SplittableRandom random = new SplittableRandom(machine.now().monotonicNanos() + incarnation);
+
+    this.driver =
+        new TransactionDriver(
+            this::route,
+            new NodeOutput.Services(context.character().layout()),
+            () -> machine.now().monotonicNanos(),
+            () -> machine.now().wallMillis(),
+            random);
+    this.recovery =
+        new TransactionRecovery(
+            this::route, process.shard()::transactionRecords, machine.now().monotonicNanos());
+  }
+
+  TransactionRunner runner() {
+    return driver;
+  }
+
+  void tick() {
+    recovery.tick(machine.now().monotonicNanos());
+    driver.tick();
+  }
+
+  private void route(SegmentRequest request, ReplyReceiver sender) {
+    Step step = Steps.parse(Step.parser(), request.arguments().get(1));
+    ReplyReceiver receiver =
+        reply -> {
+          note(request.segment(), step, reply);
+          sender.receive(context.sabotage().stepReply(step, reply));
+        };
+    long delayNanos = context.stepFaults().delayNanos(machine, request.segment(), step);
+    context.queue().after(delayNanos, () -> process.ask(request, receiver));
+  }
+
+  private void note(int segment, Step step, Reply reply) {
+    if (reply instanceof Reply.Status(String status)) {
+      context.witness().coverage().happened(StepStatus.valueOf(status));
+    }
+    context
+        .witness()
+        .trace()
+        .note(
+            context.queue().nowNanos(),
+            segment,
+            () ->
+                "%s: %s of %s in segment %d -> %s"
+                    .formatted(
+                        machine,
+                        step.getKindCase(),
+                        Steps.decode(step.getId()),
+                        segment,
+                        reply instanceof Reply.Status || reply instanceof Reply.Failure
+                            ? reply
+                            : "data"));
+  }
+}

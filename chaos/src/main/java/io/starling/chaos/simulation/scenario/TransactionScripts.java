@@ -1,0 +1,163 @@
+package io.starling.chaos.simulation.scenario;
+
+import io.starling.chaos.application.Bank;
+import io.starling.chaos.application.ListAppend;
+import io.starling.chaos.application.Swaps;
+import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.client.Applications;
+import io.starling.chaos.simulation.client.TransactionCleanup;
+import io.starling.chaos.simulation.cluster.Cluster;
+import io.starling.chaos.simulation.cluster.Machine;
+import io.starling.chaos.simulation.cluster.RunCharacter;
+import io.starling.node.transaction.proto.TransactionProto.Step.KindCase;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.keyspace.TransactionRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ObjIntConsumer;
+import java.util.random.RandomGenerator;
+
+/** Runs transactions across segments, with faults at the steps of their commits. */
+final class TransactionScripts {
+  private static final int SEGMENTS = 4;
+  private static final int ROUNDS = 6;
+  private static final long MOMENT_NANOS = Duration.ofMillis(4).toNanos();
+  private static final Duration STALL_MAX = Duration.ofSeconds(2);
+  private static final List<KindCase> STEPS =
+      List.of(KindCase.LOCK, KindCase.PREPARE, KindCase.DECIDE, KindCase.RESOLVE, KindCase.RESOLVE);
+
+  private final Stage stage;
+  private final Cluster cluster;
+  private final SplittableRandom random;
+  private final Applications applications;
+
+  private TransactionScripts(Stage stage) {
+    this.stage = stage;
+    this.cluster = stage.cluster();
+    this.random = stage.splitRandom();
+    this.applications = new Applications(cluster, random.split());
+  }
+
+  /** Segments must not all share their disks, or a sync for one would cover the others. */
+  static RunCharacter drawCharacter(int machinesMax, RandomGenerator random) {
+    RunCharacter drawn = Stage.drawFitting(each -> !each.syncsEachWrite(), random);
+    int replicas = random.nextBoolean() ? 1 : 3;
+    return drawn.ofSize(replicas, Math.min(machinesMax, replicas + 2), new SegmentLayout(SEGMENTS));
+  }
+
+  static void interruptCommits(Stage stage) {
+    TransactionScripts script = new TransactionScripts(stage);
+    script.applications.addSpanning(Invariant.I21, prefix -> new ListAppend(prefix, 12));
+    script.applications.addSpanning(Invariant.I22, prefix -> new Bank(prefix, 8));
+    script.play(script::interruptOne);
+  }
+
+  /** Unsynced writes to one segment may be lost here, which only {@link Swaps} tolerates. */
+  static void losePowerDuringCommits(Stage stage) {
+    TransactionScripts script = new TransactionScripts(stage);
+    script.applications.addSpanning(Invariant.I22, Swaps::new);
+    script.play(script::losePowerOnce);
+  }
+
+  private void play(Runnable round) {
+    applications.start();
+    for (int i = 0; i < ROUNDS; i++) {
+      round.run();
+      stage.await("all replicas to be in sync", stage::isSound);
+    }
+    applications.stop();
+    stage.await("transactions to finish", applications::isIdle);
+    stage.await("the clean-up", new TransactionCleanup(cluster)::isComplete);
+    applications.audit();
+    stage.await("the final reads", applications::isIdle);
+    stage.await("garbage to be freed", stage.health()::auditPages);
+  }
+
+  private void interruptOne() {
+    KindCase kind = STEPS.get(random.nextInt(STEPS.size()));
+    atNext(kind, random.nextInt(4) == 0 ? 0 : random.nextLong(STALL_MAX.toNanos()), this::strike);
+    stage.pass(STALL_MAX);
+    stage.heal();
+    cluster.machines().forEach(Machine::start);
+  }
+
+  private void strike(Machine driver, int segment) {
+    Machine primary = stage.primary(segment);
+    switch (random.nextInt(8)) {
+      case 0 -> driver.crash();
+      case 1, 2 -> {
+        primary.crash();
+        primary.start();
+      }
+      case 3 -> stage.cut(List.of(primary), List.of(driver));
+      case 4 -> stage.replace(segment, primary, stage.outsider(segment));
+      case 5 -> {
+        if (cluster.character().replicas() > 1) {
+          stage
+              .primary(random.nextInt(SEGMENTS))
+              .disk()
+              .stores()
+              .damageAll(key -> TransactionRecord.of(key) != null);
+        }
+      }
+      default -> {}
+    }
+  }
+
+  /** Meanwhile a segment moves, or a machine catches up. */
+  private void losePowerOnce() {
+    int segment = random.nextInt(SEGMENTS);
+    if (random.nextBoolean()) {
+      stage.replace(segment, stage.primary(segment), stage.outsider(segment));
+    } else {
+      stage.backups(segment).stream().limit(1).forEach(Machine::crash);
+    }
+    stage.pass(Duration.ofMillis(random.nextInt(1_000)));
+    cluster.machines().forEach(Machine::start);
+    KindCase kind =
+        List.of(KindCase.DECIDE, KindCase.RESOLVE, KindCase.RESOLVE, KindCase.FORGET)
+            .get(random.nextInt(4));
+    atNext(kind, 0, (driver, target) -> blackOut());
+  }
+
+  private void blackOut() {
+    for (int segment = 0; segment < SEGMENTS; segment++) {
+      cluster.witness().entries().lossAccepted(segment, List.of());
+    }
+    cluster.machines().forEach(machine -> machine.losePower(true));
+    cluster.machines().forEach(Machine::start);
+  }
+
+  /**
+   * Waits for a step of one kind, and causes a fault a moment later. That step is stalled, and so
+   * are its repetitions.
+   */
+  private void atNext(KindCase kind, long stallNanos, ObjIntConsumer<Machine> fault) {
+    AtomicBoolean struck = new AtomicBoolean();
+    cluster
+        .stepFaults()
+        .start(
+            (sender, segment, step) -> {
+              if (step.getKindCase() != kind || random.nextBoolean()) {
+                return 0;
+              }
+              cluster
+                  .stepFaults()
+                  .start(
+                      (anySender, to, later) ->
+                          to == segment && later.equals(step) ? stallNanos : 0);
+              cluster
+                  .queue()
+                  .after(
+                      random.nextLong(MOMENT_NANOS),
+                      () -> {
+                        fault.accept(sender, segment);
+                        struck.set(true);
+                      });
+              return stallNanos;
+            });
+    stage.await("a step of kind " + kind, struck::get);
+  }
+}
