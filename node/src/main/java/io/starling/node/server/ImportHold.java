@@ -75,7 +75,7 @@ final class ImportHold implements ConnectionExtension {
     enforce();
   }
 
-  synchronized void enforce() {
+  private synchronized void enforce() {
     Lease lease = leaseIn(known);
     clock.holdAt(lease == null ? Long.MAX_VALUE : lease.heldAtMillis());
     quota.suspendEviction(lease != null);

@@ -5,11 +5,15 @@ import io.starling.node.cli.ConnectionOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -21,12 +25,13 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     usageHelpWidth = 100,
     description =
-        "%nLoads the keys, expiries and function libraries of an RDB file into a running cluster. The whole file is checked before anything is written.",
+        "%nLoads the keys, expiries and function libraries of an RDB file into a running cluster. The whole file is checked before anything is written. With a URL, follows that server as a replica until cut-over.",
     footer = {
       "%nExamples:",
       "    starling import dump.rdb --check",
       "    starling import dump.rdb --host 10.0.0.1",
       "    starling import shard2.rdb.gz --existing keep",
+      "    starling import redis://old.example.com --cutover-file /tmp/go",
       "%nProgress, and each key that cannot be imported, go to standard error.",
       "Exit codes: 0 imported, 1 refused or incomplete, 2 usage error."
     })
@@ -35,7 +40,8 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "SOURCE",
-      description = "An RDB file, which may be compressed with gzip.")
+      description =
+          "An RDB file, which may be compressed with gzip, or redis[s]://[USER[:PASSWORD]@]HOST[:PORT].")
   private String source = "";
 
   @Option(names = "--check", description = "Only check the file. Needs no cluster.")
@@ -58,13 +64,30 @@ public final class ImportCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print JSON.")
   private boolean json;
 
+  @Mixin(name = "live")
+  private final LiveOptions live = new LiveOptions();
+
   @Override
   public Integer call() throws CommandFailedException, IOException {
+    if (source.contains("://")) {
+      refuse(List.of(spec.findOption("--check"), spec.findOption("--existing")), "a file");
+      return live.run(source, connection.endpoint(), skipUnsupported, json);
+    }
+    refuse(Objects.requireNonNull(spec.mixins().get("live")).options(), "a redis:// source");
     FileImport job = new FileImport(spec.commandLine().getErr(), existing, skipUnsupported);
     boolean succeeded = job.run(Path.of(source), check ? null : connection.endpoint());
     PrintWriter out = spec.commandLine().getOut();
     out.print(json ? job.json() : job.text());
     out.flush();
     return succeeded ? 0 : 1;
+  }
+
+  private void refuse(List<OptionSpec> options, String needed) {
+    for (OptionSpec option : options) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option.longestName())) {
+        throw new ParameterException(
+            spec.commandLine(), option.longestName() + " needs " + needed + ".");
+      }
+    }
   }
 }

@@ -1,0 +1,18 @@
+package io.starling.node.importing.live;
+
+import io.starling.node.remote.Endpoint;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * @param targets nodes of one cluster, tried in turn
+ * @param spoolBytesMax of writes that are not yet applied; beyond it they wait at the source
+ */
+public record LiveSettings(
+    Endpoint source,
+    List<Endpoint> targets,
+    Path spoolDirectory,
+    long spoolBytesMax,
+    boolean flushTarget,
+    boolean skipUnsupported,
+    boolean compare) {}

@@ -1,0 +1,90 @@
+package io.starling.node.importing.live;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CommandStreamTest {
+  private final List<String> omitted = new ArrayList<>();
+
+  private CommandStream stream(String... commands) {
+    StringBuilder wire = new StringBuilder();
+    for (String command : commands) {
+      String[] words = command.split(" ", -1);
+      wire.append("*" + words.length + "\r\n");
+      for (String word : words) {
+        wire.append("$" + word.length() + "\r\n" + word + "\r\n");
+      }
+    }
+    return new CommandStream(
+        new ByteArrayInputStream(wire.toString().getBytes(US_ASCII)), 0, 3, omitted::add);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SET nx get IFEQ pxat GET PXAT 5,SET nx get PXAT 5",
+    "MSETEX 2 a 1 b 2 NX PXAT 5,SET a 1 PXAT 5;SET b 2 PXAT 5",
+    "XADD s MAXLEN = 5 LIMIT 9 1-1 f v,XADD s MAXLEN = 5 1-1 f v",
+    "XADD s 1-1 limit 9,XADD s 1-1 limit 9",
+    "HSETEX h FNX FIELDS 1 f v,HSET h f v",
+    "HGETDEL h FIELDS 2 f g,HDEL h f g",
+    "FUNCTION LOAD code,FUNCTION LOAD REPLACE code",
+    "FUNCTION RESTORE p APPEND,FUNCTION RESTORE p REPLACE"
+  })
+  void translates(String propagated, String applied) throws IOException {
+    assertEquals(
+        applied,
+        stream(propagated).nextBatch(1).getFirst().commands().stream()
+            .map(
+                command ->
+                    command.stream()
+                        .map(word -> new String(word, US_ASCII))
+                        .collect(Collectors.joining(" ")))
+            .collect(Collectors.joining(";")));
+  }
+
+  @Test
+  void readsATransactionToItsEnd() throws IOException {
+    CommandStream stream =
+        stream("MULTI", "INCR a", "SELECT 1", "PUBLISH c m", "DEL b", "EXEC", "INCR c");
+    assertEquals(
+        List.of("3 false", "1 true"),
+        stream.nextBatch(1).stream()
+            .map(write -> write.database() + " " + write.joined())
+            .toList());
+    assertEquals(1, stream.activity());
+    assertFalse(stream.nextBatch(stream.offset() + 1).getFirst().joined());
+  }
+
+  @Test
+  void namesWhatCannotBeTaken() throws IOException {
+    assertEquals(
+        List.of(),
+        stream(
+                "MULTI",
+                "JSON.SET j . 1",
+                "HSETEX h PXAT 5 FIELDS 1 f v",
+                "SET big " + "x".repeat((8 << 20) + 1),
+                "SELECT 16",
+                "INCR a",
+                "EXEC")
+            .nextBatch(1));
+    assertLinesMatch(
+        List.of(
+            "JSON.SET .*no such write command",
+            "HSETEX .*hash fields",
+            "SET .*big.*8 MiB.*",
+            "INCR .*16 databases"),
+        omitted);
+  }
+}
