@@ -4,13 +4,16 @@ import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.entry.Version;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.Garbage;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.EntrySize;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -35,6 +38,7 @@ public final class Census {
 
   private final Set<TransactionRecord> intents = new LinkedHashSet<>();
   private final Set<TransactionRecord> commitRecords = new LinkedHashSet<>();
+  private final Map<Key, Version> receipts = new LinkedHashMap<>();
   private Space spaceZero = new Space();
   private KeyTally all = new KeyTally();
 
@@ -113,6 +117,8 @@ public final class Census {
       pageCount += sign;
       highestFile = Math.max(highestFile, StoredKeys.isPage(key) ? StoredKeys.fileOf(key) : 0);
       pageBytes += sign * EntrySize.of(key, header);
+    } else if (StoredKeys.isReceipt(key)) {
+      receipts.compute(key, (same, old) -> sign > 0 ? header.version() : null);
     } else {
       countSystem(key, sign > 0);
     }
@@ -142,6 +148,11 @@ public final class Census {
     return !intents.isEmpty() || !commitRecords.isEmpty();
   }
 
+  /** The stored receipts of blocking pops, in the order of their arrival. Read only. */
+  public Map<Key, Version> receipts() {
+    return receipts;
+  }
+
   private void place(Key head, int sign) {
     Space space = spaceOf(head);
     space.ranks.add(head, sign);
@@ -167,6 +178,7 @@ public final class Census {
     Arrays.fill(tombstonesByLeaf, 0);
     spaces.clear();
     intents.clear();
+    receipts.clear();
     commitRecords.clear();
     spaceZero = new Space();
     all = new KeyTally();

@@ -122,6 +122,15 @@ public interface SegmentView {
         new ExecutionScope.BySegment(evaluator, ExecutionScope.Split.REFUSED), this, arguments);
   }
 
+  /** The value of a system entry; null if there is none. The reply waits for its commit. */
+  default byte @Nullable [] systemEntry(Key stored) {
+    throw new RefusedException("this request cannot read system entries");
+  }
+
+  default void setSystemEntry(Key stored, byte[] value) {
+    throw new RefusedException("this request cannot write system entries");
+  }
+
   /** Evaluates a step of a transaction across segments. */
   default Reply takeStep(byte[] message) {
     throw new RefusedException("only the primary takes part in transactions");

@@ -316,6 +316,17 @@ public final class CommandView implements SegmentView {
     return new Maintenance(entries, heads);
   }
 
+  @Override
+  public byte @Nullable [] systemEntry(Key stored) {
+    return storedEntries().value(stored);
+  }
+
+  @Override
+  public void setSystemEntry(Key stored, byte[] value) {
+    heads.requireSpaces();
+    storedEntries().putSystem(stored, value);
+  }
+
   public StoredEntries storedEntries() {
     return new StoredEntries(entries);
   }

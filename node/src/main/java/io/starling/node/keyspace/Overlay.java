@@ -155,12 +155,15 @@ final class Overlay {
   boolean holdsOnlyGarbage() {
     return IntStream.range(0, DatabaseMap.DATABASES)
             .allMatch(database -> tally(databases().spaceOf(database)).keys() == 0)
-        && !mayHaveTransactionRecords();
+        && !mayHaveRecordsOrReceipts();
   }
 
-  private boolean mayHaveTransactionRecords() {
-    boolean[] found = {copy.census().hasTransactionRecords()};
-    forEachChangedKey(key -> found[0] |= TransactionRecord.of(key) != null);
+  private boolean mayHaveRecordsOrReceipts() {
+    boolean[] found = {
+      copy.census().hasTransactionRecords() || !copy.census().receipts().isEmpty()
+    };
+    forEachChangedKey(
+        key -> found[0] |= TransactionRecord.of(key) != null || StoredKeys.isReceipt(key));
     return found[0];
   }
 

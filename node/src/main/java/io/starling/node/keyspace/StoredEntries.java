@@ -20,6 +20,11 @@ public final class StoredEntries {
     return entries.get(stored);
   }
 
+  byte @Nullable [] value(Key stored) {
+    Entry entry = get(stored);
+    return entry == null ? null : entry.value();
+  }
+
   public @Nullable EntryHeader header(Key stored) {
     entries.touch(stored);
     return entries.header(stored);

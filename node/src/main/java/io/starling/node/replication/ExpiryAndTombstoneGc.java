@@ -9,6 +9,7 @@ final class ExpiryAndTombstoneGc {
   private final ReplicaContext context;
   private final Expiry expiry;
   private final Reclaimer reclaimer;
+  private final ReceiptSweep receipts;
   private final TombstonePurge purge;
 
   ExpiryAndTombstoneGc(
@@ -22,6 +23,7 @@ final class ExpiryAndTombstoneGc {
     this.context = context;
     this.expiry = new Expiry(replica, context, stream);
     this.reclaimer = new Reclaimer(replica, stream);
+    this.receipts = new ReceiptSweep(replica, stream);
     this.purge = new TombstonePurge(replica, context, followers, pending, stream, handover);
   }
 
@@ -34,6 +36,7 @@ final class ExpiryAndTombstoneGc {
     purge.tick();
     CleanupBudget budget = context.cleanup();
     reclaimer.run(budget, context.nanos());
+    receipts.run(budget, context.nanos());
     while (expiry.isDue() && budget.admits(replica.segment(), context.nanos())) {
       budget.spend(expiry.step());
     }

@@ -27,6 +27,7 @@ public final class FakeSegment implements SegmentView {
   private final List<SortedMap<Key, Entry>> databases = new ArrayList<>();
   private final List<Runnable> undo = new ArrayList<>();
   private final List<Effect> effects = new ArrayList<>();
+  private final SortedMap<Key, byte[]> system = new TreeMap<>();
   private @Nullable PrimaryState primary;
   private ClientContext context = ClientContext.DEFAULT;
   private CommandServices services = CommandServices.DEFAULT;
@@ -231,5 +232,16 @@ public final class FakeSegment implements SegmentView {
 
   public long work() {
     return work;
+  }
+
+  @Override
+  public byte @Nullable [] systemEntry(Key stored) {
+    return system.get(stored);
+  }
+
+  @Override
+  public void setSystemEntry(Key stored, byte[] value) {
+    byte[] before = system.put(stored, value);
+    undo.add(() -> system.compute(stored, (same, now) -> before));
   }
 }

@@ -282,6 +282,10 @@ public final class Ensemble {
         Arrays.stream(command.split(" ", -1))
             .map(word -> word.getBytes(StandardCharsets.UTF_8))
             .toList();
+    return take(name, words, levels);
+  }
+
+  RecordedReplies take(char name, List<byte[]> words, Levels levels) {
     RecordedReplies told = new RecordedReplies();
     actor(name).step();
     Evaluation evaluation = replica(name).submit(new SegmentRequest(SEGMENT, words, levels), told);

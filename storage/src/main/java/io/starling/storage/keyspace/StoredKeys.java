@@ -13,6 +13,7 @@ import java.util.Arrays;
  * PREFIX  'P'  file:8  page:4           a page
  * PREFIX  'D' | 'F' | 'G' | 'Q' index:8 system entries
  * PREFIX  'I' | 'C' | 'S' ...           system entries of transactions: {@link TransactionRecord}
+ * PREFIX  'R'  connection               the receipt of a blocking pop
  * </pre>
  */
 public final class StoredKeys {
@@ -98,6 +99,15 @@ public final class StoredKeys {
   /** Holds the element of the {@link Garbage} stack at this depth, while it is not the top. */
   public static Key buriedGarbage(long depth) {
     return Key.of(reserved('Q', Long.BYTES).putLong(depth).array());
+  }
+
+  /** Holds the outcome of the latest blocking pop of a client connection. */
+  public static Key receipt(byte[] connection) {
+    return Key.of(reserved('R', connection.length).put(connection).array());
+  }
+
+  public static boolean isReceipt(Key stored) {
+    return stored.length() > BODY_AT && isReserved(stored) && stored.bytes()[KIND_AT] == 'R';
   }
 
   /** The length of the space id in a prefixed head; negative for any other key. */

@@ -12,6 +12,7 @@ import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.argument.Limits;
+import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.blocking.BlockingCall;
 import io.starling.node.command.observe.WaiterId;
@@ -50,16 +51,19 @@ public final class BlockedClients implements ConnectionExtension {
   private final Map<Long, ClientWait> byNumber = new ConcurrentHashMap<>();
   private final Map<Long, ClientWait> byConnection = new ConcurrentHashMap<>();
   private final AtomicLong nextNumber;
+  private final AtomicLong attempts = new AtomicLong();
+  private final long seed;
   private final long[] epochs;
   private volatile boolean stopping;
 
   /**
-   * @param seed random, so that no waiter has the number of one from before a restart
+   * @param seed random, so that no waiter or connection has the number of one from before a restart
    */
   public BlockedClients(SegmentRouter router, CrossSegment across, ClusterView cluster, long seed) {
     this.across = across;
     this.router = router;
     this.cluster = cluster;
+    this.seed = seed;
     this.nextNumber = new AtomicLong(seed * BlockedCommand.PARTS_MAX);
     this.epochs = new long[cluster.layout().segmentCount()];
   }
@@ -115,6 +119,7 @@ public final class BlockedClients implements ConnectionExtension {
             call.arguments(),
             router,
             across,
+            () -> new AttemptId(seed + connection.id(), attempts.incrementAndGet()),
             driver -> new BlockedCommand(call, first, cluster.layout()::segmentOfKey, driver));
     byNumber.put(number, wait);
     byConnection.put(connection.id(), wait);

@@ -2,6 +2,7 @@ package io.starling.node.client.blocking;
 
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Drives the {@link BlockedCommand} of one connection, in its event loop. */
@@ -20,6 +22,7 @@ final class ClientWait implements BlockedCommand.Driver {
   private final List<byte[]> arguments;
   private final SegmentRouter router;
   private final CrossSegment across;
+  private final Supplier<AttemptId> attempts;
   private final BlockedCommand command;
   private final long startedNanos;
   private final List<Consumer<Reply>> receivers = new ArrayList<>(1);
@@ -31,11 +34,13 @@ final class ClientWait implements BlockedCommand.Driver {
       List<byte[]> arguments,
       SegmentRouter router,
       CrossSegment across,
+      Supplier<AttemptId> attempts,
       Function<BlockedCommand.Driver, BlockedCommand> command) {
     this.connection = connection;
     this.arguments = arguments;
     this.router = router;
     this.across = across;
+    this.attempts = attempts;
     this.startedNanos = connection.nanoTime();
     this.command = command.apply(this);
   }
@@ -67,6 +72,11 @@ final class ClientWait implements BlockedCommand.Driver {
   @Override
   public long elapsedNanos() {
     return connection.nanoTime() - startedNanos;
+  }
+
+  @Override
+  public AttemptId nextAttempt() {
+    return attempts.get();
   }
 
   @Override

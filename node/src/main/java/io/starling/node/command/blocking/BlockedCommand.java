@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * woken, or when its renewal finds data.
  *
  * <p>At most one attempt is in flight, and the command never ends while one is. So whatever an
- * attempt takes is in the reply, unless that reply is UNKNOWN.
+ * attempt takes is in the reply, unless that reply is UNKNOWN. A pop that is answered UNKNOWN stays
+ * in flight while its {@linkplain Receipts receipt} is asked for.
  */
 public final class BlockedCommand {
   /** A command uses this many waiter numbers, from a multiple of it. */
@@ -32,12 +33,15 @@ public final class BlockedCommand {
 
   public static final Duration RENEWAL = Duration.ofSeconds(1);
   private static final Duration RETRY = Duration.ofMillis(100);
+  private static final int LOST_ATTEMPTS_MAX = 8;
   private static final long NEVER = Long.MAX_VALUE;
 
   /** The connection and the node. */
   public interface Driver {
     /** Monotonic, from 0 at the start of the command. */
     long elapsedNanos();
+
+    AttemptId nextAttempt();
 
     /** Sends a request to a primary; the one reply may come before this returns. */
     void submit(int segment, List<byte[]> arguments, Consumer<Reply> reply);
@@ -69,6 +73,9 @@ public final class BlockedCommand {
     }
   }
 
+  /** An attempt that was answered UNKNOWN, and until when a missing receipt means something. */
+  private record Doubt(Part part, Reply unknown, long untilNanos) {}
+
   private final BlockingCall call;
   private final Driver driver;
   private final List<Part> parts = new ArrayList<>();
@@ -80,6 +87,12 @@ public final class BlockedCommand {
   private int tried;
   private long deadlineNanos = NEVER;
   private @Nullable Reply ending;
+  private @Nullable Doubt doubt;
+  private long recallAtNanos = NEVER;
+
+  /** Attempts in a row that were answered UNKNOWN. */
+  private int lostAttempts;
+
   private boolean attempting;
   private boolean blocked;
   private boolean finished;
@@ -98,7 +111,9 @@ public final class BlockedCommand {
         WaiterId waiter = new WaiterId(first.node(), first.number() + parts.size());
         parts.add(
             new Part(
-                segments[i], new WaitRequest(waiter, 0, ValueType.STRING, call.narrowedTo(run))));
+                segments[i],
+                new WaitRequest(
+                    waiter, AttemptId.NONE, 0, ValueType.STRING, call.narrowedTo(run))));
         run.clear();
       }
     }
@@ -146,12 +161,12 @@ public final class BlockedCommand {
     try {
       boolean progress = true;
       while (progress && !finished) {
-        progress = (!attempting && step()) || renewOne();
+        progress = (!attempting && step()) || recall() || renewOne();
       }
     } finally {
       advancing = false;
     }
-    if (blocked && !finished) {
+    if ((blocked || doubt != null) && !finished) {
       setTimer();
     }
   }
@@ -184,7 +199,9 @@ public final class BlockedCommand {
   private void attempt(Part part) {
     attempting = true;
     part.woken = false;
-    part.renewAtNanos = driver.elapsedNanos() + RENEWAL.toNanos();
+    part.request = part.request.withAttempt(driver.nextAttempt());
+    long sentNanos = driver.elapsedNanos();
+    part.renewAtNanos = sentNanos + RENEWAL.toNanos();
     driver.submit(
         part.segment,
         part.request.encode(Access.of(call.command()).nameOf(WaitRequest.ATTEMPT)),
@@ -193,10 +210,56 @@ public final class BlockedCommand {
             driver.runAcrossSegments(result -> moved(part, result));
             return;
           }
-          attempting = false;
-          attempted(part, reply);
+          if (call.leavesReceipt() && isUnknown(reply)) {
+            lostAttempts++;
+            doubt = new Doubt(part, reply, sentNanos + Receipts.RECALL_WINDOW.toNanos());
+            recallAtNanos = 0;
+          } else {
+            lostAttempts = 0;
+            attempting = false;
+            attempted(part, reply);
+          }
           advance();
         });
+  }
+
+  private boolean recall() {
+    Doubt asked = doubt;
+    if (asked == null || driver.elapsedNanos() < recallAtNanos) {
+      return false;
+    }
+    recallAtNanos = NEVER;
+    driver.submit(
+        asked.part.segment,
+        asked.part.request.encode(WaitRequest.RECALL),
+        reply -> {
+          recalled(asked, reply);
+          advance();
+        });
+    return true;
+  }
+
+  private void recalled(Doubt asked, Reply reply) {
+    boolean inTime = driver.elapsedNanos() < asked.untilNanos;
+    if (reply instanceof Reply.Failure failure) {
+      if (inTime && ending == null && (isTransient(failure) || isUnknown(failure))) {
+        recallAtNanos = driver.elapsedNanos() + RETRY.toNanos();
+      } else {
+        finish(asked.unknown);
+      }
+    } else if (!reply.equals(Receipts.TOOK_NOTHING)) {
+      finish(reply);
+    } else if (inTime && lostAttempts < LOST_ATTEMPTS_MAX) {
+      doubt = null;
+      attempting = false;
+      tryAgain(asked.part);
+    } else {
+      finish(asked.unknown);
+    }
+  }
+
+  private static boolean isUnknown(Reply reply) {
+    return reply instanceof Reply.Failure failure && failure.code() == ErrorCode.UNKNOWN;
   }
 
   /** A move found an element for a list in another segment. The waiter has kept its turn so far. */
@@ -206,12 +269,18 @@ public final class BlockedCommand {
       failed(part, failure);
     } else if (!reply.equals(Reply.NIL)) {
       finish(reply);
-    } else if (blocked) {
-      part.woken = true;
-    } else if (ending == null) {
-      tried = 0;
+    } else {
+      tryAgain(part);
     }
     advance();
+  }
+
+  private void tryAgain(Part part) {
+    if (blocked) {
+      part.woken = true;
+    } else if (ending == null) {
+      tried--;
+    }
   }
 
   private void attempted(Part part, Reply reply) {
@@ -281,9 +350,9 @@ public final class BlockedCommand {
   }
 
   private void setTimer() {
-    long next = attempting ? NEVER : deadlineNanos;
+    long next = attempting ? recallAtNanos : deadlineNanos;
     for (Part part : parts) {
-      next = Math.min(next, part.renewing ? NEVER : part.renewAtNanos);
+      next = Math.min(next, part.renewing || !part.registered ? NEVER : part.renewAtNanos);
     }
     if (next != NEVER) {
       driver.setTimer(next);

@@ -12,7 +12,6 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.Interest;
 import io.starling.node.command.observe.WaitQueues;
-import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
@@ -43,16 +42,30 @@ public final class BlockingAttempts {
     rows.add(
         CommandGroup.internal(
             WaitRequest.CANCEL, arity, CommandGroup.READ, BlockingAttempts::cancel));
+    rows.add(
+        CommandGroup.internal(
+            WaitRequest.RECALL, arity, CommandGroup.EDIT, BlockingAttempts::recall));
     return rows;
   }
 
   private Reply attempt(SegmentView view, List<byte[]> arguments) {
     WaitRequest request = WaitRequest.decode(arguments);
-    WaitQueues waits = view.primary().waits();
     BlockingCall call = callOf(request);
-    if (request.ticket() == 0) {
-      return firstAttempt(view, request.waiter(), call);
+    if (call.leavesReceipt() && Receipts.isSettled(view, request)) {
+      return Reply.failure(ErrorCode.TRYAGAIN, "the attempt was given up before it arrived");
     }
+    Reply reply =
+        request.ticket() == 0
+            ? firstAttempt(view, request, call)
+            : laterAttempt(view, request, call);
+    if (call.leavesReceipt() && (reply instanceof Reply.Array || reply instanceof Reply.Bulk)) {
+      Receipts.store(view, request, reply);
+    }
+    return reply;
+  }
+
+  private Reply laterAttempt(SegmentView view, WaitRequest request, BlockingCall call) {
+    WaitQueues waits = view.primary().waits();
     Interest interest = interest(view, request, call);
     waits.register(interest);
     int savepoint = view.savepoint();
@@ -67,7 +80,7 @@ public final class BlockingAttempts {
     return new WaitRequest.Blocked(0, request).toReply();
   }
 
-  private Reply firstAttempt(SegmentView view, WaiterId waiter, BlockingCall call) {
+  private Reply firstAttempt(SegmentView view, WaitRequest request, BlockingCall call) {
     Reply reply = nested.evaluate(view, call.command(), call.arguments());
     Effect.Block block = blockOf(view);
     if (block == null) {
@@ -75,7 +88,12 @@ public final class BlockingAttempts {
     }
     WaitQueues waits = view.primary().waits();
     WaitRequest next =
-        new WaitRequest(waiter, waits.nextTicket(view.nowMillis()), block.type(), block.retry());
+        new WaitRequest(
+            request.waiter(),
+            request.attempt(),
+            waits.nextTicket(view.nowMillis()),
+            block.type(),
+            block.retry());
     waits.register(interest(view, next, call));
     return new WaitRequest.Blocked(block.timeoutMillis(), next).toReply();
   }
@@ -117,6 +135,15 @@ public final class BlockingAttempts {
     boolean ready = retry(view, request.type(), call, interest) != null;
     view.rollBackTo(savepoint);
     return Reply.flag(ready);
+  }
+
+  private static Reply recall(SegmentView view, List<byte[]> arguments) {
+    WaitRequest request = WaitRequest.decode(arguments);
+    if (request.ticket() == 0) {
+      // A first attempt may have registered, with a ticket that its node never got.
+      view.primary().waits().remove(request.waiter());
+    }
+    return Receipts.recall(view, request);
   }
 
   private static Reply cancel(SegmentView view, List<byte[]> arguments) {

@@ -66,6 +66,11 @@ public record BlockingCall(
     return command.name().startsWith("xread");
   }
 
+  /** A stream keeps what was read from it, so only pops and moves have {@link Receipts}. */
+  boolean leavesReceipt() {
+    return !readsStreams();
+  }
+
   boolean readsAsGroup() {
     return command.name().equals("xreadgroup");
   }

@@ -17,23 +17,28 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a waiter tells a segment in every request, so that a new primary needs no earlier state.
  *
+ * @param attempt its latest one
  * @param ticket its place in line; 0 until its first attempt has blocked
  * @param type of the awaited values; meaningless without a ticket
  * @param command the client's command for the keys of this segment
  */
-public record WaitRequest(WaiterId waiter, long ticket, ValueType type, List<byte[]> command) {
+public record WaitRequest(
+    WaiterId waiter, AttemptId attempt, long ticket, ValueType type, List<byte[]> command) {
   /** Evaluates the command. The reply is the command's, or a {@link Blocked}. */
   static final String ATTEMPT = "segment.attempt";
 
   /** Renews the registration. Only reads; the reply is 1 if an attempt is due, otherwise 0. */
   static final String RENEW = "segment.wait-renew";
 
+  /** Asks for the outcome of an attempt that was answered UNKNOWN; see {@link Receipts#recall}. */
+  static final String RECALL = "segment.wait-recall";
+
   static final String CANCEL = "segment.wait-cancel";
 
   /** The arguments before the command. */
   static final int HEADER_ARGUMENTS = 2;
 
-  private static final int HEADER_BYTES = 4 * Long.BYTES;
+  private static final int HEADER_BYTES = 6 * Long.BYTES;
 
   /** The reply to an attempt that found nothing. It travels as a push, which no command replies. */
   record Blocked(long timeoutMillis, WaitRequest next) {
@@ -68,10 +73,15 @@ public record WaitRequest(WaiterId waiter, long ticket, ValueType type, List<byt
     return arguments.subList(Math.min(HEADER_ARGUMENTS, arguments.size()), arguments.size());
   }
 
+  WaitRequest withAttempt(AttemptId next) {
+    return new WaitRequest(waiter, next, ticket, type, command);
+  }
+
   List<byte[]> encode(String name) {
     byte[] typeName = type.name().getBytes(US_ASCII);
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES + typeName.length);
     header.putLong(waiter.node().high()).putLong(waiter.node().low()).putLong(waiter.number());
+    header.putLong(attempt.connection()).putLong(attempt.serial());
     header.putLong(ticket).put(typeName);
     List<byte[]> arguments = new ArrayList<>(List.of(name.getBytes(US_ASCII), header.array()));
     arguments.addAll(command);
@@ -85,6 +95,7 @@ public record WaitRequest(WaiterId waiter, long ticket, ValueType type, List<byt
           new WaiterId(new NodeId(header.getLong(), header.getLong()), header.getLong());
       return new WaitRequest(
           waiter,
+          new AttemptId(header.getLong(), header.getLong()),
           header.getLong(),
           ValueType.valueOf(US_ASCII.decode(header).toString()),
           commandOf(arguments));

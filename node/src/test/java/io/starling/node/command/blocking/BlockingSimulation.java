@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Consumers and a producer on the real evaluators, wait queues and {@link BlockedCommand}, over a
- * seeded network. Odd seeds lose wake-ups and replies, refuse requests, change epochs and kill
- * clients.
+ * seeded network. Odd seeds lose wake-ups and replies, refuse requests, deliver attempts late,
+ * change epochs and kill clients.
  */
 final class BlockingSimulation {
   private static final long MILLI = 1_000_000;
@@ -94,7 +94,7 @@ final class BlockingSimulation {
   }
 
   private void startClient() {
-    new Client().command.advance();
+    new Client(sequence++).command.advance();
   }
 
   private void act() {
@@ -230,17 +230,20 @@ final class BlockingSimulation {
     private final long startedNanos = now;
     private final int[] keys = random.ints(1 + random.nextInt(3), 0, KEYS).toArray();
     private final long timeoutMillis = random.nextBoolean() ? 0 : 125L * (1 + random.nextInt(4));
+    private final long connection;
     private final BlockedCommand command;
 
-    /** What it must be answered, once an attempt has taken an element or was lost. */
+    /** What it must be answered, once an attempt has taken an element. */
     private @Nullable Reply owed;
 
     private long arrivalNanos;
     private long timers;
     private boolean attempting;
     private boolean interrupted;
+    private boolean answered;
 
-    Client() {
+    Client(long connection) {
+      this.connection = connection;
       List<byte[]> arguments =
           words(
               "blpop "
@@ -250,10 +253,7 @@ final class BlockingSimulation {
           BlockingCall.of(Objects.requireNonNull(CommandTable.forSegment(arguments)), arguments);
       command =
           new BlockedCommand(
-              call,
-              new WaiterId(new NodeId(1, random.nextInt(2)), number),
-              key -> key[0] % 2,
-              this);
+              call, new WaiterId(new NodeId(1, connection % 2), number), key -> key[0] % 2, this);
       clients.put(number, this);
     }
 
@@ -274,6 +274,11 @@ final class BlockingSimulation {
     }
 
     @Override
+    public AttemptId nextAttempt() {
+      return new AttemptId(connection, ++sequence);
+    }
+
+    @Override
     public void submit(int segment, List<byte[]> arguments, Consumer<Reply> receiver) {
       boolean attempt =
           WaitRequest.isAttempt(Objects.requireNonNull(CommandTable.forSegment(arguments)));
@@ -286,20 +291,35 @@ final class BlockingSimulation {
 
     private void arrive(
         int segment, List<byte[]> arguments, boolean attempt, Consumer<Reply> receiver) {
-      Reply given =
-          fault(5)
-              ? Reply.failure(ErrorCode.CLUSTERDOWN, "no primary")
-              : segments.get(segment).serve(arguments);
-      Reply reply = attempt && fault(3) ? UNKNOWN : given;
-      if (reply instanceof Reply.Array || reply.equals(UNKNOWN)) {
-        owed = reply;
-      }
+      Reply reply = deliver(segments.get(segment), arguments, attempt);
       after(
           random.nextInt(fault(10) ? 300 : 5),
           () -> {
             attempting &= !attempt;
             ifAlive(() -> receiver.accept(reply));
           });
+    }
+
+    private Reply deliver(Segment segment, List<byte[]> arguments, boolean attempt) {
+      boolean recall = new String(arguments.getFirst(), US_ASCII).equals(WaitRequest.RECALL);
+      if (fault(5)) {
+        return Reply.failure(ErrorCode.CLUSTERDOWN, "no primary");
+      }
+      if (attempt && fault(5)) {
+        after(random.nextInt(500), () -> serve(segment, arguments));
+        return UNKNOWN;
+      }
+      Reply reply = recall ? segment.evaluate(arguments) : serve(segment, arguments);
+      return (attempt || recall) && fault(10) ? UNKNOWN : reply;
+    }
+
+    private Reply serve(Segment segment, List<byte[]> arguments) {
+      Reply reply = segment.serve(arguments);
+      if (reply instanceof Reply.Array) {
+        assertTrue(owed == null && !answered, "an element was taken for nobody");
+        owed = reply;
+      }
+      return reply;
     }
 
     @Override
@@ -330,8 +350,11 @@ final class BlockingSimulation {
     public void finished(Reply reply) {
       assertNotNull(clients.remove(number), "answered twice");
       assertFalse(attempting, "ended with a pop in flight");
-      if (owed != null) {
-        assertEquals(owed, reply);
+      answered = !reply.equals(UNKNOWN);
+      if (!answered) {
+        assertTrue(interrupted, "gave up a pop in doubt");
+      } else if (owed != null) {
+        assertEquals(ReceiptsTest.describe(owed), ReceiptsTest.describe(reply));
       } else if (reply instanceof Reply.Failure) {
         assertFalse(history.contains(number + " blocked"), "a passing error ended a wait");
       } else {
@@ -340,7 +363,7 @@ final class BlockingSimulation {
             "timed out early");
       }
       history.add(number + (reply instanceof Reply.Array ? " served at " : " ended at ") + now);
-      after(random.nextInt(50), BlockingSimulation.this::startClient);
+      after(random.nextInt(50), () -> new Client(connection).command.advance());
     }
   }
 }
