@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * 3.
  */
 public final class TransactionGroup implements CommandServices {
-  private record Sent(SegmentRequest request, ReplyReceiver receiver) {}
+  record Sent(SegmentRequest request, ReplyReceiver receiver) {}
 
   final TestGroup group;
   final TransactionDriver driver;
@@ -50,6 +50,8 @@ public final class TransactionGroup implements CommandServices {
   /** The segment whose requests all fail. */
   int closed = -1;
 
+  Sent lastLost;
+
   final TransactionRecovery recovery;
   private final Deque<Sent> sent = new ArrayDeque<>();
   private final List<Sent> unserved = new ArrayList<>();
@@ -59,8 +61,11 @@ public final class TransactionGroup implements CommandServices {
     group.services = this;
     SegmentRouter lossy =
         (request, reply) -> {
-          if (!lost.test(Steps.parse(Step.parser(), request.arguments().get(1)))) {
+          Step step = Steps.parse(Step.parser(), request.arguments().get(1));
+          if (!lost.test(step)) {
             submit(request, reply);
+          } else {
+            lastLost = new Sent(request, reply);
           }
         };
     driver =
@@ -169,7 +174,7 @@ public final class TransactionGroup implements CommandServices {
     }
   }
 
-  private void submit(SegmentRequest request, ReplyReceiver reply) {
+  void submit(SegmentRequest request, ReplyReceiver reply) {
     sent.add(new Sent(request, reply));
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.Words;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.transaction.Transaction;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -199,5 +201,25 @@ class TransactionProtocolTest {
     node.store(0).lose(node.copy(0).census().intents().iterator().next().key());
     assertEquals("[nil, nil]", alone.show(alone.multi("GET a; GET b")));
     alone.assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,0,'[1, 1]'", "true,380,'[1, 1]'", "false,0,'[1, 1]'", "true,900,UNKNOWN lost"})
+  void aLostDecisionIsAskedForAndNeverAppliedTwice(boolean applied, int ticks, String reply) {
+    cluster.lost = Step::hasDecide;
+    var result = cluster.multi("INCR a; INCR b");
+    cluster.deliver();
+    cluster.lost = step -> false;
+    if (applied) {
+      cluster.submit(cluster.lastLost.request(), ignored -> {});
+    }
+    AtomicInteger left = new AtomicInteger(ticks);
+    cluster.awaitUntil("the timeout", () -> left.getAndDecrement() == 0);
+    cluster.lastLost.receiver().receive(Reply.failure(ErrorCode.UNKNOWN, "lost"));
+
+    assertEquals(reply, cluster.show(result));
+    cluster.submit(cluster.lastLost.request(), ignored -> {});
+    assertEquals("[1, 1]", cluster.show(cluster.multi("GET a; GET b")));
+    cluster.assertNothingIsLeft();
   }
 }

@@ -75,7 +75,10 @@ public final class TransactionCleanup {
       SegmentCopy copy = primary == null ? null : primary.copy();
       if (copy != null) {
         records.addAll(copy.census().intents());
-        records.addAll(copy.census().records(TransactionRecord.Kind.COMMIT));
+        // Each primary keeps those for drivers for a fixed time, so moves prolong their life.
+        copy.census().records(TransactionRecord.Kind.COMMIT).stream()
+            .filter(commit -> commit.peer() != latest.segment())
+            .forEach(records::add);
       }
     }
     return records;

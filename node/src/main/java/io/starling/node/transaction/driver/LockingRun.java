@@ -86,7 +86,7 @@ abstract class LockingRun {
       abort(
           Reply.failure(
               ErrorCode.TRYAGAIN,
-              "the transaction did not get its locks within "
+              "the transaction could not lock and read its keys within "
                   + TransactionDriver.DEADLINE.toSeconds()
                   + " seconds; nothing was changed"));
       return;

@@ -16,8 +16,10 @@ import io.starling.storage.keyspace.TransactionRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +51,7 @@ public final class TransactionRecovery {
   private final Set<Stored> inDoubt = new LinkedHashSet<>();
   private Consumer<Stored> abortedInDoubt = intent -> {};
   private Set<Stored> intentsAtLastScan = Collections.emptySet();
+  private Map<Stored, Long> keptForDriverSince = Collections.emptyMap();
   private long scannedNanos;
   private long scans;
 
@@ -111,8 +114,25 @@ public final class TransactionRecovery {
         });
   }
 
+  private List<Stored> dueCommitRecords() {
+    Map<Stored, Long> kept = new LinkedHashMap<>();
+    List<Stored> due = new ArrayList<>();
+    for (Stored commit : records.apply(TransactionRecord.Kind.COMMIT)) {
+      boolean forDriver = commit.record().peer() == commit.segment();
+      long since = keptForDriverSince.getOrDefault(commit, scannedNanos);
+      if (forDriver) {
+        kept.put(commit, since);
+      }
+      if (!forDriver || scannedNanos - since >= DecisionInquiry.RETENTION.toNanos()) {
+        due.add(commit);
+      }
+    }
+    keptForDriverSince = kept;
+    return due;
+  }
+
   private void settleAll() {
-    groupBy(records.apply(TransactionRecord.Kind.COMMIT), commit -> commit.record().peer())
+    groupBy(dueCommitRecords(), commit -> commit.record().peer())
         .forEach(
             (participant, commits) -> {
               if (settling.size() < REQUESTS_MAX && settling.add(participant)) {

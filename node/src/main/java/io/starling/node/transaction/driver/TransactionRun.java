@@ -62,7 +62,7 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
     } else if (reserve(
         reads().bytes()
             + result.changes().values().stream().mapToLong(Changes::getSerializedSize).sum())) {
-      new TwoPhaseCommit(sender(), reads(), result.changes(), command.is(CommandFlag.DENYOOM))
+      new TwoPhaseCommit(this, sender(), reads(), result.changes(), command.is(CommandFlag.DENYOOM))
           .run(this);
     } else {
       failed(TransactionDriver.OUT_OF_MEMORY);

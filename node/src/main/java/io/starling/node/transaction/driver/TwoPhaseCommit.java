@@ -3,6 +3,7 @@ package io.starling.node.transaction.driver;
 import io.starling.node.command.Access;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.evaluation.ReadSet;
@@ -26,7 +27,11 @@ import java.util.SortedMap;
  * @param needsMemory whether a segment that is full refuses new values
  */
 record TwoPhaseCommit(
-    StepSender sender, ReadSet reads, SortedMap<Integer, Changes> changes, boolean needsMemory) {
+    LockingRun attempt,
+    StepSender sender,
+    ReadSet reads,
+    SortedMap<Integer, Changes> changes,
+    boolean needsMemory) {
   /** The end of a commit; exactly one method is called. */
   interface Listener {
     void committed();
@@ -68,27 +73,40 @@ record TwoPhaseCommit(
       return;
     }
     Changes own = changes.lastEntry().getValue();
-    Step.Builder step =
-        sender
-            .step(reads.of(anchor()).grant())
-            .setDecide(Decide.newBuilder().addAllParticipants(prepared()).setChanges(own));
+    boolean recorded = changes.size() > 1;
+    Decide.Builder decide =
+        Decide.newBuilder()
+            .setChanges(own)
+            .addAllParticipants(recorded ? changes.keySet() : List.of());
+    DecisionInquiry inquiry = new DecisionInquiry(attempt, anchor(), attempt.driver().nanos());
+    Step.Builder step = sender.step(reads.of(anchor()).grant()).setDecide(decide);
     sender
         .router()
         .submit(
             sender.write(anchor(), step, accessFor(own)),
             reply -> {
-              if (StepStatus.OK.is(reply)) {
-                prepared()
-                    .reversed()
-                    .forEach(segment -> sender.resolve(segment, /* commit= */ true));
-                listener.committed();
-              } else if (reply instanceof Reply.Failure failure
-                  && failure.code() == ErrorCode.UNKNOWN) {
-                listener.unknown(reply);
+              // An inquiry cannot tell whether every member has the write.
+              if (isUnknown(reply) && recorded && sender.level() != WriteLevel.ALL) {
+                inquiry.ask(reply, outcome -> decided(outcome, listener));
               } else {
-                abort(reply, listener);
+                decided(reply, listener);
               }
             });
+  }
+
+  private void decided(Reply reply, Listener listener) {
+    if (StepStatus.OK.is(reply)) {
+      prepared().reversed().forEach(segment -> sender.resolve(segment, /* commit= */ true));
+      listener.committed();
+    } else if (isUnknown(reply)) {
+      listener.unknown(reply);
+    } else {
+      abort(reply, listener);
+    }
+  }
+
+  private static boolean isUnknown(Reply reply) {
+    return reply instanceof Reply.Failure failure && failure.code() == ErrorCode.UNKNOWN;
   }
 
   private void abort(Reply cause, Listener listener) {

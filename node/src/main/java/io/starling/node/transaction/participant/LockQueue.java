@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * back the later ones of its connection.
  */
 public final class LockQueue {
-  /** Longer than a dead driver's locks last, and shorter than a request's timeout. */
+  /**
+   * Longer than the locks of a dead driver's first attempt last, and shorter than a request's
+   * timeout.
+   */
   public static final Duration WAIT_MAX = Duration.ofMillis(1_500);
 
   private static final int WAITING_MAX = 16_384;
