@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
@@ -53,17 +54,27 @@ public final class Starling implements Runnable {
     if (System.getProperty(LEAK_DETECTION) == null) {
       System.setProperty(LEAK_DETECTION, "disabled");
     }
-    System.exit(commandLine().execute(arguments));
+    // Building the parsers of all commands is a large part of the time of a small import.
+    boolean importing = arguments.length > 0 && arguments[0].equals("import");
+    System.exit(commandLine(name -> !importing || name.equals("import")).execute(arguments));
   }
 
   /** The parser with every command that is on the class path. */
   static CommandLine commandLine() {
+    return commandLine(name -> true);
+  }
+
+  private static CommandLine commandLine(Predicate<String> wanted) {
     CommandLine commandLine = new CommandLine(new Starling());
     List<CommandContribution> contributions = contributions();
     Map<String, Group> groups = new HashMap<>();
     for (Group group : Group.values()) {
       for (CommandContribution contribution : contributions) {
         for (Object command : contribution.commands(group)) {
+          Command declared = command.getClass().getAnnotation(Command.class);
+          if (declared != null && !wanted.test(declared.name())) {
+            continue;
+          }
           CommandLine subcommand = new CommandLine(command);
           commandLine.addSubcommand(subcommand);
           groups.put(subcommand.getCommandName(), group);

@@ -1,5 +1,9 @@
 package io.starling.node.rdb;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.stream.LongStream;
 import java.util.zip.Checksum;
 
@@ -10,6 +14,14 @@ public final class Crc64 implements Checksum {
 
   private static final long[] REMAINDERS = LongStream.range(0, 256).map(Crc64::remainder).toArray();
 
+  /**
+   * Row n holds the remainders of a byte that n zero bytes follow, to take eight bytes in one step.
+   */
+  private static final long[] SLICES = slices();
+
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
   private long crc;
 
   @Override
@@ -19,7 +31,16 @@ public final class Crc64 implements Checksum {
 
   @Override
   public void update(byte[] bytes, int offset, int length) {
-    for (int i = 0; i < length; i++) {
+    int i = 0;
+    for (; i <= length - Long.BYTES; i += Long.BYTES) {
+      long word = crc ^ (long) LONGS.get(bytes, offset + i);
+      long next = 0;
+      for (int row = Long.BYTES - 1; row >= 0; row--, word >>>= Byte.SIZE) {
+        next ^= SLICES[256 * row + ((int) word & 0xff)];
+      }
+      crc = next;
+    }
+    for (; i < length; i++) {
       update(bytes[offset + i]);
     }
   }
@@ -40,5 +61,13 @@ public final class Crc64 implements Checksum {
       rest = (rest >>> 1) ^ ((rest & 1) == 0 ? 0 : POLYNOMIAL);
     }
     return rest;
+  }
+
+  private static long[] slices() {
+    long[] rows = Arrays.copyOf(REMAINDERS, 256 * Long.BYTES);
+    for (int i = 256; i < rows.length; i++) {
+      rows[i] = remainder(rows[i - 256]);
+    }
+    return rows;
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.node.rdb;
 
+import io.starling.node.rdb.ValuePart.HashField;
 import io.starling.node.rdb.ValuePart.Start;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
@@ -37,6 +38,7 @@ public final class RdbFileReader {
   private boolean valkey;
   private long database;
   private long expireAtMillis = EntryHeader.NEVER;
+  private ValueType type = ValueType.STRING;
   private long parts;
 
   /** Why the current record cannot be taken. It is still read to its end. */
@@ -174,10 +176,27 @@ public final class RdbFileReader {
 
   private void part(ValuePart part) {
     parts++;
-    if (part instanceof Start start && start.type() == ValueType.STRING) {
-      limit("the string", start.size(), PartCodec.STRING_BYTES_MAX);
+    switch (part) {
+      case Start start -> {
+        type = start.type();
+        limit(
+            "the string", type == ValueType.STRING ? start.size() : 0, PartCodec.STRING_BYTES_MAX);
+      }
+      case HashField field -> {
+        limit(
+            "a field",
+            (long) ValuePart.OVERHEAD_BYTES + field.name().length,
+            Entry.VALUE_LENGTH_MAX);
+        limit("a field with its value", part.weight(), PartCodec.WEIGHT_MAX);
+      }
+      default -> {
+        // The other types store a hash, a score or lengths with an element, which its weight
+        // covers.
+        if (type != ValueType.STRING && type != ValueType.LIST) {
+          limit("an element", part.weight(), Entry.VALUE_LENGTH_MAX);
+        }
+      }
     }
-    limit("an element with its names", part.weight(), PartCodec.WEIGHT_MAX);
     if (refusal == null) {
       visitor.part(part);
     }

@@ -158,6 +158,10 @@ public final class RdbInput {
     oversized.accept(RdbException.tooLong(what, bytes, Entry.VALUE_LENGTH_MAX));
   }
 
+  void charge(long units) {
+    work.accept(units);
+  }
+
   void skipString() {
     RdbInput content = openString();
     content.skip(content.remaining);

@@ -97,6 +97,21 @@ class StagedLoadTest {
   }
 
   @Test
+  void aShortStringReplacesAPagedValueAndItsExpiry() {
+    call("loadkeys", "keep", "k", payload(LIST));
+    segment.run("expire k 100");
+    String string =
+        payload(
+            List.of(
+                new Start(ValueType.STRING, 1), new ValuePart.StringRange(0, Words.bytes("v"))));
+    assertEquals("[0, 1, 0]", call("loadkeys", "keep", "k", string));
+    assertEquals("[1, 0, 0]", call("loadkeys", "replace", "k", string));
+    assertEquals("v", segment.run("get k"));
+    assertEquals("-1", segment.run("ttl k"));
+    segment.assertNoLeak();
+  }
+
+  @Test
   void aBadValueRefusesItsWholeBatch() {
     byte[] name = {'a'};
     ItemId low = new ItemId(1, 1);

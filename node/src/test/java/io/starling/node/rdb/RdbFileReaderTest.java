@@ -66,6 +66,7 @@ class RdbFileReaderTest {
   @ParameterizedTest
   @CsvSource({
     "00, 65537, 0176, the key needs 65537",
+    "02 016b 02, 8388593, 0176, an element needs 8388609",
     "01 016b 02, 8388609, 0176, an element needs 8388609"
   })
   void skipsWhatIsOneByteTooLong(String before, int length, String after, String reason)

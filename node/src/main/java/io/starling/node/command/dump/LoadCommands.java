@@ -18,10 +18,13 @@ import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.dump.LoadProgress.Outcome;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.rdb.PartCodec;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbInput;
+import io.starling.node.rdb.ValuePart;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -87,13 +90,27 @@ public final class LoadCommands {
     if (skipped != null) {
       return skipped;
     }
-    ValueLoader loader = new ValueLoader(view, key);
-    LoadProgress progress = new LoadProgress();
-    progress.apply(0, payload, loader);
-    progress.requireComplete();
-    loader.save(deadline);
+    store(view, key, PartCodec.readAll(payload), deadline);
     view.notify(EventClass.GENERIC, "restore", key);
     return Outcome.LOADED;
+  }
+
+  /** A short string is the most common value, and needs none of a loader's lookups. */
+  private static void store(SegmentView view, Key key, List<ValuePart> parts, long deadline) {
+    if (parts.size() == 2
+        && parts.getFirst() instanceof ValuePart.Start start
+        && start.type() == ValueType.STRING
+        && parts.getLast() instanceof ValuePart.StringRange range
+        && range.offset() == 0) {
+      Limits.check(key, range.bytes().length);
+      view.set(key, range.bytes(), deadline);
+      return;
+    }
+    ValueLoader loader = new ValueLoader(view, key);
+    LoadProgress progress = new LoadProgress();
+    progress.apply(0, parts, loader);
+    progress.requireComplete();
+    loader.save(deadline);
   }
 
   /** {@code LOADPIECE key id KEEP|REPLACE position MORE|LAST payload...} */

@@ -2,14 +2,13 @@ package io.starling.node.command.dump;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.starling.node.rdb.PartCodec;
 import io.starling.node.rdb.RdbException;
-import io.starling.node.rdb.RdbInput;
 import io.starling.node.rdb.ValuePart;
 import io.starling.node.rdb.ValuePart.Delivery;
 import io.starling.node.rdb.ValuePart.Ownership;
 import io.starling.node.rdb.ValuePart.Start;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * How far a value has been loaded. It also checks what {@link ValueLoader} cannot see within one
@@ -61,11 +60,11 @@ final class LoadProgress {
   /**
    * Loads those parts of a piece that are new. The piece starts with part number {@code position}.
    */
-  void apply(long position, RdbInput piece, ValueLoader loader) {
-    for (long at = position; piece.remaining() > 0; at++) {
-      ValuePart part = PartCodec.read(piece);
+  void apply(long position, List<ValuePart> piece, ValueLoader loader) {
+    long at = position;
+    for (ValuePart part : piece) {
       RdbException.require((at == 0) == (part instanceof Start), "a value must start exactly once");
-      if (at == parts) {
+      if (at++ == parts) {
         loader.accept(part);
         parts++;
         ownerless += part instanceof Delivery ? 1 : part instanceof Ownership ? -1 : 0;
