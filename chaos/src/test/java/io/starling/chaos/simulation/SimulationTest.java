@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.transaction.StepStatus;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
@@ -59,5 +62,15 @@ class SimulationTest {
     LongStream.rangeClosed(1, 120)
         .mapToObj(Simulation::run)
         .forEach(report -> assertNull(report.failure(), () -> "seed " + report.seed()));
+  }
+
+  @Test
+  void ordinarySeedsCommitAbortAndRecoverTransactions() {
+    Set<StepStatus> missing = EnumSet.allOf(StepStatus.class);
+    for (long seed = 1; seed <= 100 && !missing.isEmpty(); seed++) {
+      SortedMap<String, Long> reached = Simulation.run(seed).reached();
+      missing.removeIf(status -> reached.get("StepStatus " + status) > 0);
+    }
+    assertTrue(missing.isEmpty(), () -> "never answered: " + missing);
   }
 }

@@ -43,7 +43,8 @@ public final class Applications {
   private static final long THINK_NANOS_MAX = 10_000_000;
   private static final long PAUSE_NANOS_MAX = 1_500_000_000;
 
-  private record Running(Invariant invariant, Application application, boolean spansSegments) {}
+  private record Running(
+      Invariant invariant, Application application, int clients, boolean spansSegments) {}
 
   private final Cluster cluster;
   private final SplittableRandom random;
@@ -82,20 +83,22 @@ public final class Applications {
   private void perhaps(Invariant invariant, Function<String, Application> application) {
     if (random.nextInt(ONE_RUN_IN) == 0) {
       running.add(
-          new Running(invariant, application.apply("{app" + random.nextInt(1000) + "}"), false));
+          new Running(
+              invariant, application.apply("{app" + random.nextInt(1000) + "}"), CLIENTS, false));
     }
   }
 
   private void perhapsSpanning(Invariant invariant, Function<String, Application> application) {
     if (cluster.character().layout().segmentCount() > 1 && random.nextInt(ONE_RUN_IN) == 0) {
-      addSpanning(invariant, application);
+      addSpanning(invariant, SPANNING_CLIENTS, application);
     }
   }
 
   /** Adds a workload, which is given a prefix without a hash tag. */
-  public void addSpanning(Invariant invariant, Function<String, Application> application) {
+  public void addSpanning(
+      Invariant invariant, int clients, Function<String, Application> application) {
     String prefix = "app" + running.size() + "-" + random.nextInt(1000) + ":";
-    running.add(new Running(invariant, application.apply(prefix), true));
+    running.add(new Running(invariant, application.apply(prefix), clients, true));
   }
 
   public boolean spanSegments() {
@@ -104,10 +107,10 @@ public final class Applications {
 
   public void start() {
     for (Running each : running) {
-      int clients = each.spansSegments() ? SPANNING_CLIENTS : CLIENTS;
+
       plan(
           each.application(),
-          new ArrayDeque<>(Stream.generate(this::newClient).limit(clients).toList()),
+          new ArrayDeque<>(Stream.generate(this::newClient).limit(each.clients()).toList()),
           random.split());
     }
   }

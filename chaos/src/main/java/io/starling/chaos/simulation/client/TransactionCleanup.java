@@ -35,10 +35,11 @@ public final class TransactionCleanup {
   }
 
   /**
-   * Whether no record is left and all segments could be locked whole; throws if that is overdue.
+   * Whether no participant's record is left and all segments could be locked whole; throws if that
+   * is overdue.
    */
   public boolean isComplete() {
-    List<TransactionRecord> records = records();
+    List<TransactionRecord> records = records(/* keptForDrivers= */ false);
     if (cluster.queue().nowNanos() > deadlineNanos) {
       throw new InvariantViolatedException(
           Invariant.I23,
@@ -51,6 +52,11 @@ public final class TransactionCleanup {
       probe();
     }
     return unlocked && records.isEmpty();
+  }
+
+  /** Whether the records kept for drivers are gone too. */
+  public boolean leavesNoRecord() {
+    return records(/* keptForDrivers= */ true).isEmpty();
   }
 
   private void probe() {
@@ -68,7 +74,7 @@ public final class TransactionCleanup {
                 }));
   }
 
-  private List<TransactionRecord> records() {
+  private List<TransactionRecord> records(boolean keptForDrivers) {
     List<TransactionRecord> records = new ArrayList<>();
     for (Configuration latest : cluster.witness().configurations().latest()) {
       Replica primary = cluster.replica(latest.primary(), latest.segment());
@@ -77,7 +83,7 @@ public final class TransactionCleanup {
         records.addAll(copy.census().intents());
         // Each primary keeps those for drivers for a fixed time, so moves prolong their life.
         copy.census().records(TransactionRecord.Kind.COMMIT).stream()
-            .filter(commit -> commit.peer() != latest.segment())
+            .filter(commit -> keptForDrivers || commit.peer() != latest.segment())
             .forEach(records::add);
       }
     }

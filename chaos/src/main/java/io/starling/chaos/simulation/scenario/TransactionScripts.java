@@ -1,8 +1,10 @@
 package io.starling.chaos.simulation.scenario;
 
+import io.starling.chaos.application.Application;
 import io.starling.chaos.application.Bank;
 import io.starling.chaos.application.ListAppend;
 import io.starling.chaos.application.Swaps;
+import io.starling.chaos.application.TwinCounters;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.client.Applications;
 import io.starling.chaos.simulation.client.TransactionCleanup;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
 
@@ -25,8 +29,31 @@ final class TransactionScripts {
   private static final int ROUNDS = 6;
   private static final long MOMENT_NANOS = Duration.ofMillis(4).toNanos();
   private static final Duration STALL_MAX = Duration.ofSeconds(2);
-  private static final List<KindCase> STEPS =
-      List.of(KindCase.LOCK, KindCase.PREPARE, KindCase.DECIDE, KindCase.RESOLVE, KindCase.RESOLVE);
+  private static final int CLIENTS = 6;
+
+  /** Long enough for an inquiry, but shorter than an unprepared lock lasts. */
+  private static final Duration SHORT_STALL = Duration.ofMillis(700);
+
+  private enum Fault {
+    NONE,
+    DRIVER_DIES,
+    PRIMARY_RESTARTS,
+    REPLY_LOST,
+    SEGMENT_MOVES,
+    RECORDS_DAMAGED
+  }
+
+  private record Interruption(KindCase step, Duration stall, Fault fault) {}
+
+  /** Each step with the fault that tests it hardest. One round in three draws another fault. */
+  private static final List<Interruption> INTERRUPTIONS =
+      List.of(
+          new Interruption(KindCase.LOCK, STALL_MAX, Fault.NONE),
+          new Interruption(KindCase.RESOLVE, STALL_MAX, Fault.PRIMARY_RESTARTS),
+          new Interruption(KindCase.DECIDE, Duration.ZERO, Fault.PRIMARY_RESTARTS),
+          new Interruption(KindCase.PREPARE, SHORT_STALL, Fault.PRIMARY_RESTARTS),
+          new Interruption(KindCase.DECIDE, SHORT_STALL, Fault.NONE),
+          new Interruption(KindCase.DECIDE, STALL_MAX, Fault.NONE));
 
   private final Stage stage;
   private final Cluster cluster;
@@ -49,60 +76,76 @@ final class TransactionScripts {
 
   static void interruptCommits(Stage stage) {
     TransactionScripts script = new TransactionScripts(stage);
-    script.applications.addSpanning(Invariant.I21, prefix -> new ListAppend(prefix, 12));
-    script.applications.addSpanning(Invariant.I22, prefix -> new Bank(prefix, 8));
-    script.play(script::interruptOne);
+    switch (script.random.nextInt(8)) {
+      case 0 ->
+          script.play(Invariant.I21, prefix -> new ListAppend(prefix, 12), script::interruptOne);
+      case 1 -> script.play(Invariant.I22, prefix -> new Bank(prefix, 8), script::interruptOne);
+      default -> script.play(Invariant.I21, TwinCounters::new, script::interruptOne);
+    }
   }
 
-  /** Unsynced writes to one segment may be lost here, which only {@link Swaps} tolerates. */
+  /** Unsynced writes to one segment may be lost here, which other workloads would report. */
   static void losePowerDuringCommits(Stage stage) {
     TransactionScripts script = new TransactionScripts(stage);
-    script.applications.addSpanning(Invariant.I22, Swaps::new);
-    script.play(script::losePowerOnce);
+    script.play(
+        Invariant.I22,
+        script.random.nextInt(4) == 0 ? Swaps::new : TwinCounters::new,
+        round -> script.losePowerOnce());
   }
 
-  private void play(Runnable round) {
+  private void play(
+      Invariant invariant, Function<String, Application> workload, IntConsumer round) {
+    applications.addSpanning(invariant, CLIENTS, workload);
     applications.start();
     for (int i = 0; i < ROUNDS; i++) {
-      round.run();
+      round.accept(i);
       stage.await("all replicas to be in sync", stage::isSound);
     }
     applications.stop();
     stage.await("transactions to finish", applications::isIdle);
-    stage.await("the clean-up", new TransactionCleanup(cluster)::isComplete);
+    TransactionCleanup cleanup = new TransactionCleanup(cluster);
+    stage.await("the clean-up", cleanup::isComplete);
+    stage.await("the removal of the records kept for drivers", cleanup::leavesNoRecord);
     applications.audit();
     stage.await("the final reads", applications::isIdle);
     stage.await("garbage to be freed", stage.health()::auditPages);
   }
 
-  private void interruptOne() {
-    KindCase kind = STEPS.get(random.nextInt(STEPS.size()));
-    atNext(kind, random.nextInt(4) == 0 ? 0 : random.nextLong(STALL_MAX.toNanos()), this::strike);
-    stage.pass(STALL_MAX);
+  private void interruptOne(int round) {
+    Interruption next = INTERRUPTIONS.get(round % INTERRUPTIONS.size());
+    Fault fault =
+        random.nextInt(3) == 0
+            ? Fault.values()[random.nextInt(Fault.values().length)]
+            : next.fault();
+    atNext(
+        next.step(),
+        (long) (next.stall().toNanos() * random.nextDouble(0.6, 1)),
+        (driver, segment) -> strike(fault, driver, segment));
+    stage.pass(next.stall().plusMillis(200));
     stage.heal();
     cluster.machines().forEach(Machine::start);
   }
 
-  private void strike(Machine driver, int segment) {
+  private void strike(Fault fault, Machine driver, int segment) {
     Machine primary = stage.primary(segment);
-    switch (random.nextInt(8)) {
-      case 0 -> driver.crash();
-      case 1, 2 -> {
+    switch (fault) {
+      case DRIVER_DIES -> driver.crash();
+      case PRIMARY_RESTARTS -> {
         primary.crash();
         primary.start();
       }
-      case 3 -> stage.cut(List.of(primary), List.of(driver));
-      case 4 -> stage.replace(segment, primary, stage.outsider(segment));
-      case 5 -> {
+      case REPLY_LOST -> stage.cut(List.of(primary), List.of(driver));
+      case SEGMENT_MOVES -> stage.replace(segment, primary, stage.outsider(segment));
+      case RECORDS_DAMAGED -> {
         if (cluster.character().replicas() > 1) {
           stage
-              .primary(random.nextInt(SEGMENTS))
+              .primary(random.nextBoolean() ? segment : random.nextInt(SEGMENTS))
               .disk()
               .stores()
               .damageAll(key -> TransactionRecord.of(key) != null);
         }
       }
-      default -> {}
+      case NONE -> {}
     }
   }
 
