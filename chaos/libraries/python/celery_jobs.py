@@ -1,4 +1,5 @@
 """The Celery producer and worker of job-faults, which describes the ledger."""
+import json
 import os
 import subprocess
 import sys
@@ -8,7 +9,7 @@ from pathlib import Path
 import redis
 from celery import Celery
 from kombu.exceptions import OperationalError
-from kombu.transport.redis import QoS
+from kombu.transport.redis import Channel, QoS
 
 URL = os.environ["REDIS_URL"]
 JOBS = int(os.environ["JOBS"])
@@ -42,6 +43,21 @@ def observe_clients():
             raise
 
     QoS.append, redis.Connection.read_response = recording_append, recording_read
+
+
+def observe_unread_pops():
+    """A worker that exits discards the reply to its last BRPOP. This records the job in it."""
+    close = Channel.close
+
+    def recording_close(self):
+        connection, self._in_poll = self._in_poll, None
+        if connection and connection.can_read(timeout=2) and (reply := connection.read_response()):
+            number = json.loads(reply[1])["headers"]["id"]
+            record("received", number)
+            record("error", f"the worker closed its connection with job {number} unread")
+        close(self)
+
+    Channel.close = recording_close
 
 
 @app.task(name="double")
@@ -101,5 +117,6 @@ def main():
 
 
 observe_clients()
+observe_unread_pops()
 if __name__ == "__main__":
     main()
