@@ -57,6 +57,7 @@ final class ImportHold implements ConnectionExtension {
   private final InstantSource time;
   private CatalogSnapshot known = CatalogSnapshot.EMPTY;
   private volatile String owner = "";
+  private volatile Runnable onBegin = () -> {};
 
   ImportHold(Catalog catalog, NodeClock clock, NodeQuota quota, InstantSource time) {
     this.catalog = catalog;
@@ -65,7 +66,11 @@ final class ImportHold implements ConnectionExtension {
     this.time = time;
   }
 
-  void start(ScheduledExecutorService timer) {
+  /**
+   * @param onBegin ends the waits of blocked clients, which would take imported elements
+   */
+  void start(ScheduledExecutorService timer, Runnable onBegin) {
+    this.onBegin = onBegin;
     catalog.watch(this::changed);
     Future<?> unused = timer.scheduleWithFixedDelay(this::enforce, 1, 1, TimeUnit.SECONDS);
   }
@@ -81,10 +86,12 @@ final class ImportHold implements ConnectionExtension {
     quota.suspendEviction(lease != null);
     if (lease == null && !owner.isEmpty()) {
       LOG.info("Live import {} has ended; expiry, eviction and client writes resume", owner);
+      owner = "";
     } else if (lease != null && !owner.equals(lease.owner())) {
       LOG.info("Live import {} suspends expiry, eviction and client writes", lease.owner());
+      owner = lease.owner();
+      onBegin.run();
     }
-    owner = lease == null ? "" : lease.owner();
   }
 
   private @Nullable Lease leaseIn(CatalogSnapshot snapshot) {

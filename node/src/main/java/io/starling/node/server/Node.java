@@ -210,14 +210,15 @@ public final class Node implements RunningNode {
     extensions.add(
         new ScriptExtension(
             services.scripting(), loops.router(), facts.layout(), across, served::isOutOfMemory));
-    extensions.add(blockedClients(cluster, across));
+    BlockedClients blocked = blockedClients(cluster, across);
+    extensions.add(blocked);
     extensions.add(
         new SyncExtension(
             new RdbExport(
                 services.snapshots(), loops.transactions(), services.scripting(), access)));
     extensions.addAll(pubSub.extensions());
     ImportHold hold = new ImportHold(catalog, clock, quota, InstantSource.system());
-    hold.start(eventLoops.iterator().next());
+    hold.start(eventLoops.iterator().next(), blocked::recheckAll);
     extensions.add(hold);
     List<Parameter> parameters = new ArrayList<>(EncodingParameters.of(services.encodings()));
     parameters.add(pubSub.parameter());

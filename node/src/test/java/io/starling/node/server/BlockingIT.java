@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
 
 /** The keys a, b and c are in different segments. */
 class BlockingIT {
@@ -165,6 +166,22 @@ class BlockingIT {
       assertEquals("UNBLOCKED the node is shutting down", leaving.read());
       assertEquals("1", atSecond.call("rpush a x"));
       assertEquals("a x", staying.read());
+    }
+  }
+
+  @Test
+  void aLiveImportEndsTheWaitsThatWouldTakeItsData() throws Exception {
+    block("blpop a 0");
+    try (Jedis importer = new Jedis("127.0.0.1", node.port())) {
+      importer.clientSetname("importer");
+      importer.configSet("import-hold", "begin importer 7");
+      try {
+        importer.rpush("a", "job");
+        assertEquals(1, importer.llen("a"));
+        assertTrue(waiter.read().startsWith("ERR a live import is running"));
+      } finally {
+        importer.configSet("import-hold", "end importer 7");
+      }
     }
   }
 }

@@ -151,6 +151,11 @@ public final class BlockedClients implements ConnectionExtension {
     byNumber.values().forEach(wait -> wait.post(command -> wait.recheck(changed)));
   }
 
+  /** Like {@link #usersChanged}, after a change that concerns every user. */
+  public void recheckAll() {
+    byNumber.values().forEach(wait -> wait.post(command -> wait.recheck(user -> true)));
+  }
+
   /** Has waiters register with each new primary, until the executor stops. */
   public void followEpochs(ScheduledExecutorService executor) {
     Future<?> unused =

@@ -33,6 +33,8 @@ public final class SyncExtension implements ConnectionExtension {
       AttributeKey.valueOf(SyncOptions.class, "options");
   private static final Reply NO_REPLICAS =
       Arguments.error("Starling cannot feed a replica; use redis-cli --rdb for a snapshot");
+  private static final List<byte[]> ACL_LIST =
+      List.of("acl".getBytes(US_ASCII), "list".getBytes(US_ASCII));
   private static final int REASON_LENGTH_MAX = 900;
 
   private final Semaphore transfers = new Semaphore(Snapshots.CONCURRENT_MAX);
@@ -85,7 +87,11 @@ public final class SyncExtension implements ConnectionExtension {
 
   private void sync(Connection connection, ReplyReceiver reply) {
     SyncOptions options = optionsOf(connection);
-    if (options.replica()) {
+    // The catalog holds the password hashes of all users.
+    Reply refusal = options.catalog() ? connection.recheck(ACL_LIST) : null;
+    if (refusal != null) {
+      reply.receive(refusal);
+    } else if (options.replica()) {
       reply.receive(NO_REPLICAS);
     } else if (!transfers.tryAcquire()) {
       reply.receive(
