@@ -63,10 +63,14 @@ public final class CopySnapshot {
     this.keeper = keeper;
     this.marker = entries.highest();
     this.databases = entries.census().databases();
-    this.headCount = entries.census().live().keys();
+    KeyTally heads = new KeyTally();
+    for (int database = 0; database < DatabaseMap.DATABASES; database++) {
+      entries.census().addTo(heads, databases.spaceOf(database));
+    }
+    this.headCount = heads.keys();
   }
 
-  /** Negative for a head of a retired space. Any thread. */
+  /** Negative for a head that no database has. Any thread. */
   public int databaseOf(Key head) {
     return databases.databaseOf(StoredKeys.spaceOf(head));
   }

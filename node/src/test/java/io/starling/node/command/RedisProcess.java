@@ -44,13 +44,13 @@ public final class RedisProcess implements AutoCloseable {
   }
 
   /** Starts it, and waits until it says that it is ready. */
-  public static RedisProcess start(Path program) throws IOException {
+  public static RedisProcess start(Path program, String... options) throws IOException {
     int port = freePort();
-    Process process =
-        new ProcessBuilder(
-                program.toString(), "--port", "" + port, "--save", "", "--bind", "127.0.0.1")
-            .redirectErrorStream(true)
-            .start();
+    List<String> command =
+        new ArrayList<>(
+            List.of(program.toString(), "--port", "" + port, "--save", "", "--bind", "127.0.0.1"));
+    command.addAll(List.of(options));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     awaitReady(process);
     return new RedisProcess(process, port);
   }
