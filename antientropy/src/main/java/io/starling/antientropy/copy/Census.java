@@ -10,9 +10,11 @@ import io.starling.storage.keyspace.Garbage;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.EntrySize;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -39,6 +41,7 @@ public final class Census {
   private final Set<TransactionRecord> intents = new LinkedHashSet<>();
   private final Set<TransactionRecord> commitRecords = new LinkedHashSet<>();
   private final Map<Key, Version> receipts = new LinkedHashMap<>();
+  private final Set<Key> laterIntentParts = new LinkedHashSet<>();
   private Space spaceZero = new Space();
   private KeyTally all = new KeyTally();
 
@@ -131,13 +134,27 @@ public final class Census {
     } else if (record != null) {
       records(record.kind()).remove(record);
     } else if (!present) {
+      laterIntentParts.remove(key);
       systemEntry(key, null);
+    } else if (TransactionRecord.isLaterPart(key)) {
+      laterIntentParts.add(key);
     }
   }
 
   /** The stored records of transactions. Read only. */
   public Set<TransactionRecord> records(TransactionRecord.Kind kind) {
     return kind == TransactionRecord.Kind.INTENT ? intents : commitRecords;
+  }
+
+  /** The keys of all parts of a record that were stored. */
+  public List<Key> keysOf(TransactionRecord record) {
+    List<Key> keys = new ArrayList<>();
+    if (records(record.kind()).contains(record)) {
+      do {
+        keys.add(record.keyOfPart(keys.size()));
+      } while (laterIntentParts.contains(record.keyOfPart(keys.size())));
+    }
+    return keys;
   }
 
   public Set<TransactionRecord> intents() {
@@ -178,6 +195,7 @@ public final class Census {
     Arrays.fill(tombstonesByLeaf, 0);
     spaces.clear();
     intents.clear();
+    laterIntentParts.clear();
     receipts.clear();
     commitRecords.clear();
     spaceZero = new Space();

@@ -16,6 +16,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Connects a primary to its part in transactions across segments. */
@@ -44,7 +45,7 @@ final class SegmentLocks implements LockQueue.Server {
     this.pending = pending;
     this.table = new LockTable(replica.configuration().epoch(), this::resumeSoon);
     this.queue = new LockQueue(table, this);
-    this.participant = new Participant(table, queue, context::nanos, this::isLost);
+    this.participant = new Participant(table, queue, context::nanos, this::lostPart);
   }
 
   LockQueue queue() {
@@ -138,10 +139,11 @@ final class SegmentLocks implements LockQueue.Server {
         });
   }
 
-  private boolean isLost(TransactionRecord record) {
+  private Optional<Key> lostPart(TransactionRecord record) {
     SegmentCopy copy = replica.ownCopy();
-    return copy.census().records(record.kind()).contains(record)
-        && copy.header(record.key()) == null;
+    return copy.census().keysOf(record).stream()
+        .filter(key -> copy.header(key) == null)
+        .findFirst();
   }
 
   private boolean isGone(TransactionRecord intent) {

@@ -179,14 +179,14 @@ class TransactionProtocolTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0,INTENT", "3,COMMIT"})
+  @CsvSource({"0,INTENT,0", "0,INTENT,1", "3,COMMIT,0"})
   void aRecordThatThePrimaryLosesWithoutATraceStillCounts(
-      int segment, TransactionRecord.Kind kind) {
+      int segment, TransactionRecord.Kind kind, int part) {
     TestNode primary = cluster.group.awaitPrimary(segment);
-    abandonAt(Step.KindCase.RESOLVE, "SET a 1; SET b 1");
+    abandonAt(Step.KindCase.RESOLVE, "SET a 1; SET b 1; SET {b}filler x" + "x".repeat(part << 22));
     primary
         .store(segment)
-        .lose(primary.copy(segment).census().records(kind).iterator().next().key());
+        .lose(primary.copy(segment).census().records(kind).iterator().next().keyOfPart(part));
     assertEquals("[1, 1]", cluster.show(cluster.multi("GET a; GET b")));
     cluster.assertNothingIsLeft();
   }

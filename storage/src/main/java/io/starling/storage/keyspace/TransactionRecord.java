@@ -56,6 +56,14 @@ public record TransactionRecord(Kind kind, TransactionId id, int peer) {
     return letter == Kind.COMMIT.letter ? commit(id, peer) : null;
   }
 
+  /** Whether this is the key of a part of an intent, other than the first. */
+  public static boolean isLaterPart(Key stored) {
+    return stored.length() == StoredKeys.BODY_AT + BODY_BYTES
+        && StoredKeys.isReserved(stored)
+        && stored.bytes()[StoredKeys.KIND_AT] == Kind.INTENT.letter
+        && of(stored) == null;
+  }
+
   /** Whether other segments rely on a write, so that it must be on disk before it commits. */
   public static boolean requiresSync(Write write) {
     if (write instanceof Write.Put put) {

@@ -24,6 +24,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +44,21 @@ public final class Participant {
   private final LockTable locks;
   private final LockQueue queue;
   private final LongSupplier nanos;
-  private final Predicate<TransactionRecord> isLost;
+  private final Function<TransactionRecord, Optional<Key>> lostPart;
 
   /**
-   * @param isLost whether a record was stored and has vanished, as when its key is damaged
+   * @param lostPart finds a part of a record that was stored and has vanished, as when its key is
+   *     damaged
    */
   public Participant(
-      LockTable locks, LockQueue queue, LongSupplier nanos, Predicate<TransactionRecord> isLost) {
+      LockTable locks,
+      LockQueue queue,
+      LongSupplier nanos,
+      Function<TransactionRecord, Optional<Key>> lostPart) {
     this.locks = locks;
     this.queue = queue;
     this.nanos = nanos;
-    this.isLost = isLost;
+    this.lostPart = lostPart;
   }
 
   public Reply evaluate(CommandView view, byte[] message, LockWait wait) {
@@ -224,8 +230,9 @@ public final class Participant {
 
   /** The absence of a record decides an outcome, which no later repair could take back. */
   private void requireNotLost(TransactionRecord record) {
-    if (isLost.test(record)) {
-      throw new DamagedEntryException(record.key());
+    Optional<Key> lost = lostPart.apply(record);
+    if (lost.isPresent()) {
+      throw new DamagedEntryException(lost.get());
     }
   }
 
