@@ -26,6 +26,7 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.params.SortingParams;
 import redis.clients.jedis.util.SafeEncoder;
 
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -311,5 +312,14 @@ class ScriptsIT {
         each.configSet("maxmemory", bytes);
       }
     }
+  }
+
+  @Test
+  void sortLooksUpKeysOfOtherSegments() {
+    client.rpush("{a}sorted", "1", "2");
+    client.mset("{b}weight1", "9", "{b}weight2", "3");
+    SortingParams byWeight = new SortingParams().by("{b}weight*");
+    assertEquals(List.of("2", "1"), client.sort("{a}sorted", byWeight));
+    assertEquals(List.of("2", "1"), client.sortReadonly("{a}sorted", byWeight));
   }
 }

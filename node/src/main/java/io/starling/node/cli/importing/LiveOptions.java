@@ -1,6 +1,6 @@
 package io.starling.node.cli.importing;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.Span;
 import io.starling.node.importing.live.LiveImport;
@@ -87,7 +87,7 @@ final class LiveOptions {
     }
     LiveImport.Summary summary = follow(settings);
     PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? new ObjectMapper().writeValueAsString(summary) : text(summary));
+    out.println(json ? JSON.std.asString(summary) : text(summary));
     out.flush();
     return summary.differences() == 0 ? 0 : 1;
   }

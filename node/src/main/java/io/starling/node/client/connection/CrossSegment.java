@@ -115,7 +115,9 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
     KeyRange keys = command.keys();
     return command.scope() instanceof ExecutionScope.BySegment scope
         && scope.split() == ExecutionScope.Split.REFUSED
-        && (keys.finder() != null || keys.first() != keys.last())
+        && (keys.finder() != null
+            || keys.first() != keys.last()
+            || command.name().equals("sort_ro"))
         && !command.is(CommandFlag.BLOCKING)
         && !command.is(CommandFlag.NO_MANDATORY_KEYS);
   }
