@@ -32,6 +32,8 @@ public enum CommandFlag {
   NO_AUTH,
   /** May be called without a key. */
   NO_MANDATORY_KEYS,
+  /** Reported as in Redis. A node never loads in the background, so it has no effect. */
+  NO_ASYNC_LOADING,
   /** Refused inside a transaction. */
   NO_MULTI,
   /** The positions of its keys depend on its arguments. */

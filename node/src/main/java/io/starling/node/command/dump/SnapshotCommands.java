@@ -4,6 +4,7 @@ import static io.starling.node.command.CommandFlag.ADMIN;
 import static io.starling.node.command.CommandFlag.ALLOW_BUSY;
 import static io.starling.node.command.CommandFlag.LOADING;
 import static io.starling.node.command.CommandFlag.NOSCRIPT;
+import static io.starling.node.command.CommandFlag.NO_ASYNC_LOADING;
 import static io.starling.node.command.CommandFlag.NO_MULTI;
 import static io.starling.node.command.CommandFlag.STALE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -26,7 +27,8 @@ public final class SnapshotCommands {
   private static final String BEGIN = "segment.snapshot";
   private static final CommandGroup GROUP = new CommandGroup("server");
   private static final ExecutionScope CONNECTION = new ExecutionScope.ByConnection();
-  private static final Set<CommandFlag> STREAMING = CommandGroup.flags(ADMIN, NOSCRIPT, NO_MULTI);
+  private static final Set<CommandFlag> STREAMING =
+      CommandGroup.flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI);
 
   public static final List<Command> ROWS =
       List.of(
