@@ -52,8 +52,6 @@ class CoverageGuidedTest {
     command.add("com.code_intelligence.jazzer.Jazzer");
     command.add("--target_class=" + target.getName());
     command.add("--instrumentation_includes=io.starling.**");
-    // Instrumenting the generated classes takes longer than the fuzzing.
-    command.add("--instrumentation_excludes=io.starling.**Proto**");
     command.add("-max_total_time=" + SECONDS);
     command.add(inputs.toString());
     return command;

@@ -187,4 +187,8 @@ final class NodeDispatcher implements RequestDispatcher.Context {
     triesAgain = false;
     dispatcher.tryAgain(machine.now());
   }
+
+  boolean isCrowded() {
+    return dispatcher.isCrowded();
+  }
 }

@@ -394,4 +394,8 @@ public final class NodeProcess {
   private Now now() {
     return machine.now();
   }
+
+  boolean isCrowded() {
+    return dispatcher.isCrowded();
+  }
 }

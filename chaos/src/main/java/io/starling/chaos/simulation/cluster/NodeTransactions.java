@@ -9,6 +9,8 @@ import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.node.transaction.proto.TransactionProto.Step;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.SplittableRandom;
 
 /**
@@ -21,6 +23,7 @@ final class NodeTransactions {
   private final NodeProcess process;
   private final TransactionDriver driver;
   private final TransactionRecovery recovery;
+  private final Deque<Runnable> unadmitted = new ArrayDeque<>();
 
   NodeTransactions(
       Machine machine, SimulationContext context, NodeProcess process, long incarnation) {
@@ -48,6 +51,7 @@ final class NodeTransactions {
   void tick() {
     recovery.tick(machine.now().monotonicNanos());
     driver.tick();
+    admitSoon();
   }
 
   private void route(SegmentRequest request, ReplyReceiver sender) {
@@ -55,10 +59,33 @@ final class NodeTransactions {
     ReplyReceiver receiver =
         reply -> {
           note(request.segment(), step, reply);
+          admitSoon();
           sender.receive(context.sabotage().stepReply(step, reply));
         };
     long delayNanos = context.stepFaults().delayNanos(machine, request.segment(), step);
-    context.queue().after(delayNanos, () -> process.ask(request, receiver));
+    context
+        .queue()
+        .after(
+            delayNanos,
+            () ->
+                process.inLoop(
+                    () -> {
+                      unadmitted.add(() -> process.ask(request, receiver));
+                      admit();
+                    }));
+  }
+
+  /** As in a server's admission queue, steps wait while the dispatcher would refuse them. */
+  private void admit() {
+    while (!unadmitted.isEmpty() && !process.isCrowded()) {
+      unadmitted.removeFirst().run();
+    }
+  }
+
+  private void admitSoon() {
+    if (!unadmitted.isEmpty()) {
+      context.queue().after(0, () -> process.inLoop(this::admit));
+    }
   }
 
   private void note(int segment, Step step, Reply reply) {
