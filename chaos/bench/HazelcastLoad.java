@@ -11,15 +11,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /**
- * Load on a Hazelcast cluster, for {@code starling compare}. Run from its source, as Hazelcast is no
- * dependency of this program:
+ * Load on a Hazelcast cluster, for {@code starling compare}. Run from its source, as Hazelcast is
+ * no dependency of this program:
  *
  * <pre>java -cp hazelcast.jar:starling.jar HazelcastLoad.java HOST:PORT,... KEYS VALUE-BYTES</pre>
  *
@@ -32,13 +31,18 @@ final class HazelcastLoad {
 
   private final IMap<String, byte[]> map;
   private final String[] keys;
-  private final byte[] value;
+  private final int valueBytes;
 
   private HazelcastLoad(IMap<String, byte[]> map, int keys, int valueBytes) {
     this.map = map;
     this.keys = IntStream.range(0, keys).mapToObj("key:%012d"::formatted).toArray(String[]::new);
-    this.value = new byte[valueBytes];
-    new Random(valueBytes).nextBytes(value);
+    this.valueBytes = valueBytes;
+  }
+
+  private byte[] value(SplittableRandom random) {
+    byte[] value = new byte[valueBytes];
+    random.nextBytes(value);
+    return value;
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -46,6 +50,7 @@ final class HazelcastLoad {
     config.setProperty("hazelcast.phone.home.enabled", "false");
     config.setProperty("hazelcast.logging.type", "none");
     config.getNetworkConfig().addAddress(arguments[0].split(","));
+    config.getNetworkConfig().getAutoDetectionConfig().setEnabled(false);
     HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
     try {
       int keys = Integer.parseInt(arguments[1]);
@@ -65,18 +70,17 @@ final class HazelcastLoad {
           words[0].equals("fill")
               ? fill()
               : run(
-                  words[0].equals("get"),
-                  Integer.parseInt(words[1]),
-                  Integer.parseInt(words[2])));
+                  words[0].equals("get"), Integer.parseInt(words[1]), Integer.parseInt(words[2])));
       System.out.flush();
     }
   }
 
   private String fill() {
     long begin = System.nanoTime();
+    SplittableRandom random = new SplittableRandom(begin);
     Map<String, byte[]> batch = new HashMap<>();
     for (String key : keys) {
-      batch.put(key, value);
+      batch.put(key, value(random));
       if (batch.size() == FILLED_AT_ONCE) {
         map.putAll(batch);
         batch.clear();
@@ -114,7 +118,7 @@ final class HazelcastLoad {
           throw new IllegalStateException(key + " is not there");
         }
       } else {
-        map.set(key, value);
+        map.set(key, value(random));
       }
       long done = System.nanoTime();
       latencies.recordValue(done - now);

@@ -21,8 +21,17 @@ public final class Readme {
     DurableFiles.write(file, replaced(Files.readString(file), table, figures));
   }
 
+  /** Whether a document has a place for the table. */
+  public static boolean has(Path file, String table) throws IOException {
+    return Files.readString(file).contains(beginMark(table));
+  }
+
+  private static String beginMark(String table) {
+    return "<!-- " + table + ": begin";
+  }
+
   static String replaced(String text, String table, String figures) throws IOException {
-    String beginMark = "<!-- " + table + ": begin";
+    String beginMark = beginMark(table);
     String endMark = "<!-- " + table + ": end -->";
     int mark = text.indexOf(beginMark);
     int begin = text.indexOf(BEGIN_CLOSED, Math.max(0, mark));

@@ -2,18 +2,26 @@ package io.starling.chaos.benchmark.comparison;
 
 import io.starling.chaos.benchmark.growth.LoadedGrowth;
 import io.starling.chaos.benchmark.growth.WrittenMoves;
+import io.starling.chaos.benchmark.scale.ScaleBenchmark;
+import io.starling.chaos.benchmark.scale.ScaleCase;
+import io.starling.chaos.benchmark.stage.BenchmarkEnvironment;
+import io.starling.chaos.benchmark.stage.RedisProducts;
+import io.starling.chaos.benchmark.stage.Stage;
+import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.harness.process.Hazelcast;
 import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.process.StarlingNode;
-import io.starling.chaos.report.Readme;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -25,7 +33,7 @@ import picocli.CommandLine.Spec;
 /** {@code starling compare}. */
 @Command(
     name = "compare",
-    header = "Benchmark Starling against Redis and Hazelcast on this machine.",
+    header = "Benchmark Starling against Valkey, Redis and Hazelcast on this machine.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
     showDefaultValues = true,
@@ -34,50 +42,81 @@ import picocli.CommandLine.Spec;
       "%nStarts the servers, runs the same load on each in turn, and prints Markdown"
           + " tables of throughput, latency and server CPU time per operation (the most stable"
           + " figure). Each figure is the median of all rounds. Nodes inherit this command's"
-          + " JVM options. Requires redis-server 7, redis-benchmark and redis-cli."
+          + " JVM options and have a secret. The last table compares the figures with their"
+          + " targets. Requires redis-server 7, redis-benchmark and redis-cli."
     },
     footer = {
       "%nExamples:",
+      "    starling compare --quick --valkey /opt/valkey/bin",
       "    starling compare --part one-node --rounds 3",
       "    chaos/bench/compare                      includes Hazelcast; updates"
           + " docs/benchmarks.md",
       "%nProgress goes to standard error, the tables to standard output.",
-      "Exit codes: 0 measured, 1 failed, 2 invalid command line."
+      "Exit codes: 0 measured (even if a target is missed), 1 a part failed, 2 invalid command line."
     })
 public final class CompareCommand implements Callable<Integer> {
+  private static final int KILLS_MAX = 100;
+  private static final String QUICK_NOTE =
+      """
+      Quick form, at full data sizes. It leaves out the contestants and tasks that have no target, \
+      and shortens: rounds (1 s for 2), warm-ups (4 s for 20), joins (one round for five), failover \
+      (5 kills for 20, Jedis only), idle CPU (10 s after 20, for 30 after 60), and the load before \
+      a join (30 s for 53). Explicit options take precedence.
+      """;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--part",
       paramLabel = "NAME",
       split = ",",
-      defaultValue = "one-node,three-nodes,footprint",
-      description =
-          "Benchmarks to run. Also available: moves (a fourth node joins three),"
-              + " moves-of-many (with five times the entries), moves-under-load (client latency"
-              + " during moves), moves-of-written (moving the segments that receive all writes).")
-  private List<String> parts = List.of();
+      description = {
+        "Benchmarks to run. With targets: replication (pipelined writes to three new nodes,"
+            + " idle CPU), one-node, failover, moves-of-many (a join with five times the entries),"
+            + " join-under-load.",
+        "Others: three-nodes, footprint, scale, moves (a fourth node joins three),"
+            + " moves-under-load (client latency during moves), moves-of-written (moving the"
+            + " segments that receive all writes).",
+        "Default: those with targets and, without --quick, three-nodes and footprint."
+      })
+  private @Nullable List<String> parts;
+
+  @Option(
+      names = "--quick",
+      description = "Measure fewer contestants for less time, at the same data sizes.")
+  private boolean quick;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      defaultValue = "5",
-      description = "Number of rounds.")
-  private int rounds;
+      description = "Number of rounds. Default: 5; with --quick, 1 for joins.")
+  private @Nullable Integer rounds;
 
   @Option(
       names = "--seconds",
       paramLabel = "N",
-      defaultValue = "2",
-      description = "Duration of a round, per server.")
-  private int seconds;
+      description = "Duration of a round, per server. Default: 2, or 1 with --quick.")
+  private @Nullable Integer seconds;
 
   @Option(
       names = "--warm-up",
       paramLabel = "SECONDS",
-      defaultValue = "20",
-      description = "Warm-up per server and task.")
-  private int warmUpSeconds;
+      description = "Warm-up per server and task. Default: 20, or 4 with --quick.")
+  private @Nullable Integer warmUpSeconds;
+
+  @Option(
+      names = "--kills",
+      paramLabel = "N",
+      description = "Kills per client library, for failover. Default: 20, or 5 with --quick.")
+  private @Nullable Integer kills;
+
+  @Option(
+      names = "--scale",
+      paramLabel = "KEYS:SEGMENTS",
+      split = ",",
+      defaultValue = "1000000:256,10000000:256,1000000:4096",
+      description = "Cluster sizes, for scale.")
+  private List<String> scale = List.of();
 
   @Option(
       names = "--entries",
@@ -90,13 +129,13 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--load",
       paramLabel = "PART",
       defaultValue = "0.5",
-      description = "Share of peak throughput, for moves-under-load.")
+      description = "Share of peak throughput, for join-under-load and moves-under-load.")
   private double load;
 
   @Option(
       names = "--one-session",
       description =
-          "For moves-under-load: run nodes and clients in one Linux scheduling group, so that"
+          "Under load: run nodes and clients in one Linux scheduling group, so that"
               + " a node's JIT compiler also yields to the other nodes.")
   private boolean oneSession;
 
@@ -108,6 +147,12 @@ public final class CompareCommand implements Callable<Integer> {
           "Directory for temporary data and logs. Use a dedicated file system to measure"
               + " latency: a sync by another program stalls all nodes.")
   private Path directory = Path.of("");
+
+  @Option(
+      names = "--valkey",
+      paramLabel = "PATH",
+      description = "Valkey 9's valkey-server, or its directory. Default: the one on the PATH.")
+  private @Nullable Path valkey;
 
   @Option(
       names = "--hazelcast",
@@ -130,47 +175,100 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    if (!Files.isDirectory(directory)) {
-      throw new ParameterException(
-          spec.commandLine(), "--directory: no such directory: " + directory);
-    }
+    checkOptions();
+    PrintWriter out = spec.commandLine().getOut();
     PrintWriter progress = new PrintWriter(spec.commandLine().getErr(), /* autoFlush= */ true);
-    Pace pace = new Pace(rounds, Duration.ofSeconds(seconds), Duration.ofSeconds(warmUpSeconds));
+    RedisProducts products = RedisProducts.find(valkey);
+    PartRunner runner = new PartRunner(out, progress, readme);
+    Comparison comparison =
+        new Comparison(quick, products, hazelcast(), runner.targets(), progress);
+    Map<String, Part> wanted = new LinkedHashMap<>();
+    for (String name : parts == null ? defaultParts() : parts) {
+      wanted.put(name, part(name, comparison, runner));
+    }
+    if (!products.preferred().isReference()) {
+      progress.println("Valkey 9 was not found; " + RedisProducts.VALKEY_HINT);
+    }
     StarlingNode.Program program =
         new StarlingNode.Program(
-            OwnProgram.java(), OwnProgram.entry(), OwnProgram.jvmOptions(), null);
-    String environment = BenchmarkEnvironment.describe(RedisNode.version(), hazelcast, directory);
-    Map<String, Part> wanted = new LinkedHashMap<>();
-    for (String name : parts) {
-      wanted.put(name, part(name, new Contest(pace, progress), progress));
-    }
+            OwnProgram.java(),
+            OwnProgram.entry(),
+            OwnProgram.jvmOptions(),
+            UUID.randomUUID().toString());
+    String environment = BenchmarkEnvironment.describe(products, hazelcast, directory);
     for (Map.Entry<String, Part> each : wanted.entrySet()) {
       Path own = Files.createTempDirectory(directory, "starling-compare");
-      try (Stage stage = new Stage(own, program)) {
-        publish(each.getKey(), environment + '\n' + each.getValue().run(stage));
-      }
+      runner.run(each.getKey(), each.getValue(), new Stage(own, program), environment);
     }
-    return 0;
+    if (quick) {
+      out.println(QUICK_NOTE);
+      out.flush();
+    }
+    return runner.finish();
   }
 
-  private Part part(String name, Contest contest, PrintWriter progress) throws IOException {
-    if (entries < JoinSpeed.ENTRIES_MIN) {
-      throw new IllegalArgumentException("--entries must be at least " + JoinSpeed.ENTRIES_MIN);
+  private void checkOptions() {
+    require(Files.isDirectory(directory), "--directory: no such directory: " + directory);
+    require(readme == null || Files.isRegularFile(readme), "--readme: no such file: " + readme);
+    require(
+        hazelcast == null || Files.isRegularFile(hazelcast),
+        "--hazelcast: no such file: " + hazelcast);
+    require(
+        entries >= JoinSpeed.ENTRIES_MIN, "--entries must be at least " + JoinSpeed.ENTRIES_MIN);
+    require(load > 0 && load < 1, "--load must be above 0 and below 1, not " + load);
+    require(
+        kills == null || (kills >= 1 && kills <= KILLS_MAX),
+        "--kills must be from 1 to " + KILLS_MAX);
+  }
+
+  private void require(boolean valid, String message) {
+    if (!valid) {
+      throw new ParameterException(spec.commandLine(), message);
     }
+  }
+
+  private List<String> defaultParts() {
+    List<String> names = new ArrayList<>(SpeedTarget.parts());
+    if (!quick) {
+      names.addAll(List.of("three-nodes", "footprint"));
+    }
+    return names;
+  }
+
+  private int orDefault(@Nullable Integer given, int full, int shortened) {
+    return Objects.requireNonNullElse(given, quick ? shortened : full);
+  }
+
+  private Part part(String name, Comparison comparison, PartRunner runner) {
+    PrintWriter progress = comparison.progress();
+    Pace pace =
+        new Pace(
+            orDefault(rounds, 5, 5),
+            Duration.ofSeconds(orDefault(seconds, 2, 1)),
+            Duration.ofSeconds(orDefault(warmUpSeconds, 20, 4)));
+    JoinSpeed joins = new JoinSpeed(comparison, orDefault(rounds, 5, 1), entries);
     return switch (name) {
-      case "one-node" -> new OneNode(contest);
-      case "three-nodes" -> new ThreeNodes(contest, hazelcast());
-      case "footprint" -> new Footprint();
-      case "moves" -> new JoinSpeed(rounds, entries, hazelcast(), progress)::run;
-      case "moves-of-many" -> new JoinSpeed(rounds, entries, hazelcast(), progress)::runWithMany;
-      case "moves-under-load" -> {
-        if (!(load > 0 && load < 1)) {
-          throw new IllegalArgumentException("--load must be above 0 and below 1, not " + load);
-        }
-        yield stage ->
-            new LoadedGrowth(stage.starlingWithSpare(oneSession), entries, load, progress)
-                .run(stage.newDirectory(), oneSession);
+      case "replication" -> new PipelinedReplication(comparison);
+      case "one-node" -> new OneNode(comparison, new Contest(pace, progress));
+      case "three-nodes" -> new ThreeNodes(comparison, new Contest(pace, progress));
+      case "failover" -> new FailoverTime(comparison, orDefault(kills, 20, 5));
+      case "footprint" -> new Footprint(comparison.products());
+      case "scale" -> {
+        ScaleBenchmark benchmark =
+            new ScaleBenchmark(
+                scale.stream().map(ScaleCase::parse).distinct().toList(),
+                pace.warmUp(),
+                pace.round().multipliedBy(pace.rounds()),
+                progress);
+        yield stage -> benchmark.run(stage, reason -> runner.fail(name, reason));
       }
+      case "moves" -> joins::run;
+      case "moves-of-many" -> joins::runWithMany;
+      case "join-under-load" -> new JoinUnderLoad(comparison, entries, load, oneSession);
+      case "moves-under-load" ->
+          stage ->
+              new LoadedGrowth(stage.starlingWithSpare(oneSession), entries, load, progress)
+                  .run(stage.newDirectory(), oneSession);
       case "moves-of-written" ->
           stage ->
               WrittenMoves.run(stage.starlingWithSpare(/* oneSession= */ false), entries, progress);
@@ -178,23 +276,15 @@ public final class CompareCommand implements Callable<Integer> {
           throw new IllegalArgumentException(
               "--part: unknown part "
                   + name
-                  + "; expected one-node, three-nodes, footprint, moves, moves-of-many,"
-                  + " moves-under-load or moves-of-written");
+                  + "; expected replication, one-node, three-nodes, failover, footprint, scale,"
+                  + " moves, moves-of-many, join-under-load, moves-under-load or moves-of-written");
     };
   }
 
-  private @Nullable Hazelcast hazelcast() throws IOException {
+  private @Nullable Hazelcast hazelcast() {
     return hazelcast == null
         ? null
-        : new Hazelcast(OwnProgram.java(), hazelcast, hazelcastSources, OwnProgram.jar());
-  }
-
-  private void publish(String part, String figures) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    out.print(figures);
-    out.flush();
-    if (readme != null) {
-      Readme.replace(readme, part + "-table", figures);
-    }
+        : new Hazelcast(
+            OwnProgram.java(), hazelcast, hazelcastSources, System.getProperty("java.class.path"));
   }
 }

@@ -31,12 +31,14 @@ final class Contest {
   String terms() {
     return String.format(
         Locale.ROOT,
-        "Medians of %d interleaved rounds of %d s, after a warm-up of %d s. CPU time covers"
-            + " the server processes. Ratios are computed per round, with the interquartile range"
-            + " in parentheses; above 1, Starling is ahead.",
+        "Medians of %d interleaved rounds of %d s, after a warm-up of %d s.",
         pace.rounds(),
         pace.round().toSeconds(),
         pace.warmUp().toSeconds());
+  }
+
+  int rounds() {
+    return pace.rounds();
   }
 
   /** Measures every operation and adds the results to the table. */
@@ -48,7 +50,8 @@ final class Contest {
     }
   }
 
-  private List<Standing> run(Task task, List<Contestant> contestants)
+  /** Measures one task. The standings are in the order of the contestants. */
+  List<Standing> run(Task task, List<Contestant> contestants)
       throws IOException, InterruptedException {
     List<Standing> standings = new ArrayList<>();
     for (Contestant contestant : contestants) {

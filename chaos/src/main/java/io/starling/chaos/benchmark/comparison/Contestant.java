@@ -1,7 +1,6 @@
 package io.starling.chaos.benchmark.comparison;
 
 import io.starling.chaos.harness.process.ClusterUnderTest;
-import io.starling.chaos.harness.process.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -14,16 +13,8 @@ import java.time.Duration;
 record Contestant(String name, ClusterUnderTest servers, LoadTool tool) {
   /** Does a task once. */
   Measurement measure(Task task, Duration duration) throws IOException, InterruptedException {
-    long before = cpuMillis();
+    long before = servers.cpuMillis();
     LoadTool.Outcome outcome = tool.run(task, duration);
-    return Measurement.of(outcome, cpuMillis() - before);
-  }
-
-  private long cpuMillis() throws IOException {
-    long sum = 0;
-    for (ServerProcess process : servers.processes()) {
-      sum += process.usage().cpuMillis();
-    }
-    return sum;
+    return Measurement.of(outcome, servers.cpuMillis() - before);
   }
 }

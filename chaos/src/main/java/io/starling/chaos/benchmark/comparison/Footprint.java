@@ -2,6 +2,9 @@ package io.starling.chaos.benchmark.comparison;
 
 import static io.starling.chaos.report.Decimals.fixed;
 
+import io.starling.chaos.benchmark.stage.RedisProduct;
+import io.starling.chaos.benchmark.stage.RedisProducts;
+import io.starling.chaos.benchmark.stage.Stage;
 import io.starling.chaos.harness.load.BenchLoad;
 import io.starling.chaos.harness.load.Endpoints;
 import io.starling.chaos.harness.process.ClusterUnderTest;
@@ -12,7 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 
 /** What a million entries take on one node, and how soon it serves them again. */
-final class Footprint implements Part {
+record Footprint(RedisProducts products) implements Part {
   private static final int ENTRIES = 1_000_000;
   private static final int KEY_BYTES = 16;
   private static final int PAYLOAD_BYTES = KEY_BYTES + Task.VALUE_BYTES;
@@ -31,7 +34,9 @@ final class Footprint implements Part {
             ">restart after a stop",
             ">restart after kill -9");
     measure(table, "Starling", stage.starling(1));
-    measure(table, "Redis, AOF", stage.redis(0, true));
+    for (RedisProduct product : products.all()) {
+      measure(table, product.name() + ", AOF", stage.redis(product, 0, true));
+    }
     return """
     **%,d entries** with %d B keys and %d B values, on one node. Overhead is the growth in resident \
     memory after filling, or in directory size after a clean stop, minus %d B of payload per entry. \

@@ -3,6 +3,7 @@ package io.starling.chaos.benchmark.comparison;
 import io.starling.chaos.benchmark.growth.GrowingCluster;
 import io.starling.chaos.benchmark.growth.Growth;
 import io.starling.chaos.benchmark.growth.JoinTimer;
+import io.starling.chaos.benchmark.stage.Stage;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
@@ -58,7 +59,7 @@ record Join(String name, Procedure procedure) {
     GrowingCluster cluster = GrowingCluster.settled(nodes);
     Growth.fill(nodes, entries);
     Thread.sleep(IDLE);
-    return cluster.timeJoin(entries, JoinTimer.FAST_POLL).growth();
+    return cluster.timeJoin(entries, JoinTimer.FAST_POLL, JoinTimer.TRANSFER_TIMEOUT).growth();
   }
 
   static Join hazelcast(Hazelcast hazelcast, int backups) {
@@ -101,7 +102,8 @@ record Join(String name, Procedure procedure) {
       ClusterUnderTest three, ServerProcess fourth, Supplier<JoinTimer.State> poll, long share)
       throws IOException, InterruptedException {
     List<ServerProcess> all = Stream.concat(three.processes().stream(), Stream.of(fourth)).toList();
-    return JoinTimer.measure(JoinTimer.FAST_POLL, all, poll, share).growth();
+    return JoinTimer.measure(JoinTimer.FAST_POLL, all, poll, share, JoinTimer.TRANSFER_TIMEOUT)
+        .growth();
   }
 
   /** A baseline without servers: {@code BareCopy} only sends and stores a new node's share. */

@@ -3,22 +3,19 @@ package io.starling.chaos.benchmark.comparison;
 import static io.starling.chaos.report.Decimals.fixed;
 
 import io.starling.chaos.benchmark.growth.Growth;
+import io.starling.chaos.benchmark.stage.Stage;
+import io.starling.chaos.benchmark.targets.SpeedTarget;
+import io.starling.chaos.benchmark.targets.TargetTable;
 import io.starling.chaos.harness.process.Hazelcast;
 import io.starling.chaos.report.Table;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Compares how fast a fourth server receives its data, without client load.
- *
- * @param hazelcast null to leave out Hazelcast and the serverless baselines
- */
-record JoinSpeed(int rounds, int entries, @Nullable Hazelcast hazelcast, PrintWriter progress) {
+/** Compares how fast a fourth server receives its data, without client load. */
+record JoinSpeed(Comparison comparison, int rounds, int entries) {
   /** Enough for every segment to have entries, and few enough to show the fixed cost of a join. */
   static final int ENTRIES_MIN = 10_000;
 
@@ -27,12 +24,17 @@ record JoinSpeed(int rounds, int entries, @Nullable Hazelcast hazelcast, PrintWr
 
   /** Measures all products and returns the results in Markdown. */
   String run(Stage stage) throws IOException, InterruptedException {
+    if (comparison.quick()) {
+      return summary(entries, measure(stage, withThreeCopies(), entries));
+    }
+    Hazelcast hazelcast = comparison.hazelcast();
+    String redis = comparison.products().onPath().name();
     List<Join> all = new ArrayList<>(withThreeCopies());
     if (hazelcast != null) {
       all.add(Join.hazelcast(hazelcast, 1));
     }
-    all.add(RedisJoin.of(10, "default"));
-    all.add(RedisJoin.of(100, "a whole slot at once"));
+    all.add(RedisJoin.of(redis, 10, "default"));
+    all.add(RedisJoin.of(redis, 100, "a whole slot at once"));
     all.addAll(baselines());
     return """
     **A fourth node joins three** that hold %,d entries (16 B keys, %d B values) and have been idle \
@@ -54,27 +56,48 @@ record JoinSpeed(int rounds, int entries, @Nullable Hazelcast hazelcast, PrintWr
             Growth.VALUE_BYTES,
             Join.IDLE.toSeconds(),
             rounds,
-            measure(stage, all, entries),
+            table(measure(stage, all, entries)),
             ENTRIES_MIN,
-            measure(stage, withThreeCopies(), ENTRIES_MIN));
+            table(measure(stage, withThreeCopies(), ENTRIES_MIN)));
   }
 
   /** Like {@link #run}, with more entries and without the products that keep fewer copies. */
   String runWithMany(Stage stage) throws IOException, InterruptedException {
     int many = Math.multiplyExact(MANY_FACTOR, entries);
     List<Join> joins = Stream.concat(withThreeCopies().stream(), baselines().stream()).toList();
-    return "**A fourth node joins three that hold %,d entries.** Medians of %d rounds.%n%n%s"
-        .formatted(many, rounds, measure(stage, joins, many));
+    List<Row> rows = measure(stage, joins, many);
+    TargetTable targets = comparison.targets();
+    if (comparison.hazelcast() == null) {
+      targets.skip(SpeedTarget.LARGE_JOIN, "--hazelcast");
+    } else if (entries != SpeedTarget.ENTRIES) {
+      targets.skip(SpeedTarget.LARGE_JOIN, "the default --entries");
+    } else {
+      double starling = Growth.median(rows.get(0).rounds()).perSecondFromJoin();
+      double hazelcast = Growth.median(rows.get(1).rounds()).perSecondFromJoin();
+      targets.put(SpeedTarget.LARGE_JOIN, starling / hazelcast, "rounds: " + rounds);
+    }
+    return summary(many, rows);
+  }
+
+  private String summary(int count, List<Row> rows) {
+    return "**A fourth node joins three idle nodes with %,d entries** of %d B. %s.%n%n%s"
+        .formatted(
+            count,
+            Growth.VALUE_BYTES,
+            rounds == 1 ? "One round" : "Medians of " + rounds + " rounds",
+            table(rows));
   }
 
   private List<Join> withThreeCopies() {
+    Hazelcast hazelcast = comparison.hazelcast();
     return hazelcast == null
         ? List.of(Join.starling())
         : List.of(Join.starling(), Join.hazelcast(hazelcast, 2));
   }
 
   private List<Join> baselines() {
-    return hazelcast == null
+    Hazelcast hazelcast = comparison.hazelcast();
+    return hazelcast == null || comparison.quick()
         ? List.of()
         : List.of(
             Join.bare(hazelcast, "ENTRIES", "entries inserted into Chronicle maps"),
@@ -83,7 +106,7 @@ record JoinSpeed(int rounds, int entries, @Nullable Hazelcast hazelcast, PrintWr
 
   record Row(String name, List<Growth> rounds) {}
 
-  private String measure(Stage stage, List<Join> joins, int count)
+  private List<Row> measure(Stage stage, List<Join> joins, int count)
       throws IOException, InterruptedException {
     List<Row> rows = joins.stream().map(join -> new Row(join.name(), new ArrayList<>())).toList();
     for (int round = 1; round <= rounds; round++) {
@@ -91,20 +114,22 @@ record JoinSpeed(int rounds, int entries, @Nullable Hazelcast hazelcast, PrintWr
         try (Stage own = stage.nested()) {
           Growth growth = joins.get(i).procedure().run(own, count);
           rows.get(i).rounds().add(growth);
-          progress.printf(
-              Locale.ROOT,
-              "round %d, %s: %,.0f copies, %.2f s from the join, %.2f s from the first copy, %.2f"
-                  + " us CPU/copy%n",
-              round,
-              joins.get(i).name(),
-              growth.copies(),
-              growth.secondsFromJoin(),
-              growth.secondsFromFirst(),
-              growth.cpuMicros());
+          comparison
+              .progress()
+              .printf(
+                  Locale.ROOT,
+                  "round %d, %s: %,.0f copies, %.2f s from the join, %.2f s from the first copy, %.2f"
+                      + " us CPU/copy%n",
+                  round,
+                  joins.get(i).name(),
+                  growth.copies(),
+                  growth.secondsFromJoin(),
+                  growth.secondsFromFirst(),
+                  growth.cpuMicros());
         }
       }
     }
-    return table(rows);
+    return rows;
   }
 
   /** The first row is Starling's. Ratios are above 1 where Starling is faster. */

@@ -1,50 +1,82 @@
 package io.starling.chaos.benchmark.comparison;
 
+import static io.starling.chaos.report.Decimals.fixed;
+
+import io.starling.chaos.benchmark.stage.RedisProduct;
+import io.starling.chaos.benchmark.stage.RedisProducts;
+import io.starling.chaos.benchmark.stage.Stage;
+import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.harness.load.Endpoints;
-import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
-/** One node beside one {@code redis-server}. */
-final class OneNode implements Part {
+/** One node beside one Valkey and one Redis. */
+record OneNode(Comparison comparison, Contest contest) implements Part {
   private static final int CLIENTS = 50;
   private static final int DEEP_PIPELINE = 16;
 
-  private final Contest contest;
-
-  OneNode(Contest contest) {
-    this.contest = contest;
-  }
-
   @Override
   public String run(Stage stage) throws IOException, InterruptedException {
-    ClusterUnderTest starling = stage.starling(1);
-    ClusterUnderTest redis = stage.redis(0, true);
-    ClusterUnderTest forgetful = stage.redis(0, false);
+    List<Contestant> byOwnTool = start(stage);
+    List<Contestant> byRedisTool = byOwnTool.stream().map(OneNode::withRedisBenchmark).toList();
     StandingsTable table = new StandingsTable();
-    for (boolean own : List.of(false, true)) {
-      List<Contestant> contestants =
-          List.of(
-              contestant("Starling", starling, own),
-              contestant("Redis, AOF", redis, own),
-              contestant("Redis, memory only", forgetful, own));
-      contest.compare(contestants, CLIENTS, 1, table);
-      contest.compare(contestants, CLIENTS, DEEP_PIPELINE, table);
+    double get = pipelined(Operation.GET, byRedisTool, table);
+    double set = pipelined(Operation.SET, byRedisTool, table);
+    SpeedTarget target = SpeedTarget.ONE_NODE;
+    if (comparison.products().preferred().isReference()) {
+      comparison
+          .targets()
+          .put(
+              target,
+              fixed(get, 2) + ", " + fixed(set, 2),
+              target.isMetBy(Math.min(get, set)),
+              "rounds: " + contest.rounds());
+    } else {
+      comparison.targets().skip(target, "Valkey 9");
     }
-    return """
-        **One node**, %d clients, %,d keys, values of %d B. Starling uses its default durability: every \
-        write goes to a journal that is synced every second, like Redis with an append-only file and \
-        `appendfsync everysec`. %s
-
-        %s"""
+    if (!comparison.quick()) {
+      contest.compare(byRedisTool, CLIENTS, 1, table);
+      contest.compare(byOwnTool, CLIENTS, DEEP_PIPELINE, table);
+      contest.compare(byOwnTool, CLIENTS, 1, table);
+    }
+    return "**One node**, %d clients, %,d keys, values of %d B. %s%n%n%s"
         .formatted(CLIENTS, Task.KEYS, Task.VALUE_BYTES, contest.terms(), table);
   }
 
-  private static Contestant contestant(String name, ClusterUnderTest servers, boolean own)
+  /** Returns Starling's throughput relative to the second contestant. */
+  private double pipelined(Operation operation, List<Contestant> contestants, StandingsTable table)
       throws IOException, InterruptedException {
-    StarlingBench bench = StarlingBench.filled(Endpoints.first(servers, 0));
-    LoadTool other = new RedisBenchmark(servers.addresses(ClientPort.ANY_KEY).getFirst());
-    return new Contestant(name, servers, own ? bench : other);
+    Task task = new Task(operation, CLIENTS, DEEP_PIPELINE);
+    List<Contest.Standing> standings = contest.run(task, contestants);
+    table.add(task, standings);
+    return StandingsTable.speedup(standings.get(0).rounds(), standings.get(1).rounds());
+  }
+
+  private List<Contestant> start(Stage stage) throws IOException, InterruptedException {
+    RedisProducts products = comparison.products();
+    List<Contestant> all = new ArrayList<>(List.of(filled("Starling", stage.starling(1))));
+    for (RedisProduct product :
+        comparison.quick() ? List.of(products.preferred()) : products.all()) {
+      all.add(filled(product.name() + ", AOF", stage.redis(product, 0, true)));
+    }
+    if (!comparison.quick()) {
+      RedisProduct redis = products.onPath();
+      all.add(filled(redis.name() + ", memory only", stage.redis(redis, 0, false)));
+    }
+    return all;
+  }
+
+  private static Contestant filled(String name, ClusterUnderTest servers)
+      throws IOException, InterruptedException {
+    return new Contestant(name, servers, StarlingBench.filled(Endpoints.first(servers, 0)));
+  }
+
+  private static Contestant withRedisBenchmark(Contestant other) {
+    return new Contestant(
+        other.name(),
+        other.servers(),
+        new RedisBenchmark(other.servers(), Task.KEYS, Task.VALUE_BYTES));
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.chaos.benchmark.comparison;
 
+import io.starling.chaos.benchmark.stage.Stage;
 import java.io.IOException;
 
 /** A part of the comparison, with servers of its own. */

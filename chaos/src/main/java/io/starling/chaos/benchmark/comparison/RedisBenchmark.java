@@ -1,13 +1,17 @@
 package io.starling.chaos.benchmark.comparison;
 
 import io.starling.chaos.harness.process.Address;
+import io.starling.chaos.harness.process.ClientPort;
+import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.HostCommand;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@code redis-benchmark} that comes with Redis. It is given a number of requests, not a time:
@@ -21,11 +25,34 @@ final class RedisBenchmark implements LoadTool {
   /** Servers that have just started may take several times as long as they will. */
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
+  private static final String PLACEHOLDER = "__rand_int__";
+  private static final int PLACEHOLDER_INTERVAL = 50;
+
   private final Address address;
+  private final @Nullable String password;
+  private final int keys;
+  private final String value;
   private final Map<Task, Double> perSecond = new LinkedHashMap<>();
 
-  RedisBenchmark(Address address) {
-    this.address = address;
+  /** Sends to the plain port of the first server. */
+  RedisBenchmark(ClusterUnderTest servers, int keys, int valueBytes) {
+    this.address = servers.addresses(ClientPort.ANY_KEY).getFirst();
+    this.password = servers.password();
+    this.keys = keys;
+    this.value = valueTemplate(valueBytes);
+  }
+
+  /**
+   * Random letters with placeholders, which the tool replaces with new numbers in each request.
+   * Each one costs CPU time on the cores that the servers share, so there are few.
+   */
+  static String valueTemplate(int bytes) {
+    StringBuilder value = new StringBuilder();
+    new SplittableRandom(bytes).ints(bytes, 'a', 'z' + 1).forEach(value::appendCodePoint);
+    for (int at = 0; at + PLACEHOLDER.length() <= bytes; at += PLACEHOLDER_INTERVAL) {
+      value.replace(at, at + PLACEHOLDER.length(), PLACEHOLDER);
+    }
+    return value.toString();
   }
 
   @Override
@@ -43,31 +70,24 @@ final class RedisBenchmark implements LoadTool {
     return outcome;
   }
 
-  private Outcome send(Task task, long operations) throws IOException {
+  /** Sends a fixed number of requests. */
+  Outcome send(Task task, long operations) throws IOException {
     return parse(HostCommand.run(TIMEOUT, command(task, operations)), operations);
   }
 
   private String[] command(Task task, long operations) {
-    List<String> command =
-        List.of(
-            "redis-benchmark",
-            "-h",
-            address.host(),
-            "-p",
-            Integer.toString(address.port()),
-            "-t",
-            task.operation().name().toLowerCase(Locale.ROOT),
-            "-n",
-            Long.toString(operations),
-            "-c",
-            Integer.toString(task.clients()),
-            "-P",
-            Integer.toString(task.pipeline()),
-            "-r",
-            Integer.toString(Task.KEYS),
-            "-d",
-            Integer.toString(Task.VALUE_BYTES),
-            "--csv");
+    List<String> command = new ArrayList<>(List.of("redis-benchmark", "--csv"));
+    command.addAll(List.of("-h", address.host(), "-p", Integer.toString(address.port())));
+    command.addAll(List.of("-n", Long.toString(operations), "-r", Integer.toString(keys)));
+    command.addAll(List.of("-c", Integer.toString(task.clients())));
+    command.addAll(List.of("-P", Integer.toString(task.pipeline())));
+    if (password != null) {
+      command.addAll(List.of("-a", password));
+    }
+    command.addAll(List.of(task.operation().name(), "key:" + PLACEHOLDER));
+    if (task.operation() == Operation.SET) {
+      command.add(value);
+    }
     return command.toArray(String[]::new);
   }
 

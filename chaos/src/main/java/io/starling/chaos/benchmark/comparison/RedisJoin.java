@@ -2,6 +2,7 @@ package io.starling.chaos.benchmark.comparison;
 
 import io.starling.chaos.benchmark.growth.Growth;
 import io.starling.chaos.benchmark.growth.JoinTimer;
+import io.starling.chaos.benchmark.stage.Stage;
 import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
@@ -28,9 +29,9 @@ final class RedisJoin {
   /**
    * @param pipeline keys that {@code redis-cli} migrates at a time
    */
-  static Join of(int pipeline, String remark) {
+  static Join of(String product, int pipeline, String remark) {
     return new Join(
-        "Redis Cluster, one copy, `--cluster-pipeline %d` (%s)".formatted(pipeline, remark),
+        "%s Cluster, one copy, `--cluster-pipeline %d` (%s)".formatted(product, pipeline, remark),
         (stage, entries) -> run(stage, entries, pipeline));
   }
 

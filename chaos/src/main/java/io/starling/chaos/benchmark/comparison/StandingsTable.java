@@ -53,18 +53,30 @@ final class StandingsTable {
   private static String ratio(
       List<Measurement> above, List<Measurement> below, ToDoubleFunction<Measurement> figure) {
     int rounds = above.size();
-    double[] ratios =
-        IntStream.range(0, rounds)
-            .mapToDouble(
-                i -> figure.applyAsDouble(above.get(i)) / figure.applyAsDouble(below.get(i)))
-            .sorted()
-            .toArray();
+    double[] ratios = sortedRatios(above, below, figure);
     return String.format(
         Locale.ROOT,
         "%.2f (%.2f to %.2f)",
-        (ratios[(rounds - 1) / 2] + ratios[rounds / 2]) / 2,
+        median(ratios),
         ratios[rounds / 4],
         ratios[rounds - 1 - rounds / 4]);
+  }
+
+  /** The median over the rounds of one throughput divided by the other. */
+  static double speedup(List<Measurement> above, List<Measurement> below) {
+    return median(sortedRatios(above, below, Measurement::perSecond));
+  }
+
+  private static double[] sortedRatios(
+      List<Measurement> above, List<Measurement> below, ToDoubleFunction<Measurement> figure) {
+    return IntStream.range(0, above.size())
+        .mapToDouble(i -> figure.applyAsDouble(above.get(i)) / figure.applyAsDouble(below.get(i)))
+        .sorted()
+        .toArray();
+  }
+
+  private static double median(double[] sorted) {
+    return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
   }
 
   @Override

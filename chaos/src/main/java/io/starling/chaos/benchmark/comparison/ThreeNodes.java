@@ -1,5 +1,8 @@
 package io.starling.chaos.benchmark.comparison;
 
+import io.starling.chaos.benchmark.stage.RedisProduct;
+import io.starling.chaos.benchmark.stage.RedisProducts;
+import io.starling.chaos.benchmark.stage.Stage;
 import io.starling.chaos.harness.load.Endpoints;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
@@ -8,27 +11,16 @@ import io.starling.node.bench.Target;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Three nodes with three copies of everything, beside what else keeps three. */
-final class ThreeNodes implements Part {
+record ThreeNodes(Comparison comparison, Contest contest) implements Part {
   private static final int CLIENTS = 64;
-
-  private final Contest contest;
-  private final @Nullable Hazelcast hazelcast;
-
-  /**
-   * @param hazelcast null if it does not take part
-   */
-  ThreeNodes(Contest contest, @Nullable Hazelcast hazelcast) {
-    this.contest = contest;
-    this.hazelcast = hazelcast;
-  }
 
   @Override
   public String run(Stage stage) throws IOException, InterruptedException {
     List<Contestant> contestants = new ArrayList<>(ofRedisClients(stage));
     StandingsTable table = new StandingsTable();
+    Hazelcast hazelcast = comparison.hazelcast();
     if (hazelcast == null) {
       contest.compare(contestants, CLIENTS, 1, table);
     } else {
@@ -40,34 +32,46 @@ final class ThreeNodes implements Part {
       }
     }
     return """
-    **Three nodes, three copies**, %d clients. Starling acknowledges a write when a majority has it \
-    (`quorum`); `WAIT 2` after each write waits for both replicas of Redis, and is sent together \
-    with it. CPU time covers all servers. In Redis with two replicas, one process \
-    serves all clients and is limited to one core; a Redis Cluster of three masters spreads \
-    keys over all nodes, as Starling does, with two replicas per master: nine processes. %s
+    **Three nodes, three copies**, %d clients. `WAIT 2` is pipelined with each write. %s
 
     %s\
     """
         .formatted(CLIENTS, contest.terms(), table);
   }
 
-  private static List<Contestant> ofRedisClients(Stage stage)
-      throws IOException, InterruptedException {
+  private List<Contestant> ofRedisClients(Stage stage) throws IOException, InterruptedException {
     ClusterUnderTest starling = stage.starling(3);
-    ClusterUnderTest redis = stage.redis(2, true);
-    ClusterUnderTest forgetful = stage.redis(2, false);
-    ClusterUnderTest spread = stage.redisCluster(true);
-    ClusterUnderTest spreadForgetful = stage.redisCluster(false);
-    return List.of(
-        contestant("Starling", starling, Endpoints.primaries(starling, 0)),
-        contestant("Starling, requests to any node", starling, Endpoints.any(starling)),
-        contestant("Redis, AOF, `WAIT 2`", redis, Endpoints.first(redis, 2)),
-        contestant("Redis, memory only, `WAIT 2`", forgetful, Endpoints.first(forgetful, 2)),
-        contestant("Redis Cluster, AOF, `WAIT 2`", spread, Endpoints.primaries(spread, 2)),
-        contestant(
-            "Redis Cluster, memory only, `WAIT 2`",
-            spreadForgetful,
-            Endpoints.primaries(spreadForgetful, 2)));
+    List<Contestant> all = new ArrayList<>();
+    all.add(contestant("Starling", starling, Endpoints.primaries(starling, 0)));
+    all.add(contestant("Starling, requests to any node", starling, Endpoints.any(starling)));
+    RedisProducts products = comparison.products();
+    for (RedisProduct product :
+        comparison.quick() ? List.of(products.preferred()) : products.all()) {
+      all.add(replicated(stage, product, true));
+    }
+    all.add(sharded(stage, true));
+    if (!comparison.quick()) {
+      all.add(replicated(stage, products.onPath(), false));
+      all.add(sharded(stage, false));
+    }
+    return all;
+  }
+
+  private static Contestant replicated(Stage stage, RedisProduct product, boolean appendOnly)
+      throws IOException, InterruptedException {
+    ClusterUnderTest servers = stage.redis(product, 2, appendOnly);
+    return contestant(product.name() + suffix(appendOnly), servers, Endpoints.first(servers, 2));
+  }
+
+  private Contestant sharded(Stage stage, boolean appendOnly)
+      throws IOException, InterruptedException {
+    ClusterUnderTest servers = stage.redisCluster(appendOnly);
+    String name = comparison.products().onPath().name() + " Cluster" + suffix(appendOnly);
+    return contestant(name, servers, Endpoints.primaries(servers, 2));
+  }
+
+  private static String suffix(boolean appendOnly) {
+    return appendOnly ? ", AOF, `WAIT 2`" : ", memory only, `WAIT 2`";
   }
 
   private static Contestant contestant(String name, ClusterUnderTest servers, Target target)

@@ -27,7 +27,7 @@ public final class GrowingCluster {
 
   private GrowingCluster(ClusterUnderTest nodes) {
     this.nodes = nodes;
-    this.operator = new Operator(nodes, /* secret= */ null);
+    this.operator = new Operator(nodes, nodes.password());
     this.newNode = nodes.processes().getLast();
   }
 
@@ -50,10 +50,11 @@ public final class GrowingCluster {
   }
 
   /** Starts the new node and times the transfer of its share of the entries. */
-  public JoinTimer.Result timeJoin(int entries, Duration pollInterval)
+  public JoinTimer.Result timeJoin(int entries, Duration pollInterval, Duration timeout)
       throws IOException, InterruptedException {
     newNode.start();
-    return JoinTimer.measure(pollInterval, nodes.processes(), this::poll, entries * 3L / 4);
+    return JoinTimer.measure(
+        pollInterval, nodes.processes(), this::poll, entries * 3L / 4, timeout);
   }
 
   private JoinTimer.State poll() {
@@ -116,7 +117,7 @@ public final class GrowingCluster {
   ManualMoves manualMoves() throws IOException {
     return operator
         .seenBy(nodes.processes().getFirst(), /* withSegments= */ true)
-        .map(ManualMoves::new)
+        .map(status -> new ManualMoves(status, nodes.password()))
         .orElseThrow(() -> new IOException("the first node does not respond"));
   }
 

@@ -4,6 +4,7 @@ import io.starling.chaos.harness.process.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -17,7 +18,9 @@ public final class JoinTimer {
   private static final Duration QUIET = Duration.ofSeconds(4);
   private static final Duration STALLED = Duration.ofSeconds(30);
   private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
-  private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(6);
+
+  /** The usual limit of a transfer. */
+  public static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(6);
 
   /** With this fraction of an even share, the transfer may be complete. */
   private static final double NEARLY_ALL = 0.9;
@@ -54,14 +57,18 @@ public final class JoinTimer {
   }
 
   /**
-   * Polls until the transfer has finished, stalled or timed out.
+   * Polls until the transfer has finished.
    *
    * @param servers all servers whose CPU time counts, including the new one
    * @param share entries that the new server would store in an even distribution
-   * @throws IOException if the server does not join or receives nothing
+   * @throws IOException if the server does not join, or the transfer stalls or times out
    */
   public static Result measure(
-      Duration interval, List<ServerProcess> servers, Supplier<State> newServer, long share)
+      Duration interval,
+      List<ServerProcess> servers,
+      Supplier<State> newServer,
+      long share,
+      Duration timeout)
       throws IOException, InterruptedException {
     Poll first = Poll.of(newServer, servers);
     Poll joined = first;
@@ -76,8 +83,10 @@ public final class JoinTimer {
     Poll changed = joined;
     Poll now = joined;
     boolean empty = joined.state.copies == 0;
-    while (!isQuiet(now, changed, share)
-        && now.secondsSince(joined) <= TRANSFER_TIMEOUT.toSeconds()) {
+    while (!isQuiet(now, changed, share)) {
+      if (now.secondsSince(joined) > timeout.plus(QUIET).toSeconds()) {
+        throw unfinished(joined, now, share);
+      }
       Thread.sleep(interval);
       now = Poll.of(newServer, servers);
       empty &= now.state.copies == 0;
@@ -87,7 +96,20 @@ public final class JoinTimer {
         changed = now;
       }
     }
+    if (now.state.copies < share * NEARLY_ALL) {
+      throw unfinished(joined, now, share);
+    }
     return new Result(growth(joined, lastEmpty, changed), joined.nanos, changed.nanos);
+  }
+
+  private static IOException unfinished(Poll joined, Poll now, long share) {
+    return new IOException(
+        String.format(
+            Locale.ROOT,
+            "the join was unfinished after %.0f s, with %,d of about %,d entries",
+            now.secondsSince(joined),
+            now.state.copies,
+            share));
   }
 
   private static boolean isQuiet(Poll now, Poll changed, long share) {
@@ -95,11 +117,9 @@ public final class JoinTimer {
     return now.state.idle && now.secondsSince(changed) > limit.toSeconds();
   }
 
-  private static Growth growth(Poll joined, Poll lastEmpty, Poll end) throws IOException {
+  private static Growth growth(Poll joined, Poll lastEmpty, Poll end) {
     double copies = (double) end.state.copies;
-    if (copies == 0) {
-      throw new IOException("the new node received no entries");
-    }
+
     double cpuMicros = (end.cpuMillis - joined.cpuMillis) * 1e3 / copies;
     return new Growth(copies, end.secondsSince(joined), end.secondsSince(lastEmpty), cpuMicros);
   }

@@ -25,9 +25,6 @@ public final class LoadedGrowth {
   private static final int PAUSES_MAX = 240;
   private static final long SYNC_INTERVAL_NANOS = 50_000_000;
 
-  /** Long, because polls compete with the measured requests for CPU. */
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-
   private final GrowingCluster cluster;
   private final BenchLoad clients;
   private final double loadShare;
@@ -82,17 +79,13 @@ public final class LoadedGrowth {
     Seals earlier = cluster.seals();
     try (RunningLoad load = clients.start(rate, JOIN_LOAD)) {
       long begin = System.nanoTime();
-      Thread.sleep(BEFORE);
-      long started = System.nanoTime();
-      JoinTimer.Result join = cluster.timeJoin(clients.keyCount(), POLL_INTERVAL);
+      LoadedJoin phases =
+          LoadedJoin.measure(cluster, clients.keyCount(), load, BEFORE, JoinTimer.TRANSFER_TIMEOUT);
+      JoinTimer.Result join = phases.join();
       BenchResult result = load.await();
-      PhaseTable table = new PhaseTable(load.within(begin, started));
-      table.add("new node starts", load.within(started, join.joinNanos()));
-      table.add("data transfer", load.overlapping(join.joinNanos(), join.endNanos()));
-      table.add("after", load.within(join.endNanos(), System.nanoTime()));
       report(
           "%s%n%,.0f copies transferred in %.1f s (%,.0f/s). Unanswered or unsent requests: %d.%s %s",
-          table,
+          phases.table(load),
           join.growth().copies(),
           join.growth().secondsFromJoin(),
           join.growth().perSecondFromJoin(),

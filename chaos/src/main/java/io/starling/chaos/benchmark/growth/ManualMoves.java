@@ -11,9 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Requests moves of primary copies, based on one status snapshot, and detects their completion. */
-record ManualMoves(StatusReport status) {
+record ManualMoves(StatusReport status, @Nullable String secret) {
   private static final int STRIDE = 37;
   private static final int SOCKET_TIMEOUT_MILLIS = 10_000;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
@@ -43,7 +44,7 @@ record ManualMoves(StatusReport status) {
     NodeReport primary = node(segment.primary());
     AdminClient admin = new AdminClient(new HostAndPort(primary.host(), primary.adminPort()));
     String number = Integer.toString(segment.segment());
-    String unused = admin.act("move", Map.of("segment", number, "to", target.id()), null);
+    String unused = admin.act("move", Map.of("segment", number, "to", target.id()), secret);
   }
 
   /** Returns false if the request is rejected, as it is when the primary has changed. */
@@ -62,11 +63,12 @@ record ManualMoves(StatusReport status) {
    *
    * @return when each key arrived, ascending; keys that missed the deadline are left out
    */
-  static List<Long> awaitPrimary(NodeReport node, List<String> keys, long deadlineNanos)
+  List<Long> awaitPrimary(NodeReport node, List<String> keys, long deadlineNanos)
       throws IOException, InterruptedException {
     List<Long> arrivals = new ArrayList<>();
     List<String> pending = new ArrayList<>(keys);
-    try (InlineConnection connection = InlineConnection.open(node.host(), node.clusterPort())) {
+    try (InlineConnection connection =
+        InlineConnection.open(node.host(), node.clusterPort(), secret)) {
       connection.socket().setSoTimeout(SOCKET_TIMEOUT_MILLIS);
       while (!pending.isEmpty() && System.nanoTime() - deadlineNanos < 0) {
         for (String key : List.copyOf(pending)) {

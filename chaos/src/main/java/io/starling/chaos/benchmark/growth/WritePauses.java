@@ -62,15 +62,14 @@ final class WritePauses {
       throws IOException, InterruptedException {
     NodeReport target = moves.nodeOtherThan(segment.members());
     NodeReport relay = moves.nodeOtherThan(List.of(segment.primary(), target.id()));
-    try (WriteProbe probe = WriteProbe.start(relay, key)) {
+    try (WriteProbe probe = WriteProbe.start(relay, key, moves.secret())) {
       Thread.sleep(SETTLE);
       long baseline = System.nanoTime();
       Thread.sleep(SETTLE);
       long requested = System.nanoTime();
       boolean accepted = moves.tryRequest(segment, target);
       long deadline = System.nanoTime() + MOVE_TIMEOUT.toNanos();
-      boolean moved =
-          accepted && !ManualMoves.awaitPrimary(target, List.of(key), deadline).isEmpty();
+      boolean moved = accepted && !moves.awaitPrimary(target, List.of(key), deadline).isEmpty();
       long end = System.nanoTime();
       Thread.sleep(SETTLE);
       return new Pause(

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes one key every 2 ms without waiting for replies, and records when writes are acknowledged.
@@ -25,8 +26,9 @@ final class WriteProbe implements AutoCloseable {
     this.connection = connection;
   }
 
-  static WriteProbe start(NodeReport node, String key) throws IOException {
-    WriteProbe probe = new WriteProbe(InlineConnection.open(node.host(), node.port()));
+  static WriteProbe start(NodeReport node, String key, @Nullable String password)
+      throws IOException {
+    WriteProbe probe = new WriteProbe(InlineConnection.open(node.host(), node.port(), password));
     String command = "SET " + key + " " + "x".repeat(Growth.VALUE_BYTES);
     probe.writer.start(
         0,

@@ -90,8 +90,7 @@ public final class WrittenMoves {
     }
     List<String> keys =
         segments.stream().map(moves.keys().firstOfEach(1)::get).map(List::getFirst).toList();
-    List<Long> arrivals =
-        ManualMoves.awaitPrimary(target, keys, begin + LOAD.minus(AFTER).toNanos());
+    List<Long> arrivals = moves.awaitPrimary(target, keys, begin + LOAD.minus(AFTER).toNanos());
     long end = System.nanoTime();
     BenchResult result = load.await();
 

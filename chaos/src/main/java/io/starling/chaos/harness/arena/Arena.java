@@ -153,10 +153,14 @@ public final class Arena implements AutoCloseable {
         staging.misled() ? clocks(directory).java() : OwnProgram.java(),
         entry,
         jvmOptions(options, staging),
-        staging.parted() ? SECRET : null,
+        secret(options, staging),
         nodeOptions(options, staging),
         options.formerJar().map(OwnProgram::entry).orElse(entry),
         /* ownSessions= */ true);
+  }
+
+  private static @Nullable String secret(ClusterOptions options, Staging staging) {
+    return staging.parted() || options.withSecret() ? SECRET : null;
   }
 
   private static List<String> nodeOptions(ClusterOptions options, Staging staging) {
@@ -175,7 +179,7 @@ public final class Arena implements AutoCloseable {
 
   /** Further clients, of the kind that the options name, that begin at these nodes. */
   public ClientPool clients(List<Address> addresses, ClientPort port, int count) {
-    String password = staging.parted() && staging.redis().isEmpty() ? SECRET : null;
+    String password = runsStarling() ? secret(options, staging) : null;
     Connecting connecting =
         new Connecting(
             addresses, options.timeout(staging.recovery()), password, staging.recovery());
@@ -236,7 +240,7 @@ public final class Arena implements AutoCloseable {
 
   /** What asks its nodes; only of Starling. */
   public Operator operator() {
-    return new Operator(cluster, staging.parted() ? SECRET : null);
+    return new Operator(cluster, secret(options, staging));
   }
 
   /** The clients of the nodes that were there from the beginning. */

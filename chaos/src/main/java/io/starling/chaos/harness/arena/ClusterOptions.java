@@ -97,6 +97,11 @@ public final class ClusterOptions {
   private List<String> nodeOptions = new ArrayList<>();
 
   @Option(
+      names = "--with-secret",
+      description = "Give the cluster a secret. Tests with network faults always have one.")
+  private boolean withSecret;
+
+  @Option(
       names = "--durability",
       paramLabel = "sync|everysec",
       description = "When nodes sync writes to disk. Default: ${DEFAULT-VALUE}.")
@@ -177,6 +182,10 @@ public final class ClusterOptions {
   public void resize(int size, int copies) {
     nodes = size;
     nodeOptions = List.of("--replicas", String.valueOf(copies));
+  }
+
+  boolean withSecret() {
+    return withSecret;
   }
 
   public int threads() {

@@ -12,17 +12,18 @@ public final class Endpoints {
 
   /** Plain clients of the first server, which wait for this many replicas after each write. */
   public static Target first(ClusterUnderTest servers, int waitFor) {
-    return new Target(addresses(servers, ClientPort.ANY_KEY).subList(0, 1), false, null, waitFor);
+    return new Target(
+        addresses(servers, ClientPort.ANY_KEY).subList(0, 1), false, servers.password(), waitFor);
   }
 
   /** Plain clients, spread evenly over the servers. */
   public static Target any(ClusterUnderTest servers) {
-    return new Target(addresses(servers, ClientPort.ANY_KEY), false, null, 0);
+    return new Target(addresses(servers, ClientPort.ANY_KEY), false, servers.password(), 0);
   }
 
   /** Cluster clients, which wait for this many replicas after each write. */
   public static Target primaries(ClusterUnderTest servers, int waitFor) {
-    return new Target(addresses(servers, ClientPort.CLUSTER), true, null, waitFor);
+    return new Target(addresses(servers, ClientPort.CLUSTER), true, servers.password(), waitFor);
   }
 
   private static List<HostAndPort> addresses(ClusterUnderTest servers, ClientPort port) {

@@ -130,6 +130,20 @@ public final class ClusterUnderTest implements AutoCloseable {
     return Optional.ofNullable(network);
   }
 
+  /** What clients must send with {@code AUTH}; null if nothing. */
+  public @Nullable String password() {
+    return processes.getFirst().server().password();
+  }
+
+  /** The CPU time that the members have used so far. */
+  public long cpuMillis() throws IOException {
+    long sum = 0;
+    for (ServerProcess process : running) {
+      sum += process.usage().cpuMillis();
+    }
+    return sum;
+  }
+
   /** Where clients go, in the order of the servers. */
   public List<Address> addresses(ClientPort port) {
     return processes.stream().map(process -> process.server().address(port)).toList();

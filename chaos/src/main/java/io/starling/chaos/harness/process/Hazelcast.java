@@ -10,9 +10,9 @@ import java.util.List;
  * @param java the launcher of the JVM
  * @param jar of Hazelcast
  * @param sources folder of the programs that use it, which are run from their sources
- * @param self the jar of this program: the load counts latencies with a library in it
+ * @param self the class path of this program: the load counts latencies with a library in it
  */
-public record Hazelcast(Path java, Path jar, Path sources, Path self) {
+public record Hazelcast(Path java, Path jar, Path sources, String self) {
   private static final List<String> JVM_OPTIONS = List.of("-Xms512m");
 
   /** Room for the heap of a member with a hundred thousand entries. */

@@ -85,6 +85,7 @@ public final class HazelcastMember implements ServerUnderTest {
         <hazelcast xmlns="http://www.hazelcast.com/schema/config">
           <properties>
             <property name="hazelcast.phone.home.enabled">false</property>
+            <property name="hazelcast.socket.bind.any">false</property>
           </properties>
           <network>
             <port auto-increment="false">%d</port>

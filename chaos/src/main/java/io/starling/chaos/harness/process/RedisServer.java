@@ -19,6 +19,11 @@ public abstract class RedisServer implements ServerUnderTest {
     this.address = address;
   }
 
+  /** The server program, as a path or as a name on the PATH. */
+  protected String executable() {
+    return "redis-server";
+  }
+
   /** What its kind adds to the command line. */
   protected abstract List<String> options();
 
@@ -44,7 +49,7 @@ public abstract class RedisServer implements ServerUnderTest {
 
   @Override
   public final List<String> command(boolean firstStart) {
-    List<String> command = new ArrayList<>(List.of("redis-server", "--daemonize", "no"));
+    List<String> command = new ArrayList<>(List.of(executable(), "--daemonize", "no"));
     command.addAll(List.of("--port", Integer.toString(address.port()), "--bind", address.host()));
     command.addAll(List.of("--dir", data.toString(), "--save", ""));
     command.addAll(options());

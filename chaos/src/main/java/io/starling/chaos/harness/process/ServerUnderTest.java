@@ -2,6 +2,7 @@ package io.starling.chaos.harness.process;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** How a server of one kind, on one data directory, is started and asked. */
 public interface ServerUnderTest {
@@ -29,6 +30,11 @@ public interface ServerUnderTest {
 
   /** Where it listens for clients. */
   Address address(ClientPort port);
+
+  /** What clients must send with {@code AUTH}; null if nothing. */
+  default @Nullable String password() {
+    return null;
+  }
 
   /** Everywhere it listens, as strangers might find out. */
   default List<Address> allPorts() {

@@ -58,6 +58,11 @@ public final class StarlingNode implements ServerUnderTest {
       this(java, entry, jvmOptions, secret, List.of(), entry, /* ownSessions= */ true);
     }
 
+    /** The same with these node options instead. */
+    public Program withFlags(List<String> others) {
+      return new Program(java, entry, jvmOptions, secret, others, former, ownSessions);
+    }
+
     /** The same in the session of the caller, as {@code starling dev} runs its nodes. */
     public Program inOneSession() {
       return new Program(java, entry, jvmOptions, secret, flags, former, /* ownSessions= */ false);
@@ -198,6 +203,11 @@ public final class StarlingNode implements ServerUnderTest {
     }
     command.addAll(program.flags());
     return command;
+  }
+
+  @Override
+  public @Nullable String password() {
+    return program.secret();
   }
 
   @Override

@@ -1,32 +1,32 @@
-package io.starling.chaos.benchmark.comparison;
+package io.starling.chaos.benchmark.stage;
 
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the software versions and the machine of a benchmark run. */
-final class BenchmarkEnvironment {
+public final class BenchmarkEnvironment {
   private BenchmarkEnvironment() {}
 
   /**
    * Returns one line of Markdown.
    *
-   * @param redis its version
    * @param hazelcast its jar, whose name has its version; null if it does not take part
    * @param directory of the data
    */
-  static String describe(String redis, @Nullable Path hazelcast, Path directory)
+  public static String describe(RedisProducts products, @Nullable Path hazelcast, Path directory)
       throws IOException {
     FileStore disk = Files.getFileStore(directory);
     boolean isUsual =
         disk.equals(Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir"))));
     return String.format(
         Locale.ROOT,
-        "Redis %s%s, Java %s, %s %s, %d processors. Servers and clients share one machine.%s%n",
-        redis,
+        "%s%s, Java %s, %s %s, %d processors. Servers and clients share one machine.%s%n",
+        products.all().stream().map(RedisProduct::toString).collect(Collectors.joining(", ")),
         hazelcast == null ? "" : ", " + name(hazelcast),
         Runtime.version().feature(),
         System.getProperty("os.name"),

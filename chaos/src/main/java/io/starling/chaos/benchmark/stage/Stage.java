@@ -1,4 +1,4 @@
-package io.starling.chaos.benchmark.comparison;
+package io.starling.chaos.benchmark.stage;
 
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.ClusterUnderTest.Formation;
@@ -16,12 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Starts the servers of one part of the comparison; closed, they are gone, and so are their data
  * and logs.
  */
-final class Stage implements AutoCloseable {
+public final class Stage implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final Path directory;
@@ -33,19 +34,20 @@ final class Stage implements AutoCloseable {
    * @param directory for data and logs, of its own
    * @param program of Starling
    */
-  Stage(Path directory, StarlingNode.Program program) {
+  public Stage(Path directory, StarlingNode.Program program) {
     this.directory = directory;
     this.program = program;
   }
 
   /** Nodes of Starling with default settings. */
-  ClusterUnderTest starling(int nodes) throws IOException, InterruptedException {
+  public ClusterUnderTest starling(int nodes) throws IOException, InterruptedException {
     Path own = newDirectory();
     return start(StarlingNode.servers(program, onLoopback(nodes), own));
   }
 
   /** Three running Starling nodes and a fourth that is not started yet. */
-  ClusterUnderTest starlingWithSpare(boolean oneSession) throws IOException, InterruptedException {
+  public ClusterUnderTest starlingWithSpare(boolean oneSession)
+      throws IOException, InterruptedException {
     StarlingNode.Program used = oneSession ? program.inOneSession() : program;
     List<ServerUnderTest> nodes = StarlingNode.servers(used, onLoopback(4), newDirectory());
     started.add(ClusterUnderTest.start(nodes, 3, null, START_TIMEOUT));
@@ -53,44 +55,48 @@ final class Stage implements AutoCloseable {
   }
 
   /** A stage for servers with a shorter life than this one's. The caller closes it. */
-  Stage nested() throws IOException {
-    return new Stage(newDirectory(), program);
+  public Stage nested(String... nodeOptions) throws IOException {
+    return new Stage(
+        newDirectory(),
+        program.withFlags(
+            Stream.concat(program.flags().stream(), Stream.of(nodeOptions)).toList()));
   }
 
-  /** A Redis with so many replicas. */
-  ClusterUnderTest redis(int replicas, boolean appendOnly)
+  /** A Redis or Valkey with so many replicas. */
+  public ClusterUnderTest redis(RedisProduct product, int replicas, boolean appendOnly)
       throws IOException, InterruptedException {
-    return start(RedisNode.group(replicas, appendOnly, newDirectory()));
+    return start(RedisNode.group(product, replicas, appendOnly, newDirectory()));
   }
 
   /** A Redis Cluster of three masters with two replicas each, which takes nine processes. */
-  ClusterUnderTest redisCluster(boolean withFiles) throws IOException, InterruptedException {
+  public ClusterUnderTest redisCluster(boolean withFiles) throws IOException, InterruptedException {
     Keeping keeping = withFiles ? Keeping.THREE_FILES : Keeping.THREE_MEMORIES;
     return start(
         RedisClusterMember.servers(keeping, onLoopback(9), newDirectory()),
         servers -> RedisClusterMember.form(keeping, servers));
   }
 
-  static List<String> onLoopback(int servers) {
+  public static List<String> onLoopback(int servers) {
     return Collections.nCopies(servers, "127.0.0.1");
   }
 
   /** Three members of Hazelcast that hold three copies. */
-  ClusterUnderTest hazelcast(Hazelcast hazelcast) throws IOException, InterruptedException {
+  public ClusterUnderTest hazelcast(Hazelcast hazelcast) throws IOException, InterruptedException {
     return start(
         HazelcastMember.cluster(hazelcast.member(Hazelcast.SMALL_HEAP), 2, newDirectory()));
   }
 
   /** An empty directory, for servers or whatever else a part starts. */
-  Path newDirectory() throws IOException {
+  public Path newDirectory() throws IOException {
     return Files.createDirectories(directory.resolve("cluster" + ++directories));
   }
 
-  ClusterUnderTest start(List<ServerUnderTest> servers) throws IOException, InterruptedException {
+  public ClusterUnderTest start(List<ServerUnderTest> servers)
+      throws IOException, InterruptedException {
     return start(servers, Formation.BY_ITSELF);
   }
 
-  ClusterUnderTest start(List<ServerUnderTest> servers, Formation formation)
+  public ClusterUnderTest start(List<ServerUnderTest> servers, Formation formation)
       throws IOException, InterruptedException {
     ClusterUnderTest cluster = ClusterUnderTest.start(servers, formation, null, START_TIMEOUT);
     started.add(cluster);

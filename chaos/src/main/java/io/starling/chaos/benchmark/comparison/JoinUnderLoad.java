@@ -1,0 +1,95 @@
+package io.starling.chaos.benchmark.comparison;
+
+import static io.starling.chaos.report.Decimals.fixed;
+
+import io.starling.chaos.benchmark.growth.GrowingCluster;
+import io.starling.chaos.benchmark.growth.Growth;
+import io.starling.chaos.benchmark.growth.JoinTimer;
+import io.starling.chaos.benchmark.growth.LoadedJoin;
+import io.starling.chaos.benchmark.stage.Stage;
+import io.starling.chaos.benchmark.targets.SpeedTarget;
+import io.starling.chaos.harness.load.BenchLoad;
+import io.starling.chaos.harness.load.RunningLoad;
+import io.starling.chaos.harness.process.ClusterUnderTest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * The same join with and without clients, each on new nodes.
+ *
+ * @param loadShare share of peak throughput to send
+ */
+record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boolean oneSession)
+    implements Part {
+  /** Longer than any join; the load is stopped when the join has ended. */
+  private static final Duration LOAD_MAX = Duration.ofMinutes(10);
+
+  @Override
+  public String run(Stage stage) throws IOException, InterruptedException {
+    double idleSeconds;
+    try (Stage own = stage.nested()) {
+      idleSeconds = Join.starling().procedure().run(own, entries).secondsFromJoin();
+    }
+    comparison.progress().println("join without load: " + fixed(idleSeconds, 1) + " s");
+    ClusterUnderTest nodes = stage.starlingWithSpare(oneSession);
+    GrowingCluster cluster = GrowingCluster.settled(nodes);
+    BenchLoad clients = Growth.fill(nodes, entries);
+    boolean quick = comparison.quick();
+    double peak =
+        quick
+            ? clients
+                .closedLoop(1, Duration.ofSeconds(15), Duration.ofSeconds(4))
+                .answersPerSecond()
+            : clients.peakRate(1);
+    int rate = Math.max(1, (int) (peak * loadShare));
+    comparison.progress().println("sending " + fixed(rate, 0) + " requests/s");
+    Duration before = Duration.ofSeconds(quick ? 8 : 15);
+    Duration timeout = quick ? Duration.ofMinutes(2) : JoinTimer.TRANSFER_TIMEOUT;
+    try (RunningLoad load = clients.start(rate, LOAD_MAX)) {
+      LoadedJoin phases = LoadedJoin.measure(cluster, entries, load, before, timeout);
+      double seconds = phases.join().growth().secondsFromJoin();
+      recordTarget(seconds / idleSeconds, phases);
+      return String.format(
+          Locale.ROOT,
+          """
+    **A join with %,d entries** of %d B takes %.1f s without load and %.1f s under load. %d cluster \
+    clients send %.0f %% of their closed-loop peak of %,.0f requests/s, half of them writes. \
+    Latency counts from when a request was due.
+
+    %s""",
+          entries,
+          Growth.VALUE_BYTES,
+          idleSeconds,
+          seconds,
+          clients.clients(),
+          100 * loadShare,
+          peak,
+          phases.table(load));
+    }
+  }
+
+  private void recordTarget(double slowdown, LoadedJoin phases) {
+    SpeedTarget target = SpeedTarget.LOADED_JOIN;
+    if (entries != SpeedTarget.ENTRIES || loadShare != 0.5) {
+      comparison.targets().skip(target, "the default --entries and --load");
+      return;
+    }
+    double p99Ratio = phases.during().millis(99) / phases.before().millis(99);
+    long errors = phases.starting().errorCount() + phases.during().errorCount();
+    String figure =
+        fixed(slowdown, 1)
+            + ", p99 "
+            + fixed(p99Ratio, 2)
+            + " times before"
+            + (errors == 0 ? "" : ", " + errors + " errors");
+    boolean met = target.isMetBy(slowdown) && p99Ratio <= SpeedTarget.P99_RATIO_MAX && errors == 0;
+    comparison
+        .targets()
+        .put(
+            target,
+            figure,
+            met,
+            comparison.quick() ? "one join each, short warm-up" : "one join each");
+  }
+}

@@ -1,0 +1,120 @@
+package io.starling.chaos.benchmark.comparison;
+
+import static io.starling.chaos.report.Decimals.fixed;
+
+import io.starling.chaos.benchmark.stage.RedisProduct;
+import io.starling.chaos.benchmark.stage.Stage;
+import io.starling.chaos.benchmark.targets.SpeedTarget;
+import io.starling.chaos.benchmark.targets.TargetTable;
+import io.starling.chaos.harness.process.ClusterUnderTest;
+import io.starling.chaos.report.Table;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** Pipelined writes to three new nodes, from their first request on, and then their idle cost. */
+record PipelinedReplication(Comparison comparison) implements Part {
+  private static final Task TASK = new Task(Operation.SET, 50, 16);
+  private static final int NODES = 3;
+  private static final int KEYS = 200_000;
+  private static final int VALUE_BYTES = 200;
+  private static final int REQUESTS = 400_000;
+  private static final int ROUNDS = 12;
+  private static final int WARM_ROUNDS = 5;
+  private static final Duration AFTER_START = Duration.ofSeconds(5);
+
+  @Override
+  public String run(Stage stage) throws IOException, InterruptedException {
+    RedisProduct product = comparison.products().preferred();
+    ClusterUnderTest other = stage.redis(product, NODES - 1, true);
+    ClusterUnderTest starling = stage.starling(NODES);
+    Thread.sleep(AFTER_START);
+    List<Measurement> ours = new ArrayList<>();
+    List<Measurement> theirs = new ArrayList<>();
+    for (int round = 1; round <= ROUNDS; round++) {
+      ours.add(round(starling));
+      theirs.add(round(other));
+      comparison
+          .progress()
+          .printf(
+              Locale.ROOT,
+              "round %d: Starling %,.0f/s, %s %,.0f/s%n",
+              round,
+              ours.getLast().perSecond(),
+              product.name(),
+              theirs.getLast().perSecond());
+    }
+    recordRatios(ours, theirs);
+    measureIdle(starling);
+    Table table =
+        new Table(
+            "<server", ">first round, SET/s", ">warm, SET/s", ">p50 ms", ">p99 ms", ">CPU us/op");
+    addRow(table, "Starling", ours);
+    addRow(table, product.name() + ", AOF, two asynchronous replicas", theirs);
+    return """
+    **Pipelined writes to three new nodes.** `redis-benchmark` sends %d rounds of %,d SETs to one \
+    plain port: %d clients, pipeline %d, %,d keys, values of %d B. Warm figures are medians of \
+    the last %d rounds.
+
+    %s"""
+        .formatted(
+            ROUNDS,
+            REQUESTS,
+            TASK.clients(),
+            TASK.pipeline(),
+            KEYS,
+            VALUE_BYTES,
+            WARM_ROUNDS,
+            table.markdown());
+  }
+
+  private static Measurement round(ClusterUnderTest servers) throws IOException {
+    long before = servers.cpuMillis();
+    LoadTool.Outcome outcome = new RedisBenchmark(servers, KEYS, VALUE_BYTES).send(TASK, REQUESTS);
+    return Measurement.of(outcome, servers.cpuMillis() - before);
+  }
+
+  private void recordRatios(List<Measurement> ours, List<Measurement> theirs) {
+    TargetTable targets = comparison.targets();
+    if (comparison.products().preferred().isReference()) {
+      targets.put(
+          SpeedTarget.REPLICATED_SET,
+          StandingsTable.speedup(warm(ours), warm(theirs)),
+          "last %d of %d rounds".formatted(WARM_ROUNDS, ROUNDS));
+    } else {
+      targets.skip(SpeedTarget.REPLICATED_SET, "Valkey 9");
+    }
+    double warm = Measurement.median(warm(ours)).perSecond();
+    targets.put(SpeedTarget.FIRST_ROUND, ours.getFirst().perSecond() / warm, "one start");
+  }
+
+  private void measureIdle(ClusterUnderTest starling) throws IOException, InterruptedException {
+    Duration rest = Duration.ofSeconds(comparison.quick() ? 20 : 60);
+    Duration window = rest.dividedBy(2);
+    String sample = "%d s after %d s of rest".formatted(window.toSeconds(), rest.toSeconds());
+    comparison.progress().println("measuring idle CPU for " + sample);
+    Thread.sleep(rest);
+    long before = starling.cpuMillis();
+    Thread.sleep(window);
+    double percent = 100.0 * (starling.cpuMillis() - before) / window.toMillis() / NODES;
+    SpeedTarget target = SpeedTarget.IDLE_CPU;
+    comparison.targets().put(target, fixed(percent, 1) + " %", target.isMetBy(percent), sample);
+  }
+
+  private static List<Measurement> warm(List<Measurement> rounds) {
+    return rounds.subList(ROUNDS - WARM_ROUNDS, ROUNDS);
+  }
+
+  private static void addRow(Table table, String name, List<Measurement> rounds) {
+    Measurement warm = Measurement.median(warm(rounds));
+    table.row(
+        name,
+        fixed(rounds.getFirst().perSecond(), 0),
+        fixed(warm.perSecond(), 0),
+        fixed(warm.p50Millis(), 2),
+        fixed(warm.p99Millis(), 2),
+        fixed(warm.cpuMicros(), 2));
+  }
+}

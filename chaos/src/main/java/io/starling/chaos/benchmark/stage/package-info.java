@@ -1,0 +1,5 @@
+/** Finds and starts the servers of a benchmark. Used by one thread. */
+@NullMarked
+package io.starling.chaos.benchmark.stage;
+
+import org.jspecify.annotations.NullMarked;
