@@ -181,6 +181,9 @@ final class LoadDecisions {
         if (!plan.decision().early()) {
           causes.put(move.segment(), plan.resource());
         }
+      } else if (plan.reason().kind() == Reason.Kind.BALANCE && move instanceof Move.MoveCopy) {
+        // Filling computes fair shares in another way, and would bring the copy back.
+        own.setHasShed(true);
       }
     }
   }

@@ -339,4 +339,21 @@ class BalancerDecisionsTest extends BalancerFixture {
     balancer.pause(true, nowMillis);
     assertEquals(new TreeMap<>(), pending(world, MoveKind.SPREAD));
   }
+
+  @Test
+  void aNodeThatShedsCopiesByCountSaysThatItMustNotBeFilled() {
+    World world = new World(6);
+    for (int segment = 0; segment < 60; segment++) {
+      int primary = segment < 8 ? 1 : 2 + segment % 5;
+      world.place(segment, 1, 0, primary, 1, 2 + segment % 5, 2 + (segment + 1) % 5);
+    }
+    // No backup can take a primary role, so only copies can move.
+    world.behind.addAll(world.nodes);
+    assertFalse(balancer.outlook().report().hasShed());
+
+    decide(world, 60);
+
+    assertTrue(balancer.hasPendingMoves());
+    assertTrue(balancer.outlook().report().hasShed());
+  }
 }
