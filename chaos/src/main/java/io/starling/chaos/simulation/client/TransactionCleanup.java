@@ -14,7 +14,7 @@ import io.starling.storage.keyspace.TransactionRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that transactions leave nothing behind (I23). To be created when the cluster is whole and
@@ -26,7 +26,10 @@ public final class TransactionCleanup {
 
   private final Cluster cluster;
   private final long deadlineNanos;
-  private boolean probing;
+
+  /** The driver of the probe in progress. A stop that was announced earlier may still end it. */
+  private @Nullable NodeProcess prober;
+
   private boolean unlocked;
 
   public TransactionCleanup(Cluster cluster) {
@@ -48,7 +51,7 @@ public final class TransactionCleanup {
               ? "a lock remains"
               : records.size() + " records remain, such as " + records.getFirst());
     }
-    if (!unlocked && !probing) {
+    if (!unlocked && !isProbing()) {
       probe();
     }
     return unlocked && records.isEmpty();
@@ -59,17 +62,24 @@ public final class TransactionCleanup {
     return records(/* keptForDrivers= */ true).isEmpty();
   }
 
+  private boolean isProbing() {
+    return prober != null
+        && cluster.machines().stream().anyMatch(machine -> machine.process() == prober);
+  }
+
   private void probe() {
     NodeId node = cluster.witness().configurations().latest().getFirst().primary();
-    NodeProcess process =
-        Objects.requireNonNull(cluster.machines().get(cluster.indexOf(node)).process());
-    probing = true;
+    NodeProcess process = cluster.machines().get(cluster.indexOf(node)).process();
+    if (process == null) {
+      return;
+    }
+    prober = process;
     process.drive(
         runner ->
             runner.atOneInstant(
                 RequestRouting.words("GET probe"),
                 (reply, segments) -> {
-                  probing = false;
+                  prober = null;
                   unlocked = reply instanceof Reply.Array;
                 }));
   }
