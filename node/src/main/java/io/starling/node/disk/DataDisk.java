@@ -359,8 +359,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   }
 
   @Override
-  public void maintainStores(int loop, int loopCount, long nowNanos) {
-    maintenanceByLoop
+  public boolean maintainStores(int loop, int loopCount, long nowNanos) {
+    return maintenanceByLoop
         .computeIfAbsent(loop, unused -> stores.maintenance(segment -> segment % loopCount == loop))
         .step(nowNanos);
   }

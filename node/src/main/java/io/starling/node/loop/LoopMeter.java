@@ -59,6 +59,11 @@ final class LoopMeter {
     tickedAtNanos = nowNanos;
   }
 
+  /** The next tick is not late before so much time has passed. */
+  void sleeps(long nanos) {
+    tickedAtNanos += nanos - tickNanos;
+  }
+
   /** Takes a measure. */
   void take(Shard shard, RequestDispatcher dispatcher, Now now) {
     shard.hotKeys().letSecondPass();

@@ -23,7 +23,8 @@ public final class LoopTransactions {
   private volatile @Nullable SegmentRouter router;
   private volatile List<TransactionRecovery.Stored> inDoubt = List.of();
 
-  LoopTransactions(Shard shard, CommandServices services, NodeClock clock, long seed) {
+  LoopTransactions(
+      Shard shard, CommandServices services, NodeClock clock, long seed, Runnable wake) {
     SegmentRouter toAllLoops =
         (request, reply) -> Objects.requireNonNull(router).submit(request, reply);
     this.driver =
@@ -33,6 +34,7 @@ public final class LoopTransactions {
             clock::monotonicNanos,
             () -> clock.now().wallMillis(),
             new SplittableRandom(seed));
+    driver.onTickNeeded(wake);
     this.recovery =
         new TransactionRecovery(toAllLoops, shard::transactionRecords, clock.monotonicNanos());
     recovery.onAbortInDoubt(LoopTransactions::warnOfAbort);
@@ -51,6 +53,10 @@ public final class LoopTransactions {
     recovery.tick(nowNanos);
     inDoubt = recovery.inDoubt();
     driver.tick();
+  }
+
+  boolean hasWork() {
+    return driver.hasWork();
   }
 
   /** For any thread. */

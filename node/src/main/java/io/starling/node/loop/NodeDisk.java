@@ -55,6 +55,9 @@ public interface NodeDisk {
   /** Deletes the copy of a segment. */
   void dropCopy(int segment);
 
-  /** Does one short step of resizing the stores of a loop. In that loop, on each tick. */
-  void maintainStores(int loop, int loopCount, long nowNanos);
+  /**
+   * Does one short step of resizing the stores of a loop. In that loop, on each tick. Returns
+   * whether a resize is under way.
+   */
+  boolean maintainStores(int loop, int loopCount, long nowNanos);
 }

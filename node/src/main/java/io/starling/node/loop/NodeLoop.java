@@ -1,7 +1,6 @@
 package io.starling.node.loop;
 
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.forwarding.AdmissionQueue;
@@ -46,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * requests for it. Everything here runs in the event loop, but for {@link #run}.
  */
 public final class NodeLoop {
-  private static final long TICK_MILLIS = 10;
+  private static final long SLEEP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(150);
 
   /** So that no process ever comes to the last number. */
   private static final int FIRST_ID_SHIFT = 16;
@@ -54,8 +53,8 @@ public final class NodeLoop {
   /** Ticks of the loop to one of its segments: hundreds of them are woken each time. */
   private static final int SHARD_TICKS = 2;
 
-  private static final int SNAPSHOT_TICKS = 20;
-  private static final int MEASURE_TICKS = 100;
+  private static final int SNAPSHOT_MILLIS = 200;
+  private static final int MEASURE_MILLIS = 1000;
 
   private final EventLoop eventLoop;
   private final LoopContext context;
@@ -75,7 +74,9 @@ public final class NodeLoop {
   private final SegmentTimer timer;
   private final ReadShares readShares = new ReadShares();
   private volatile Hot hotSegments = Hot.NONE;
-  private @Nullable ScheduledFuture<?> ticking;
+  private final LoopTimer ticker;
+  private final Period snapshotPeriod;
+  private final Period measurePeriod;
   private volatile List<SegmentSnapshot> snapshot = List.of();
   private boolean triesAgain;
   private int ticks;
@@ -88,6 +89,9 @@ public final class NodeLoop {
     this.eventLoop = eventLoop;
     this.context = context;
     this.place = place;
+    this.ticker = new LoopTimer(eventLoop, this::tickOrFail);
+    this.snapshotPeriod = new Period(SNAPSHOT_MILLIS, now().monotonicNanos());
+    this.measurePeriod = new Period(MEASURE_MILLIS, now().monotonicNanos());
     this.peers = new PeerSender(context.transport());
     this.buffer = context.disk().attach(place, eventLoop, context.clock().monotonicNanos());
     RequestDeadline deadline =
@@ -116,7 +120,8 @@ public final class NodeLoop {
             place.loop() + place.loopCount() * (random.nextLong() >>> FIRST_ID_SHIFT),
             place.loopCount(),
             context.metrics().of(eventLoop).forwards());
-    this.transactions = new LoopTransactions(shard, services, context.clock(), random.nextLong());
+    this.transactions =
+        new LoopTransactions(shard, services, context.clock(), random.nextLong(), ticker::wake);
     this.bugs = new BugGuard(place.loop());
     this.admission =
         new AdmissionQueue(new LoopAdmission(shard, dispatcher, eventLoop, this::admitDelayed));
@@ -128,7 +133,7 @@ public final class NodeLoop {
         new LoopMeter(
             place.loop(),
             context.metrics().of(eventLoop).chains(),
-            TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS),
+            LoopTimer.TICK_NANOS,
             now().monotonicNanos());
   }
 
@@ -140,18 +145,13 @@ public final class NodeLoop {
   /** Begins to take part, in the event loop: all known segments were added. */
   public void start() {
     shard.start(now());
-    ticking =
-        eventLoop.scheduleWithFixedDelay(
-            this::tickOrFail, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    ticker.start();
   }
 
   /** Takes no further part; in the event loop. */
   public void stop() {
     buffer.stop();
-    ScheduledFuture<?> running = ticking;
-    if (running != null) {
-      running.cancel(false);
-    }
+    ticker.stop();
   }
 
   /** Whether the calling thread is this loop's. */
@@ -179,6 +179,7 @@ public final class NodeLoop {
 
   /** Serves a request; the reply comes in this loop. */
   void serve(SegmentRequest request, ReplyReceiver reply) {
+    ticker.wake();
     inbox.add(
         request,
         now ->
@@ -211,6 +212,7 @@ public final class NodeLoop {
   }
 
   void receive(NodeId from, ForwardMessage message) {
+    ticker.wake();
     if (message instanceof ForwardMessage.Forward forward) {
       inbox.add(forward.request(), now -> admission.offer(from, forward, now));
     } else {
@@ -278,36 +280,54 @@ public final class NodeLoop {
   /**
    * A loop that cannot go on must not go on answering: the others take over from a node that stops.
    */
-  private void tickOrFail() {
+  private long tickOrFail() {
     try {
-      letTimePass();
+      return letTimePass();
     } catch (RuntimeException | Error failure) {
       context.listener().failed(failure);
       throw failure;
     }
   }
 
-  private void letTimePass() {
+  /** Returns the nanoseconds until the next tick. */
+  private long letTimePass() {
     Now now = now();
     meter.ticked(now.monotonicNanos());
     if (dispatcher.timeouts().hadBulkTrafficSinceTick()) {
       shard.noteBulkTraffic();
     }
-    if (ticks % SHARD_TICKS == 0) {
+    boolean shardTicks = ticks++ % SHARD_TICKS == 0;
+    if (shardTicks) {
       bugs.run(() -> shard.tick(now));
     }
     bugs.run(() -> dispatcher.tick(now));
     bugs.run(() -> transactions.tick(now.monotonicNanos()));
     bugs.run(() -> buffer.tick(now.monotonicNanos()));
-    bugs.run(
-        () -> context.disk().maintainStores(place.loop(), place.loopCount(), now.monotonicNanos()));
-    if (ticks % SNAPSHOT_TICKS == 0) {
+    bugs.run(() -> maintainStores(now));
+    if (snapshotPeriod.take(now.monotonicNanos())) {
       bugs.run(this::tell);
     }
-    if (ticks % MEASURE_TICKS == 0) {
+    if (measurePeriod.take(now.monotonicNanos())) {
       bugs.run(() -> meter.take(shard, dispatcher, now));
     }
-    ticks++;
+    return shardTicks ? sleepIfIdle() : LoopTimer.TICK_NANOS;
+  }
+
+  private long sleepIfIdle() {
+    boolean busy = ticker.takeInput() || dispatcher.outstanding() > 0 || transactions.hasWork();
+    long nanos = busy || buffer.hasWork() ? 0 : shard.sleep(SLEEP_NANOS_MAX, ticker::wake);
+    if (nanos == 0) {
+      return LoopTimer.TICK_NANOS;
+    }
+    ticks = 0;
+    meter.sleeps(nanos);
+    return nanos;
+  }
+
+  private void maintainStores(Now now) {
+    if (context.disk().maintainStores(place.loop(), place.loopCount(), now.monotonicNanos())) {
+      ticker.wake();
+    }
   }
 
   private void admitDelayed() {
@@ -321,7 +341,7 @@ public final class NodeLoop {
 
   private void tell() {
     log.flush();
-    snapshot = shard.replicas().stream().map(SegmentSnapshot::of).toList();
+    snapshot = shard.snapshots();
     readShares.spread(helpers(now()));
   }
 

@@ -231,6 +231,10 @@ final class ConfirmedReads {
     }
   }
 
+  boolean hasWork() {
+    return !waiting.isEmpty();
+  }
+
   /** The epoch is over. */
   void end() {
     List<Waiting> all = List.copyOf(waiting.values());

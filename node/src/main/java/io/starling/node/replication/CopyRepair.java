@@ -90,6 +90,7 @@ final class CopyRepair {
 
   /** The entry of a key does not match its checksum. Only notes it: a scan may be under way. */
   void found(Key key) {
+    replica.wake();
     if (accepted.contains(key) && !replica.ownCopy().isDamaged(key)) {
       return;
     }
@@ -126,6 +127,7 @@ final class CopyRepair {
   }
 
   private void noteDifference() {
+    replica.wake();
     if (!leafDiffers) {
       leafDiffers = true;
       tellOnce("stored entries do not match their Merkle hashes");
@@ -134,6 +136,7 @@ final class CopyRepair {
 
   /** The files of the copy are beyond reading. */
   void storeFailed(StoreFailedException failure) {
+    replica.wake();
     if (!lost) {
       lost = true;
       tell(String.valueOf(failure.getMessage()));

@@ -213,7 +213,7 @@ final class Eviction {
     excessAtLastTick = excess;
   }
 
-  private boolean evicts() {
+  boolean evicts() {
     return quota.policy() != EvictionPolicy.NOEVICTION;
   }
 
@@ -306,6 +306,7 @@ final class Eviction {
 
   /** Makes one write, which counts for all members of its segment; false if it is not taken. */
   private boolean remove(Replica owner, Demand demand, long nowNanos) {
+    owner.wake();
     WriteStream stream = owner.leader().orElseThrow().stream();
     Removal removal = demand.pool.take(stream, demand.bytes, nowNanos);
     budget -= removal.cost();

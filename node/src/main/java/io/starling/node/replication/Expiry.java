@@ -33,6 +33,10 @@ final class Expiry {
     this.dueAtNanos = context.nanos();
   }
 
+  long dueAtNanos() {
+    return dueAtNanos;
+  }
+
   boolean isDue() {
     return replica.ownCopy().expiringCount() > 0 && context.nanos() - dueAtNanos >= 0;
   }

@@ -1,5 +1,7 @@
 package io.starling.node.replication;
 
+import io.starling.antientropy.copy.SegmentCopy;
+
 /**
  * Removes expired keys, frees garbage and purges tombstones on a serving primary, within the {@link
  * CleanupBudget} of its event loop.
@@ -40,5 +42,20 @@ final class ExpiryAndTombstoneGc {
     while (expiry.isDue() && budget.admits(replica.segment(), context.nanos())) {
       budget.spend(expiry.step());
     }
+  }
+
+  boolean hasWork() {
+    SegmentCopy copy = replica.ownCopy();
+    return copy.tombstoneCount() > 0
+        || copy.census().hasGarbage()
+        || !copy.census().receipts().isEmpty()
+        || expiry.isDue();
+  }
+
+  /** When the next scan for expired keys is due, or the given time if that is earlier. */
+  long nextTimerNanos(long latestNanos) {
+    return replica.ownCopy().expiringCount() > 0 && expiry.dueAtNanos() - latestNanos < 0
+        ? expiry.dueAtNanos()
+        : latestNanos;
   }
 }

@@ -330,6 +330,20 @@ final class Follower implements Role {
     }
   }
 
+  @Override
+  public boolean hasWork() {
+    if (appends.hasWork()
+        || sync.hasWork()
+        || (reads != null && reads.hasWork())
+        || isDeparting()) {
+      return true;
+    }
+    return replica.isMember()
+        && (replica.isPrimary()
+            || context.peers().isDisconnected(configuration.primary())
+            || !context.granted().isLent(replica.segment(), context.nanos()));
+  }
+
   /** Whether those who follow are not known yet to know that this node is no member any more. */
   boolean isDeparting() {
     return departure != null && !departure.isOver();

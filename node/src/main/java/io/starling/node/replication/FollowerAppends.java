@@ -106,6 +106,10 @@ final class FollowerAppends {
     }
   }
 
+  boolean hasWork() {
+    return !held.isEmpty() || marking;
+  }
+
   /** Nothing of an earlier epoch is resent, and deletes must not wait for a write without room. */
   private boolean awaitsResend() {
     Version position = replica.order().position();

@@ -226,6 +226,13 @@ final class FollowerSync {
     }
   }
 
+  boolean hasWork() {
+    return prepared != null
+        || marking != null
+        || (target != null && !target.isOver())
+        || (source != null && !source.isOver());
+  }
+
   /**
    * The epoch is over: a session that was cut leaves a copy that is whole, only not known equal.
    */

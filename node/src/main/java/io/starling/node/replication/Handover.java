@@ -193,6 +193,10 @@ final class Handover {
     }
   }
 
+  boolean hasWork() {
+    return target != null;
+  }
+
   /** If all have just answered the rehearsal, and nothing is under way, that was the roll call. */
   private void seal(Placement<NodeId> wanted) {
     boolean justHeard = latencyProbe.hasJustHeard(concerned(wanted));

@@ -130,4 +130,8 @@ final class KeyObservers implements PrimaryState {
       waits.tick();
     }
   }
+
+  boolean hasWork() {
+    return inUse && (watches.hasWork() || waits.hasWork());
+  }
 }

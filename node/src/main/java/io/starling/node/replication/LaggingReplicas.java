@@ -59,4 +59,17 @@ final class LaggingReplicas {
                   configuration.segment(), configuration.epoch(), follower.node()));
     }
   }
+
+  /** Whether a write has waited too long for a majority. */
+  boolean isWriteOverdue(WriteDelivery delivery) {
+    PendingWrite oldest = pending.oldestUncommitted();
+    return oldest != null && context.nanos() - oldest.createdAtNanos() > delivery.timeoutNanos();
+  }
+
+  /** With too many members full, no other primary could commit the write either. */
+  void giveUpOnFull(WriteDelivery delivery) {
+    if (followers.tooManyFull() && isWriteOverdue(delivery)) {
+      pending.abandonWaitersForCommit("too many replicas are out of memory or disk space");
+    }
+  }
 }

@@ -80,7 +80,7 @@ final class Leader implements Role {
   private final HeldLease lease;
   private final boolean succeeds;
   private final long closedSinceNanos;
-  private long leaseSeenNanos;
+  private long openedAtNanos;
   private boolean givingWay;
   private boolean selfReady;
   private boolean open;
@@ -106,7 +106,7 @@ final class Leader implements Role {
     this.execution = new CommandExecution(replica, context, followers, pending, stream, locks);
     this.lease = lease;
     this.succeeds = succeeds;
-    this.leaseSeenNanos = context.nanos();
+
     this.closedSinceNanos = context.nanos();
     replica.order().reached(stream.marker());
     replica
@@ -169,24 +169,23 @@ final class Leader implements Role {
    */
   @Override
   public List<NodeId> grantorsToAsk() {
+    if (!holdsLease()) {
+      replica.wake();
+    } else if (context.schedule().isQuiescent(configuration.segment())) {
+      return followers.otherMembers();
+    }
     boolean wants = !replica.isWedged() && !isStuck();
     return wants ? followers.otherMembers() : List.of();
   }
 
   private boolean isStuck() {
-    long lease = context.settings().lease().grantedNanos();
+    long length = context.settings().lease().grantedNanos();
     if (!open) {
-      return context.nanos() - closedSinceNanos > CLOSED_LEASES_MAX * lease;
+      return context.nanos() - closedSinceNanos > CLOSED_LEASES_MAX * length;
     }
-    return context.nanos() - leaseSeenNanos > 2 * lease + stream.delivery().congestionNanos()
-        || (isWritePendingTooLong() && !followers.tooManyFull());
-  }
-
-  /** With too many members full no other primary could commit it either. */
-  private boolean isWritePendingTooLong() {
-    PendingWrite oldest = pending.oldestUncommitted();
-    return oldest != null
-        && context.nanos() - oldest.createdAtNanos() > stream.delivery().timeoutNanos();
+    long since = context.nanos() - 2 * length - stream.delivery().congestionNanos();
+    return (since - openedAtNanos > 0 && !lease.isHeld(since))
+        || (lagging.isWriteOverdue(stream.delivery()) && !followers.tooManyFull());
   }
 
   boolean holdsLease() {
@@ -386,7 +385,7 @@ final class Leader implements Role {
             : selfReady && followers.membersInSync() >= configuration.majority();
     if (!open && ready) {
       open = true;
-      leaseSeenNanos = context.nanos();
+      openedAtNanos = context.nanos();
     }
     tellIfServing();
   }
@@ -446,14 +445,12 @@ final class Leader implements Role {
     if (replica.isWedged()) {
       return;
     }
-    if (holdsLease()) {
-      leaseSeenNanos = context.nanos();
-    }
+
     if (!pending.isEmpty()) {
       stream.delivery().resend();
       stream.delivery().expireThrottles();
       lagging.giveUpOnSilent(stream.delivery());
-      giveUpOnFull();
+      lagging.giveUpOnFull(stream.delivery());
     }
     sync.tick();
     stream.tick();
@@ -467,10 +464,15 @@ final class Leader implements Role {
     }
   }
 
-  private void giveUpOnFull() {
-    if (followers.tooManyFull() && isWritePendingTooLong()) {
-      pending.abandonWaitersForCommit("too many replicas are out of memory or disk space");
-    }
+  @Override
+  public boolean hasWork() {
+    boolean requests = stream.hasWork() || locks.hasWork() || execution.observers().hasWork();
+    boolean changes = sync.hasWork() || handover.hasWork() || levelSwitch.hasWork();
+    return requests || changes || refusalToServe() != null || expiryAndGc.hasWork();
+  }
+
+  long nextTimerNanos() {
+    return expiryAndGc.nextTimerNanos(sync.compareAtNanos());
   }
 
   @Override

@@ -103,6 +103,21 @@ final class LeaderSync {
     compareIfDue();
   }
 
+  boolean hasWork() {
+    for (FollowerProgress follower : followers.all()) {
+      if (!follower.isInSync()
+          || follower.isLearner()
+          || !context.peers().isReachable(follower.node(), context.nanos())) {
+        return true;
+      }
+    }
+    return !sessions.isEmpty();
+  }
+
+  long compareAtNanos() {
+    return compareAtNanos;
+  }
+
   /**
    * Offers the root to those in sync as well: what their disks have lost shows, and is made good.
    */
@@ -126,6 +141,7 @@ final class LeaderSync {
 
   /** Compares with every recipient now, and tells what came of it; how many there are. */
   int compare(CopyComparison.Listener listener) {
+    replica.wake();
     for (FollowerProgress follower : followers.all()) {
       if (mayCompare(follower)) {
         listeners.put(follower.node(), listener);

@@ -92,6 +92,10 @@ final class LevelSwitch {
     }
   }
 
+  boolean hasWork() {
+    return configuration.featureLevel() < context.targetLevel();
+  }
+
   private boolean maySeal() {
     return isDue()
         && replica.isServing()

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 public final class PeerLiveness {
   private final long leaseNanos;
   private final TreeMap<NodeId, Long> heardNanos = new TreeMap<>();
+  private long checkedAtNanos;
 
   /**
    * @param leaseNanos how long a lease lasts: peers that are well say something many times in it
@@ -36,6 +37,21 @@ public final class PeerLiveness {
   /** Whether a message of this peer came in lately; a pause of a lease is forgiven. */
   public boolean isReachable(NodeId peer, long nowNanos) {
     return silentNanos(peer, nowNanos) < 2 * leaseNanos;
+  }
+
+  /** Whether a peer's silence has made it unreachable since the previous call. */
+  boolean takeNewlyUnreachable(long nowNanos) {
+    boolean found = false;
+    for (long heard : heardNanos.values()) {
+      found |= nowNanos - heard >= 2 * leaseNanos && checkedAtNanos - heard < 2 * leaseNanos;
+    }
+    checkedAtNanos = nowNanos;
+    return found;
+  }
+
+  /** Whether this peer has not been heard since its connection broke, or at all. */
+  boolean isDisconnected(NodeId peer) {
+    return !heardNanos.containsKey(peer);
   }
 
   /** Whether this peer has lost its leases, by all that is heard of it. */

@@ -88,6 +88,7 @@ public final class Replica {
     order.resume();
     local.setEqualLearner(copy() != null && isStaged() && !record.marks().suspect());
     this.role = new Follower(this, context, /* departs= */ false);
+    context.schedule().add(segment);
   }
 
   /** The replica of a segment that this node hears of for the first time. */
@@ -120,6 +121,7 @@ public final class Replica {
 
   /** Takes a message about the chain of configurations. */
   public void receive(NodeId from, AgreementMessage message) {
+    wake();
     chain.receive(from, message, context.nanos());
     if (message instanceof AgreementMessage.Propose propose) {
       role.proposed(from, propose);
@@ -128,6 +130,7 @@ public final class Replica {
 
   /** Takes a message of another replica. */
   public void receive(NodeId from, ReplicaMessage message) {
+    wake();
     if (message instanceof Gather gather) {
       chain.learn(gather.configuration());
     } else if (message instanceof Departing departing) {
@@ -181,6 +184,7 @@ public final class Replica {
 
   /** Evaluates a request, or says why not and where to go. */
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply) {
+    wake();
     heat.used(context.nanos());
     boolean fromAnyCopy =
         request.levels().read() == ReadLevel.ONE && !marks().lost() && !order.isIncomplete();
@@ -217,6 +221,7 @@ public final class Replica {
 
   /** Takes a read to answer from the own copy, on the primary's word; false if it cannot. */
   public boolean readConfirmed(SegmentRequest request, ReadReceiver receiver) {
+    wake();
     heat.used(context.nanos());
     return role instanceof Follower follower && follower.read(request, receiver);
   }
@@ -238,11 +243,15 @@ public final class Replica {
   public void aimAt(TargetConfiguration aim) {
     if (aim.epoch() == configuration().epoch()) {
       role.aimAt(aim);
+      if (hasWork()) {
+        wake();
+      }
     }
   }
 
   /** The connection to a node broke. Nothing depends on knowing it; it saves waiting. */
   public void disconnected(NodeId peer) {
+    wake();
     role.disconnected(peer);
   }
 
@@ -256,6 +265,24 @@ public final class Replica {
     repair.watch(openCopyIfMember);
     repair.watch(tickRole);
     repair.tick();
+  }
+
+  /** Ends quiescence: see {@link TickSchedule}. */
+  void wake() {
+    context.schedule().wake(segment);
+  }
+
+  /** False only if ticks would do nothing until an input, a timer or the end of a lease. */
+  public boolean hasWork() {
+    boolean settled =
+        isMember()
+            ? copy() != null
+                && marks().base() == configuration().epoch()
+                && !marks().suspect()
+                && !order.isIncomplete()
+                && !ownCopy().isPurging()
+            : copy() == null;
+    return !settled || isWedged() || repair.isNeeded() || role.hasWork();
   }
 
   /** The highest decided configuration that is known here. */
@@ -429,6 +456,7 @@ public final class Replica {
 
   /** A later epoch was decided: the role ends, and another one begins. */
   void adopted(Configuration previous, Configuration now) {
+    wake();
     boolean wasEqual = copy() != null && (isOpen() || local.wasMadeEqualIn(previous.epoch()));
     role.end("epoch " + previous.epoch() + " has ended");
     adoptedAtNanos = context.nanos();

@@ -4,6 +4,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.lease.GrantedLeases;
 import io.starling.node.load.HotKeys;
 import io.starling.node.quota.LoopQuota;
+import io.starling.node.quota.SegmentSum;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.node.replication.protocol.ReplicaSettings;
@@ -22,7 +23,9 @@ import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all replicas of one loop share: who they are, their settings and outlets, and the time of
@@ -52,6 +55,10 @@ public final class ReplicaContext {
   private final Eviction eviction;
   private final CleanupBudget cleanup = new CleanupBudget();
   private final Scrub scrub;
+  private final TickSchedule schedule;
+  private final SegmentSum usedBytes = new SegmentSum();
+  private final SegmentSum garbageBytes = new SegmentSum();
+  private final SegmentSum reserveBytes = new SegmentSum();
   private final SyncPermits permits;
   private final HandoverTurns handovers;
   private final MoveBudget moveBudget;
@@ -81,6 +88,7 @@ public final class ReplicaContext {
     this.eviction = new Eviction(self, quota, output, random);
     this.scrub = new Scrub(settings.audit(), start.monotonicNanos());
     this.granted = granted;
+    this.schedule = new TickSchedule(granted);
     this.now = start;
     this.nextId = random.nextLong();
     this.startedAtNanos = start.monotonicNanos();
@@ -191,23 +199,26 @@ public final class ReplicaContext {
   }
 
   /**
-   * Lets time pass for all replicas of this loop. If some wait for permits, those that are to be
-   * opened come first, the hottest before the others. A bug in one replica does not keep the others
-   * from theirs; it is thrown when all had their turn.
+   * Lets time pass for the active replicas of this loop. If some wait for permits, those that are
+   * to be opened come first, the hottest before the others. A bug in one replica does not keep the
+   * others from theirs; it is thrown when all had their turn.
    *
    * @param replicas in the order of their segments
    */
-  public void tick(Collection<Replica> replicas) {
+  public void tick(Collection<Replica> replicas, IntFunction<@Nullable Replica> bySegment) {
     moveBudget.tick(nanos());
+    if (peers.takeNewlyUnreachable(nanos())) {
+      schedule.wakeAll();
+    }
+    List<Replica> due = schedule.due(bySegment, nanos());
     boolean someWait = permits.beginRound();
-    Collection<Replica> inOrder =
-        someWait ? replicas.stream().sorted(MOST_URGENT_FIRST).toList() : replicas;
+    Collection<Replica> inOrder = someWait ? due.stream().sorted(MOST_URGENT_FIRST).toList() : due;
     try {
       forEach(inOrder, Replica::tick);
     } finally {
       permits.endRound();
       loadTurns.endRound();
-      maintain(replicas);
+      maintain(replicas, due);
     }
   }
 
@@ -230,24 +241,30 @@ public final class ReplicaContext {
    * Measures what the copies of this loop take, brings it back within the limit, and rereads a part
    * of them.
    */
-  private void maintain(Collection<Replica> replicas) {
-    long usedBytes = 0;
-    long garbageBytes = 0;
-    long reserveBytes = 0;
-    for (Replica replica : replicas) {
+  private void maintain(Collection<Replica> replicas, List<Replica> ticked) {
+    for (Replica replica : ticked) {
       SegmentCopy copy = replica.copy();
-      if (copy != null && replica.isMember()) {
-        usedBytes += copy.usedBytes();
-        garbageBytes += copy.census().garbageBytes();
-      } else if (copy != null) {
-        reserveBytes += copy.usedBytes();
-      }
+      boolean member = replica.isMember();
+      usedBytes.set(replica.segment(), copy != null && member ? copy.usedBytes() : 0);
+      garbageBytes.set(
+          replica.segment(), copy != null && member ? copy.census().garbageBytes() : 0);
+      reserveBytes.set(replica.segment(), copy != null && !member ? copy.usedBytes() : 0);
+      schedule.ticked(replica);
     }
-    quota.measured(usedBytes, reserveBytes);
-    quota.garbageMeasured(garbageBytes);
+    quota.measured(usedBytes.total(), reserveBytes.total());
+    quota.garbageMeasured(garbageBytes.total());
     handovers.outOf(replicas.size());
     eviction.tick(replicas, nanos());
     scrub.tick(replicas, nanos());
+  }
+
+  public TickSchedule schedule() {
+    return schedule;
+  }
+
+  /** How long this loop needs no tick, up to a limit. */
+  public long idleNanos(long limitNanos) {
+    return eviction.evicts() ? 0 : schedule.idleNanos(nanos(), limitNanos);
   }
 
   /** Large values are moving between the nodes: other messages may wait behind them. */
@@ -343,6 +360,9 @@ public final class ReplicaContext {
   }
 
   public void raiseTargetLevel(int level) {
-    targetLevel = Math.max(targetLevel, level);
+    if (level > targetLevel) {
+      targetLevel = level;
+      schedule.wakeAll();
+    }
   }
 }

@@ -20,6 +20,11 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
   /** Lets time pass. */
   void tick();
 
+  /** See {@link Replica#hasWork}. */
+  default boolean hasWork() {
+    return true;
+  }
+
   /** The others to be asked for their lease now; empty if this node should not lead. */
   default List<NodeId> grantorsToAsk() {
     return List.of();

@@ -168,6 +168,10 @@ final class SegmentLocks implements LockQueue.Server {
     }
   }
 
+  boolean hasWork() {
+    return active || !restored || replica.ownCopy().census().hasTransactionRecords();
+  }
+
   @Override
   public boolean isBacklogged(SegmentRequest request) {
     return ReplicaLoad.isBacklogged(replica, request, /* large= */ false);

@@ -313,6 +313,10 @@ final class WriteStream {
     advance();
   }
 
+  boolean hasWork() {
+    return lingering || !queue.isEmpty() || !pending.isEmpty();
+  }
+
   private void sendNextGroup() {
     sendScheduled = false;
     if (queue.isEmpty() || pending.hasInFlight() || replica.isWedged()) {

@@ -63,8 +63,11 @@ public final class Shard {
   private final LearnedLists learnedLists = new LearnedLists();
   private final RoundTrips roundTrips = new RoundTrips();
   private final ReplicaTable replicas = new ReplicaTable();
+  private final SnapshotCache snapshots = new SnapshotCache();
   private final long renewalNanos;
   private long renewAtNanos;
+
+  /** The time of the last tick, or the end of the sleep that followed it. */
   private long tickedAtNanos;
 
   /**
@@ -143,6 +146,7 @@ public final class Shard {
       case ListUnknown unknown -> {
         if (leaseRequests.unknownTo(from, unknown.nonce())) {
           renewAtNanos = now.monotonicNanos();
+          context.schedule().wakeLoop();
         }
       }
     }
@@ -326,12 +330,12 @@ public final class Shard {
       context.peers().stoodStill(late, now.monotonicNanos());
     }
     try {
-      context.tick(replicas.all());
+      context.tick(replicas.all(), replicas::get);
     } finally {
       askForNewPrimaries(now);
       if (now.monotonicNanos() - renewAtNanos >= 0) {
         renewAtNanos = now.monotonicNanos() + renewalNanos;
-        askedByPeer(replicas.all())
+        askedByPeer(context.schedule().possiblePrimaries(replicas::get))
             .forEach(
                 (peer, asked) ->
                     leaseRequests
@@ -339,6 +343,31 @@ public final class Shard {
                         .forEach(message -> output.send(peer, message)));
       }
     }
+  }
+
+  /**
+   * Lets the driver skip ticks if all segments are quiescent. Call it right after a tick.
+   *
+   * @param wake runs if an input ends the sleep early
+   * @return nanoseconds from that tick until the next one is needed; 0 if segments are active
+   */
+  public long sleep(long limitNanos, Runnable wake) {
+    long nanos = context.idleNanos(Math.min(limitNanos, renewAtNanos - tickedAtNanos));
+    if (nanos > 0) {
+      tickedAtNanos += nanos;
+      context.schedule().onWake(wake);
+    }
+    return nanos;
+  }
+
+  /** Whether ticks pass over a segment. */
+  public boolean isQuiescent(int segment) {
+    return context.schedule().isQuiescent(segment);
+  }
+
+  /** The state of all segments. A lease that has lapsed shows from the next heartbeat on. */
+  public List<SegmentSnapshot> snapshots() {
+    return snapshots.update(replicas.all(), context.schedule().takeChanged(replicas::get));
   }
 
   /** Nobody serves their segments before they have leases. Many at once wait for a tick. */
@@ -373,7 +402,7 @@ public final class Shard {
   /** The intents or commit records of the segments that are served here. */
   public List<TransactionRecovery.Stored> transactionRecords(TransactionRecord.Kind kind) {
     List<TransactionRecovery.Stored> found = new ArrayList<>();
-    for (Replica replica : replicas.all()) {
+    for (Replica replica : context.schedule().active(replicas::get)) {
       SegmentCopy copy = replica.copy();
       if (copy != null && copy.census().hasTransactionRecords() && replica.isServing()) {
         copy.census()

@@ -134,6 +134,11 @@ public final class WriteBehind {
     }
   }
 
+  /** Whether {@link #tick} may have anything to do. */
+  public boolean hasWork() {
+    return dirty;
+  }
+
   /** Refuses further writes and takes no more steps, ahead of the {@link #flush}. */
   public void stop() {
     stopped = true;

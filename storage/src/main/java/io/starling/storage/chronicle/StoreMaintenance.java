@@ -23,15 +23,17 @@ public final class StoreMaintenance {
    * Copies about 1 MiB at most. May change the slice count of a store, so never call it in a scan.
    *
    * @param nowNanos monotonic
+   * @return whether a resize is under way
    */
-  public void step(long nowNanos) {
+  public boolean step(long nowNanos) {
     int visits = 0;
     for (ChronicleSegmentStore store : stores.tailMap(nextSegment).values()) {
       nextSegment = store.segment();
       if (owned.test(nextSegment) && (++visits > VISITS_PER_STEP_MAX || store.maintain(nowNanos))) {
-        return;
+        return visits <= VISITS_PER_STEP_MAX;
       }
     }
     nextSegment = 0;
+    return false;
   }
 }

@@ -24,6 +24,7 @@ public enum Invariant {
   I21("transactions across segments are strictly serializable"),
   I22("a transaction across segments is applied in all of them or in none"),
   I23("no lock, intent or commit record remains for long once all segments serve"),
+  I24("a quiescent segment has no work, and its published state is current"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

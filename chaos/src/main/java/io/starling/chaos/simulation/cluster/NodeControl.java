@@ -177,7 +177,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
 
   @Override
   public List<SegmentSnapshot> segments() {
-    return shard.replicas().stream().map(SegmentSnapshot::of).toList();
+    return shard.snapshots();
   }
 
   @Override

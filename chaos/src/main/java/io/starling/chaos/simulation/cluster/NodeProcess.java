@@ -55,6 +55,8 @@ public final class NodeProcess {
   private final AssignmentExchange exchange;
   private final Deque<Runnable> backlog = new ArrayDeque<>();
   private boolean alive = true;
+  private boolean sleeping;
+  private long wakeAtNanos;
 
   /**
    * @param restarted whether an earlier process ran on the same disk
@@ -173,9 +175,15 @@ public final class NodeProcess {
   }
 
   private void tick() {
-    shard.tick(now());
+    Now now = now();
+    if (!sleeping || now.monotonicNanos() - wakeAtNanos >= 0) {
+      shard.tick(now);
+      QuiescenceCheck.run(shard);
+      shard.replicas().forEach(this::watch);
+      sleeping = true;
+      wakeAtNanos = now.monotonicNanos() + shard.sleep(Long.MAX_VALUE, () -> sleeping = false);
+    }
     machine.ticked(shard.replicas());
-    shard.replicas().forEach(this::watch);
     dispatcher.tick();
     transactions.tick();
   }

@@ -231,6 +231,15 @@ public final class WaitQueues {
     settle();
   }
 
+  /** Whether {@link #tick} may have anything to do. */
+  public boolean hasWork() {
+    return !(registrations.isEmpty()
+        && holding.isEmpty()
+        && turns.isEmpty()
+        && due.isEmpty()
+        && continued.isEmpty());
+  }
+
   /** Those that are alive get their places back with their next renewal. */
   private void passOver(QueueId id, NodeId silent) {
     waiters(id).stream()

@@ -148,4 +148,9 @@ public final class WatchTable {
       close(watches.firstEntry().getKey());
     }
   }
+
+  /** Whether {@link #tick} may have anything to do. */
+  public boolean hasWork() {
+    return !watches.isEmpty();
+  }
 }

@@ -56,6 +56,7 @@ public final class TransactionDriver implements TransactionRunner {
   private long heldBytes;
   private long workUnits;
   private boolean running;
+  private Runnable tickNeeded = () -> {};
 
   /**
    * @param router must answer in this loop
@@ -108,14 +109,26 @@ public final class TransactionDriver implements TransactionRunner {
     runReady();
   }
 
+  /** Whether {@link #tick} may have anything to do. */
+  public boolean hasWork() {
+    return workUnits > 0 || !delayed.isEmpty() || !ready.isEmpty();
+  }
+
   /** Runs an action now, unless another is running or the loop needs a pause. */
   void execute(LockingRun run, Runnable action) {
+    tickNeeded.run();
     ready.add(new Task(run, action));
     runReady();
   }
 
   void executeAtNextTick(LockingRun run, Runnable action) {
+    tickNeeded.run();
     delayed.add(new Task(run, action));
+  }
+
+  /** Sets what is called when {@link #hasWork} may become true. */
+  public void onTickNeeded(Runnable listener) {
+    tickNeeded = listener;
   }
 
   private void runReady() {

@@ -1,0 +1,155 @@
+package io.starling.node.replication;
+
+import io.starling.node.lease.GrantedLeases;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks which replicas of a loop need ticks (docs/design/threads.md#quiescence).
+ *
+ * <pre>
+ * active    -> quiescent: no input since the previous tick, and {@link Replica#hasWork} is false
+ * quiescent -> active:    an input, its next timer, or the end of the lease that it granted
+ * </pre>
+ *
+ * Deadlines are kept in arrays, so that a tick does not touch the memory of quiescent replicas.
+ */
+public final class TickSchedule {
+  private final GrantedLeases granted;
+  private final BitSet known = new BitSet();
+  private final BitSet active = new BitSet();
+  private final BitSet hadInput = new BitSet();
+  private final BitSet changed = new BitSet();
+  private final BitSet primaries = new BitSet();
+  private final BitSet backups = new BitSet();
+  private long[] timerNanos = {};
+  private int swept = -1;
+  private @Nullable Runnable onWake;
+
+  TickSchedule(GrantedLeases granted) {
+    this.granted = granted;
+  }
+
+  void add(int segment) {
+    if (segment >= timerNanos.length) {
+      timerNanos = Arrays.copyOf(timerNanos, Math.max(segment + 1, 2 * timerNanos.length));
+    }
+    known.set(segment);
+    wake(segment);
+  }
+
+  /** Must accompany every input that may give a replica work or change its state. */
+  void wake(int segment) {
+    if (!hadInput.get(segment)) {
+      hadInput.set(segment);
+      active.set(segment);
+      wakeLoop();
+    }
+  }
+
+  void wakeAll() {
+    active.or(known);
+    wakeLoop();
+  }
+
+  /** Runs a task once, as soon as the loop needs ticks again. */
+  public void onWake(Runnable task) {
+    onWake = task;
+  }
+
+  /** Ends the loop's sleep, if any. */
+  public void wakeLoop() {
+    Runnable task = onWake;
+    if (task != null) {
+      onWake = null;
+      task.run();
+    }
+  }
+
+  /**
+   * The replicas to tick now. One more is added in turn, which bounds the harm of a missed wake-up.
+   */
+  List<Replica> due(IntFunction<@Nullable Replica> replicas, long nowNanos) {
+    onWake = null;
+    for (int segment = known.nextSetBit(0); segment >= 0; segment = known.nextSetBit(segment + 1)) {
+      if (backups.get(segment)
+          ? !granted.isLent(segment, nowNanos)
+          : primaries.get(segment) && nowNanos - timerNanos[segment] >= 0) {
+        active.set(segment);
+      }
+    }
+    swept = known.nextSetBit(swept + 1);
+    if (swept >= 0) {
+      active.set(swept);
+    }
+    changed.or(active);
+    return select(active, replicas);
+  }
+
+  /** Makes a replica quiescent after its tick, if it may be. */
+  void ticked(Replica replica) {
+    int segment = replica.segment();
+    if (hadInput.get(segment)) {
+      hadInput.clear(segment);
+    } else if (!replica.hasWork()) {
+      active.clear(segment);
+      primaries.set(segment, replica.isPrimary());
+      backups.set(segment, replica.isMember() && !replica.isPrimary());
+      if (replica.role() instanceof Leader leader) {
+        timerNanos[segment] = leader.nextTimerNanos();
+      }
+    }
+  }
+
+  public boolean isQuiescent(int segment) {
+    return !active.get(segment);
+  }
+
+  /** How long no replica needs a tick, up to a limit. The timers of primaries may be that late. */
+  long idleNanos(long nowNanos, long limitNanos) {
+    long idle = active.isEmpty() ? limitNanos : 0;
+    for (int segment = backups.nextSetBit(0);
+        segment >= 0 && idle > 0;
+        segment = backups.nextSetBit(segment + 1)) {
+      idle = Math.min(idle, granted.lentUntilNanos(segment) - nowNanos);
+    }
+    return Math.max(0, idle);
+  }
+
+  /** The replicas that are not quiescent, by segment. */
+  public List<Replica> active(IntFunction<@Nullable Replica> replicas) {
+    return select(active, replicas);
+  }
+
+  /** The replicas that may ask for leases, by segment. */
+  public List<Replica> possiblePrimaries(IntFunction<@Nullable Replica> replicas) {
+    BitSet segments = (BitSet) primaries.clone();
+    segments.or(active);
+    return select(segments, replicas);
+  }
+
+  /** The replicas that have been active since the previous call, by segment. */
+  public List<Replica> takeChanged(IntFunction<@Nullable Replica> replicas) {
+    changed.or(active);
+    List<Replica> taken = select(changed, replicas);
+    changed.clear();
+    return taken;
+  }
+
+  private static List<Replica> select(BitSet segments, IntFunction<@Nullable Replica> replicas) {
+    List<Replica> selected = new ArrayList<>(segments.cardinality());
+    for (int segment = segments.nextSetBit(0);
+        segment >= 0;
+        segment = segments.nextSetBit(segment + 1)) {
+      Replica replica = replicas.apply(segment);
+      if (replica != null) {
+        selected.add(replica);
+      }
+    }
+    return selected;
+  }
+}
