@@ -225,7 +225,7 @@ public final class PeerMessageSeeds {
   private void lease() {
     List.of(
             new LeaseRequest(1, 2, List.of(new SegmentEpoch(5, 3), new SegmentEpoch(6, 1))),
-            new LeaseRenewal(2, 2, 1),
+            new LeaseRenewal(2, 2, 1, true),
             new ListUnknown(2),
             new LeaseAnswer(1, 1, 2, List.of(5, 7)))
         .forEach(message -> add(PeerDecoder.LEASE, LeaseCodec.toProto(message).toByteArray()));

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class AskedList {
   private static final int REMEMBERED_MAX = 8;
 
-  /** A heartbeat, and until when a lease that answers it may be relied on. */
-  record Sent(long nonce, List<SegmentEpoch> asked, long trustedUntilNanos) {}
+  /** A heartbeat, when it was sent, and whether it asked for a half lease. */
+  record Sent(long nonce, List<SegmentEpoch> asked, long atNanos, boolean half) {}
 
   private final int number;
   private final Deque<Sent> sent = new ArrayDeque<>();
@@ -24,7 +24,7 @@ final class AskedList {
   }
 
   /** The heartbeat that asks for these segments; as short as it can be. */
-  LeaseMessage ask(long nonce, List<SegmentEpoch> asked, long trustedUntilNanos) {
+  LeaseMessage ask(long nonce, List<SegmentEpoch> asked, long nowNanos, boolean half) {
     LeaseRequest known = lastInFull;
     LeaseRequest request =
         known != null && known.asked().equals(asked)
@@ -34,9 +34,8 @@ final class AskedList {
     if (sent.size() == REMEMBERED_MAX) {
       sent.removeFirst();
     }
-    sent.addLast(new Sent(nonce, request.asked(), trustedUntilNanos));
-    boolean saysIt = request.nonce() == nonce;
-    return saysIt ? request : new LeaseRenewal(nonce, number, request.nonce());
+    boolean saysIt = request.nonce() == nonce; sent.addLast(new Sent(nonce, request.asked(), nowNanos, half && !saysIt));
+    return saysIt ? request : new LeaseRenewal(nonce, number, request.nonce(), half);
   }
 
   /** The heartbeat with this nonce; null if it is not one of the last. */

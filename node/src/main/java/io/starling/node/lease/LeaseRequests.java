@@ -26,7 +26,7 @@ public final class LeaseRequests {
   private final int loop;
   private final int loopCount;
   private final TreeMap<NodeId, TreeMap<Integer, AskedList>> listsByPeer = new TreeMap<>();
-  private long nextNonce;
+  private final HalfLeases halves; private long nextNonce;
 
   /**
    * @param firstNonce a random number: an answer to a request of an earlier process must not match
@@ -36,7 +36,7 @@ public final class LeaseRequests {
   public LeaseRequests(LeaseSettings settings, long firstNonce, int loop, int loopCount) {
     this.trustedNanos = settings.trustedNanos();
     this.nextNonce = firstNonce;
-    this.loop = loop;
+    this.halves = new HalfLeases(settings); this.loop = loop;
     this.loopCount = loopCount;
   }
 
@@ -55,7 +55,7 @@ public final class LeaseRequests {
         end++;
       }
       AskedList list = lists.computeIfAbsent(number, AskedList::new);
-      heartbeat.add(list.ask(nextNonce++, asked.subList(from, end), nowNanos + trustedNanos));
+      heartbeat.add(list.ask(nextNonce++, asked.subList(from, end), nowNanos, halves.suffices(peer, nowNanos)));
       from = end;
     }
     return heartbeat;
@@ -68,7 +68,7 @@ public final class LeaseRequests {
    */
   public LeaseMessage askAtOnce(NodeId peer, List<SegmentEpoch> asked, long nowNanos) {
     AskedList list = lists(peer).computeIfAbsent(LeaseRequest.LISTS_MAX - 1 - loop, AskedList::new);
-    return list.ask(nextNonce++, asked, nowNanos + trustedNanos);
+    return list.ask(nextNonce++, asked, nowNanos, /* half= */ false);
   }
 
   private SortedMap<Integer, AskedList> lists(NodeId peer) {
@@ -81,14 +81,14 @@ public final class LeaseRequests {
   }
 
   /**
-   * How long an answer took, from when its own request was sent; empty if that was not one of the
+   * Records and returns how long an answer took, from when its own request was sent; empty if that was not one of the
    * last.
    */
   public OptionalLong tookNanos(NodeId peer, LeaseAnswer answer, long nowNanos) {
     for (AskedList list : lists(peer).values()) {
       Sent sent = list.find(answer.nonce());
       if (sent != null) {
-        return OptionalLong.of(nowNanos - (sent.trustedUntilNanos() - trustedNanos));
+        halves.answered(peer, sent.atNanos(), nowNanos); return OptionalLong.of(nowNanos - sent.atNanos());
       }
     }
     return OptionalLong.empty();
@@ -106,12 +106,12 @@ public final class LeaseRequests {
     }
   }
 
-  private static void grant(Sent sent, LeaseAnswer answer, Grants grants) {
+  private void grant(Sent sent, LeaseAnswer answer, Grants grants) { long untilNanos = sent.atNanos() + (sent.half() ? trustedNanos / 2 : trustedNanos);
     TreeSet<Integer> refused = new TreeSet<>(answer.refused());
     for (SegmentEpoch asked : sent.asked()) {
       if (asked.segment() % answer.loopCount() == answer.loop()
           && !refused.contains(asked.segment())) {
-        grants.granted(asked.segment(), asked.epoch(), sent.trustedUntilNanos());
+        grants.granted(asked.segment(), asked.epoch(), untilNanos);
       }
     }
   }
@@ -132,7 +132,7 @@ public final class LeaseRequests {
   }
 
   /** The connection to a peer broke; it forgets the lists. */
-  public void disconnected(NodeId peer) {
+  public void disconnected(NodeId peer) { halves.forget(peer);
     lists(peer).values().forEach(AskedList::forgottenByPeer);
   }
 

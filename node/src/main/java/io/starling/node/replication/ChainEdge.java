@@ -47,7 +47,7 @@ final class ChainEdge implements ChainOutput {
       return !leader.get().holdsLease();
     }
     return proposer.equals(replica.configuration().primary())
-        || !context.granted().isLent(replica.segment(), nowNanos);
+        || nowNanos - LeaseGrantPolicy.boundUntilNanos(replica.configuration(), context) >= 0;
   }
 
   @Override

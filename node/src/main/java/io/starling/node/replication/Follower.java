@@ -363,7 +363,7 @@ final class Follower implements Role {
     }
     long silentFor =
         Math.min(
-            now - context.granted().lentUntilNanos(configuration.segment()),
+            now - LeaseGrantPolicy.boundUntilNanos(configuration, context),
             now - newPrimaryUntilNanos);
     // To a node that has just started, those who serve have yet to find the way.
     silentFor = Math.min(silentFor, now - context.startedAtNanos() - timeoutNanos());

@@ -165,7 +165,7 @@ final class Leader implements Role {
 
   /**
    * The members whose lease this primary wants. None once it has been without a majority, or a
-   * write of it has been without one, for two lease times: others can then take over.
+   * write of it has been without one, for over two lease times: others can then take over.
    */
   @Override
   public List<NodeId> grantorsToAsk() {
@@ -183,7 +183,7 @@ final class Leader implements Role {
     if (!open) {
       return context.nanos() - closedSinceNanos > CLOSED_LEASES_MAX * length;
     }
-    long since = context.nanos() - 2 * length - stream.delivery().congestionNanos();
+    long since = context.nanos() - 5 * length / 2 - stream.delivery().congestionNanos();
     return (since - openedAtNanos > 0 && !lease.isHeld(since))
         || (lagging.isWriteOverdue(stream.delivery()) && !followers.tooManyFull());
   }

@@ -165,8 +165,8 @@ public final class Replica {
    * Lends the segment to a node that asks for it in an epoch, if it may: see {@link
    * LeaseGrantPolicy}.
    */
-  public boolean grantLease(NodeId asker, long epoch) {
-    return LeaseGrantPolicy.grantLease(this, context, asker, epoch);
+  public boolean grantLease(NodeId asker, long epoch, boolean half) {
+    return LeaseGrantPolicy.grantLease(this, context, asker, epoch, half);
   }
 
   /** A member has lent this node the segment; its answer may come after a hand-over. */

@@ -139,7 +139,7 @@ public final class Shard {
     switch (message) {
       case LeaseRequest request -> {
         learnedLists.learn(from, request);
-        grantLease(from, request.nonce(), request.asked());
+        grantLease(from, request.nonce(), request.asked(), /* half= */ false);
       }
       case LeaseRenewal renewal -> renew(from, renewal);
       case LeaseAnswer answer -> lent(from, answer);
@@ -157,7 +157,7 @@ public final class Shard {
     if (asked == null) {
       output.send(asker, new ListUnknown(renewal.nonce()));
     } else {
-      grantLease(asker, renewal.nonce(), asked);
+      grantLease(asker, renewal.nonce(), asked, renewal.half());
     }
   }
 
@@ -203,7 +203,7 @@ public final class Shard {
     context.peers().heard(from, now.monotonicNanos());
   }
 
-  private void grantLease(NodeId asker, long nonce, List<SegmentEpoch> list) {
+  private void grantLease(NodeId asker, long nonce, List<SegmentEpoch> list, boolean half) {
     context.stalls().asked(asker, context.now().monotonicNanos());
     List<Integer> refused = new ArrayList<>();
     boolean concerned = false;
@@ -211,7 +211,7 @@ public final class Shard {
       if (asked.segment() % place.loopCount() == place.loop()) {
         concerned = true;
         Replica replica = replicas.get(asked.segment());
-        if (replica == null || !replica.grantLease(asker, asked.epoch())) {
+        if (replica == null || !replica.grantLease(asker, asked.epoch(), half)) {
           refused.add(asked.segment());
         }
       }

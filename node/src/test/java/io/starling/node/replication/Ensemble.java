@@ -247,7 +247,7 @@ public final class Ensemble {
               && !cutLinks.contains(link(grantor, asker.id()));
       if (member != null && reached) {
         member.hear(asker.id());
-        boolean lent = member.replica().grantLease(asker.id(), epoch);
+        boolean lent = member.replica().grantLease(asker.id(), epoch, false);
         asker.hear(grantor);
         if (lent) {
           asker.replica().leaseGrantedBy(grantor, epoch, nanos + settings.lease().trustedNanos());

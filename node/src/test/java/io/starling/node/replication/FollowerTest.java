@@ -97,7 +97,7 @@ class FollowerTest {
         'a', 'b', new Append(Ensemble.SEGMENT, epoch(), new Write.Floor(new Version(epoch(), 9))));
     ensemble.forge('a', 'b', new Gather(ensemble.replica('a').configuration()));
     assertEquals(0, ensemble.onTheWay("b>a", ReplicaMessage.class).size());
-    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('a'), epoch()));
+    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('a'), epoch(), false));
   }
 
   private void wedge() {
@@ -121,7 +121,7 @@ class FollowerTest {
     ensemble.forge(
         'a', 'b', new Append(Ensemble.SEGMENT, epoch(), new Write.Floor(new Version(epoch(), 1))));
     assertFalse(ensemble.onTheWay("b>a", Appended.class).get(0).counts());
-    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('a'), epoch()));
+    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('a'), epoch(), false));
   }
 
   @Test
@@ -149,7 +149,7 @@ class FollowerTest {
     ensemble.forge('c', 'b', new Barrier(Ensemble.SEGMENT, epoch(), 1));
     assertEquals(0, ensemble.onTheWay("b>c", ReplicaMessage.class).size());
     assertEquals(Version.ZERO, ensemble.replica('b').ownCopy().floor());
-    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('c'), epoch()));
+    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('c'), epoch(), false));
   }
 
   @Test
@@ -196,12 +196,12 @@ class FollowerTest {
     ensemble.forge('c', 'b', new Gather(Ensemble.configuration(next, "c/abc")));
     ensemble.forge('c', 'b', append);
     assertEquals(0, ensemble.onTheWay("b>c", Appended.class).size());
-    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('c'), next));
+    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('c'), next, false));
     assertEquals(Version.ZERO, ensemble.replica('b').ownCopy().floor());
     ensemble.actor('b').releaseDisk();
     assertEquals(append.write().version(), ensemble.replica('b').ownCopy().floor());
     assertEquals(1, ensemble.onTheWay("b>c", Appended.class).size());
-    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('c'), next));
+    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('c'), next, false));
   }
 
   @Test

@@ -73,11 +73,11 @@ class SuccessorLeasesTest {
 
   @Test
   void whoHasVotedLendsToTheHeirAndToNobodyElse() {
-    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch));
+    assertFalse(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch, false));
     putToTheVote('d', "bcd");
-    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch));
+    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch, false));
     for (char other : "ace".toCharArray()) {
-      assertFalse(ensemble.replica('b').grantLease(Ensemble.id(other), epoch), "to " + other);
+      assertFalse(ensemble.replica('b').grantLease(Ensemble.id(other), epoch, false), "to " + other);
     }
   }
 
@@ -86,7 +86,7 @@ class SuccessorLeasesTest {
     putToTheVote('d', "bcd");
     ensemble.stall(2 * ensemble.settings().lease().length().toMillis());
     ensemble.actor('b').step();
-    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch));
+    assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch, false));
     Configuration decided = Ensemble.configuration(epoch + 1, "d/bcd");
     ensemble.replica('b').chain().learn(decided);
     Prepare rival = new Prepare(decided, new Ballot(1, Ensemble.id('c')));

@@ -37,18 +37,18 @@ final class LeaseWatch {
     switch (message) {
       case LeaseRequest request -> {
         listByNonce.put(request.nonce(), request.asked());
-        asked(request.nonce(), request.asked(), nowNanos);
+        asked(request.nonce(), request.asked(), nowNanos, false);
       }
       case LeaseRenewal renewal ->
-          asked(renewal.nonce(), listByNonce.getOrDefault(renewal.sameAs(), List.of()), nowNanos);
+          asked(renewal.nonce(), listByNonce.getOrDefault(renewal.sameAs(), List.of()), nowNanos, renewal.half());
       case LeaseAnswer answer -> {}
       case ListUnknown unknown -> {}
     }
   }
 
-  private void asked(long nonce, List<SegmentEpoch> segments, long nowNanos) {
+  private void asked(long nonce, List<SegmentEpoch> segments, long nowNanos, boolean half) {
     long trusted = context.character().replica().lease().trustedNanos();
-    askedByNonce.put(nonce, new Asked(segments, nowNanos + trusted));
+    askedByNonce.put(nonce, new Asked(segments, nowNanos + (half ? trusted / 2 : trusted)));
   }
 
   void answered(NodeId lender, LeaseAnswer answer) {
