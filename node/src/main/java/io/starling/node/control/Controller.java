@@ -78,6 +78,8 @@ public final class Controller {
 
   private @Nullable Now measuredAt;
   private int knownNodes;
+  private @Nullable PlacementInput placedFor;
+  private SortedMap<Integer, MigrationRequest> structural = Collections.emptySortedMap();
   private SortedMap<Integer, MigrationRequest> decided = Collections.emptySortedMap();
 
   /**
@@ -139,10 +141,14 @@ public final class Controller {
       publish();
     }
     List<SegmentSnapshot> segments = input.segments();
-    SortedMap<Integer, MigrationRequest> required = place(segments);
-    placementLog.observe(segments, required, now.wallMillis());
-    decided = balance(required, due);
-    migrate(decided, segments);
+    boolean changed = place(segments);
+    SortedMap<Integer, MigrationRequest> before = decided;
+    decided = balance(structural, due);
+    boolean moving = mover.movesIn() + mover.movesOut() > 0 || !input.scriptedMoves().isEmpty();
+    if (due || changed || moving || !decided.equals(before)) {
+      placementLog.observe(segments, structural, now.wallMillis());
+      migrate(decided, segments);
+    }
     if (mover.movesIn() > 0) {
       load.receivingCopy();
     }
@@ -192,11 +198,24 @@ public final class Controller {
         now);
   }
 
-  /** The placements that replica count, zones and departures require, whatever the load. */
-  private SortedMap<Integer, MigrationRequest> place(List<SegmentSnapshot> segments) {
+  private record PlacementInput(
+      List<SegmentSnapshot> segments,
+      SortedMap<Integer, Placement<NodeId>> desired,
+      List<NodeId> leaving) {}
+
+  /**
+   * Updates the placements that replica count, zones and departures require, whatever the load.
+   * Returns false if nothing that they depend on has changed.
+   */
+  private boolean place(List<SegmentSnapshot> segments) {
     SortedMap<Integer, Placement<NodeId>> desired = placement.run(now.monotonicNanos());
     List<NodeId> leaving =
         input.members().stream().map(Member::nodeId).filter(node -> !stays(node)).toList();
+    PlacementInput previous = placedFor;
+    placedFor = new PlacementInput(segments, desired, leaving);
+    if (placedFor.equals(previous)) {
+      return false;
+    }
     TreeMap<Integer, MigrationRequest> required = new TreeMap<>();
     for (SegmentSnapshot segment : segments) {
       Configuration current = segment.configuration();
@@ -207,7 +226,8 @@ public final class Controller {
         required.put(current.segment(), new MigrationRequest(target, kind, segment.bytes()));
       }
     }
-    return required;
+    structural = required;
+    return true;
   }
 
   /** Adds the moves that load calls for. A new node is considered without waiting a second. */
@@ -373,8 +393,7 @@ public final class Controller {
 
   /** The present state, as the balancer sees it. */
   public BalancerInput balancerInput() {
-    TreeMap<Integer, Configuration> known = new TreeMap<>();
-    input.configurations().all().forEach(each -> known.put(each.segment(), each));
+
     TreeMap<Integer, List<NodeId>> inSync = new TreeMap<>();
     input
         .segments()
@@ -386,7 +405,7 @@ public final class Controller {
             .toList(),
         input.statuses(),
         load.load(),
-        known,
+        input.configurations().bySegment(),
         inSync,
         !input.memoryLimit().evicts() || balancer.policy().balanceOn() == BalanceOn.MEMORY,
         mover.arriving(),

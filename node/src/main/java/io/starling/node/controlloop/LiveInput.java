@@ -13,6 +13,7 @@ import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The controller's input on a real node. */
@@ -46,7 +47,9 @@ record LiveInput(
 
   @Override
   public List<SegmentSnapshot> segments() {
-    return node.loops().all().stream().flatMap(loop -> loop.snapshot().stream()).toList();
+    List<SegmentSnapshot> segments = new ArrayList<>();
+    node.loops().all().forEach(loop -> segments.addAll(loop.snapshot()));
+    return segments;
   }
 
   @Override

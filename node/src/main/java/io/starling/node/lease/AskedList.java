@@ -34,7 +34,8 @@ final class AskedList {
     if (sent.size() == REMEMBERED_MAX) {
       sent.removeFirst();
     }
-    boolean saysIt = request.nonce() == nonce; sent.addLast(new Sent(nonce, request.asked(), nowNanos, half && !saysIt));
+    boolean saysIt = request.nonce() == nonce;
+    sent.addLast(new Sent(nonce, request.asked(), nowNanos, half && !saysIt));
     return saysIt ? request : new LeaseRenewal(nonce, number, request.nonce(), half);
   }
 

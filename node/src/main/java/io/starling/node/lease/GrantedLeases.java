@@ -15,7 +15,7 @@ public final class GrantedLeases {
   /** By segment; it is asked for each of them at each tick. */
   private long[] untilNanos = {};
 
-private long[] reliedOnUntilNanos = {};
+  private long[] reliedOnUntilNanos = {};
 
   /**
    * @param mayHaveGranted whether an earlier process on the same data may have lent something that
@@ -27,16 +27,24 @@ private long[] reliedOnUntilNanos = {};
   }
 
   /** Lends a segment to its primary, from now on. */
-  public void grant(int segment, long nowNanos) { grant(segment, nowNanos, false); }
+  public void grant(int segment, long nowNanos) {
+    grant(segment, nowNanos, false);
+  }
 
-/** The same, for a primary that may rely on only half of it. Earlier leases still bind. */
-public void grant(int segment, long nowNanos, boolean half) {
+  /** The same, for a primary that may rely on only half of it. Earlier leases still bind. */
+  public void grant(int segment, long nowNanos, boolean half) {
     int known = untilNanos.length;
     if (segment >= known) {
       untilNanos = Arrays.copyOf(untilNanos, Math.max(segment + 1, 2 * known));
-      Arrays.fill(untilNanos, known, untilNanos.length, forgottenUntilNanos); reliedOnUntilNanos = Arrays.copyOf(reliedOnUntilNanos, untilNanos.length); Arrays.fill(reliedOnUntilNanos, known, untilNanos.length, forgottenUntilNanos);
+      Arrays.fill(untilNanos, known, untilNanos.length, forgottenUntilNanos);
+      reliedOnUntilNanos = Arrays.copyOf(reliedOnUntilNanos, untilNanos.length);
+      Arrays.fill(reliedOnUntilNanos, known, untilNanos.length, forgottenUntilNanos);
     }
-    untilNanos[segment] = nowNanos + grantedNanos; long reliedOn = nowNanos + (half ? grantedNanos / 2 : grantedNanos); if (reliedOn - reliedOnUntilNanos[segment] > 0) { reliedOnUntilNanos[segment] = reliedOn; }
+    untilNanos[segment] = nowNanos + grantedNanos;
+    long reliedOn = nowNanos + (half ? grantedNanos / 2 : grantedNanos);
+    if (reliedOn - reliedOnUntilNanos[segment] > 0) {
+      reliedOnUntilNanos[segment] = reliedOn;
+    }
   }
 
   /** Whether somebody may still rely on this member for a segment. */
@@ -50,6 +58,10 @@ public void grant(int segment, long nowNanos, boolean half) {
     return until - forgottenUntilNanos < 0 ? forgottenUntilNanos : until;
   }
 
-/** When the last holder stops relying on a lease of a segment; {@link #lentUntilNanos} at most. */
-public long reliedOnUntilNanos(int segment) { return segment < reliedOnUntilNanos.length ? reliedOnUntilNanos[segment] : forgottenUntilNanos; }
+  /**
+   * When the last holder stops relying on a lease of a segment; {@link #lentUntilNanos} at most.
+   */
+  public long reliedOnUntilNanos(int segment) {
+    return segment < reliedOnUntilNanos.length ? reliedOnUntilNanos[segment] : forgottenUntilNanos;
+  }
 }

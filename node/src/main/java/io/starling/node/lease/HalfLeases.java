@@ -1,4 +1,5 @@
 package io.starling.node.lease;
+
 import io.starling.storage.id.NodeId;
 import java.util.TreeMap;
 
@@ -17,7 +18,10 @@ final class HalfLeases {
   private final long onTimeNanos;
   private final TreeMap<NodeId, Answers> byPeer = new TreeMap<>();
 
-  HalfLeases(LeaseSettings settings) { this.halfNanos = settings.trustedNanos() / 2; this.onTimeNanos = ON_TIME_LEASES * settings.grantedNanos(); }
+  HalfLeases(LeaseSettings settings) {
+    this.halfNanos = settings.trustedNanos() / 2;
+    this.onTimeNanos = ON_TIME_LEASES * settings.grantedNanos();
+  }
 
   void answered(NodeId peer, long askedAtNanos, long nowNanos) {
     Answers before = byPeer.get(peer);
@@ -27,10 +31,16 @@ final class HalfLeases {
 
   boolean suffices(NodeId peer, long nowNanos) {
     Answers answers = byPeer.get(peer);
-    return answers != null && isOnTime(answers, nowNanos) && nowNanos - answers.onTimeSinceNanos >= onTimeNanos;
+    return answers != null
+        && isOnTime(answers, nowNanos)
+        && nowNanos - answers.onTimeSinceNanos >= onTimeNanos;
   }
 
-  void forget(NodeId peer) { byPeer.remove(peer); }
+  void forget(NodeId peer) {
+    byPeer.remove(peer);
+  }
 
-  private boolean isOnTime(Answers answers, long nowNanos) { return nowNanos - answers.lastAskedAtNanos < halfNanos; }
+  private boolean isOnTime(Answers answers, long nowNanos) {
+    return nowNanos - answers.lastAskedAtNanos < halfNanos;
+  }
 }

@@ -29,11 +29,14 @@ public sealed interface LeaseMessage {
    * Asks again for all that an earlier request asked for.
    *
    * @param sameAs the nonce of that request, which had the same list number
- * @param half whether the sender relies on only half of the lease: see {@link HalfLeases}
- */
-record LeaseRenewal(long nonce, int list, long sameAs, boolean half) implements LeaseMessage {
-/** A renewal for the full length. */
-public LeaseRenewal(long nonce, int list, long sameAs) { this(nonce, list, sameAs, false); } }
+   * @param half whether the sender relies on only half of the lease: see {@link HalfLeases}
+   */
+  record LeaseRenewal(long nonce, int list, long sameAs, boolean half) implements LeaseMessage {
+    /** A renewal for the full length. */
+    public LeaseRenewal(long nonce, int list, long sameAs) {
+      this(nonce, list, sameAs, false);
+    }
+  }
 
   /** Answer to a {@link LeaseRenewal} whose list is not known here, or not any more: say it all. */
   record ListUnknown(long nonce) implements LeaseMessage {}

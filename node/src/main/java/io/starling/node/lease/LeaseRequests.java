@@ -26,7 +26,8 @@ public final class LeaseRequests {
   private final int loop;
   private final int loopCount;
   private final TreeMap<NodeId, TreeMap<Integer, AskedList>> listsByPeer = new TreeMap<>();
-  private final HalfLeases halves; private long nextNonce;
+  private final HalfLeases halves;
+  private long nextNonce;
 
   /**
    * @param firstNonce a random number: an answer to a request of an earlier process must not match
@@ -36,7 +37,8 @@ public final class LeaseRequests {
   public LeaseRequests(LeaseSettings settings, long firstNonce, int loop, int loopCount) {
     this.trustedNanos = settings.trustedNanos();
     this.nextNonce = firstNonce;
-    this.halves = new HalfLeases(settings); this.loop = loop;
+    this.halves = new HalfLeases(settings);
+    this.loop = loop;
     this.loopCount = loopCount;
   }
 
@@ -55,7 +57,9 @@ public final class LeaseRequests {
         end++;
       }
       AskedList list = lists.computeIfAbsent(number, AskedList::new);
-      heartbeat.add(list.ask(nextNonce++, asked.subList(from, end), nowNanos, halves.suffices(peer, nowNanos)));
+      heartbeat.add(
+          list.ask(
+              nextNonce++, asked.subList(from, end), nowNanos, halves.suffices(peer, nowNanos)));
       from = end;
     }
     return heartbeat;
@@ -81,14 +85,15 @@ public final class LeaseRequests {
   }
 
   /**
-   * Records and returns how long an answer took, from when its own request was sent; empty if that was not one of the
-   * last.
+   * Records and returns how long an answer took, from when its own request was sent; empty if that
+   * was not one of the last.
    */
   public OptionalLong tookNanos(NodeId peer, LeaseAnswer answer, long nowNanos) {
     for (AskedList list : lists(peer).values()) {
       Sent sent = list.find(answer.nonce());
       if (sent != null) {
-        halves.answered(peer, sent.atNanos(), nowNanos); return OptionalLong.of(nowNanos - sent.atNanos());
+        halves.answered(peer, sent.atNanos(), nowNanos);
+        return OptionalLong.of(nowNanos - sent.atNanos());
       }
     }
     return OptionalLong.empty();
@@ -106,7 +111,8 @@ public final class LeaseRequests {
     }
   }
 
-  private void grant(Sent sent, LeaseAnswer answer, Grants grants) { long untilNanos = sent.atNanos() + (sent.half() ? trustedNanos / 2 : trustedNanos);
+  private void grant(Sent sent, LeaseAnswer answer, Grants grants) {
+    long untilNanos = sent.atNanos() + (sent.half() ? trustedNanos / 2 : trustedNanos);
     TreeSet<Integer> refused = new TreeSet<>(answer.refused());
     for (SegmentEpoch asked : sent.asked()) {
       if (asked.segment() % answer.loopCount() == answer.loop()
@@ -132,7 +138,8 @@ public final class LeaseRequests {
   }
 
   /** The connection to a peer broke; it forgets the lists. */
-  public void disconnected(NodeId peer) { halves.forget(peer);
+  public void disconnected(NodeId peer) {
+    halves.forget(peer);
     lists(peer).values().forEach(AskedList::forgottenByPeer);
   }
 

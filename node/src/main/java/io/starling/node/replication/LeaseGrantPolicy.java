@@ -13,7 +13,8 @@ final class LeaseGrantPolicy {
   private LeaseGrantPolicy() {}
 
   /** Whether it is lent, from now on. Who gets nothing is told why, if that helps. */
-  static boolean grantLease(Replica replica, ReplicaContext context, NodeId asker, long epoch, boolean half) {
+  static boolean grantLease(
+      Replica replica, ReplicaContext context, NodeId asker, long epoch, boolean half) {
     Configuration known = replica.configuration();
     if (epoch < known.epoch()) {
       context.output().send(asker, new Decided(known));
@@ -31,6 +32,13 @@ final class LeaseGrantPolicy {
     return true;
   }
 
-/** Until when a member supports no other primary. One that is still connected may only be paused, and gets the full length of a half lease. */
-static long boundUntilNanos(Configuration known, ReplicaContext context) { return context.peers().isDisconnected(known.primary()) ? context.granted().reliedOnUntilNanos(known.segment()) : context.granted().lentUntilNanos(known.segment()); }
+  /**
+   * Until when a member supports no other primary. One that is still connected may only be paused,
+   * and gets the full length of a half lease.
+   */
+  static long boundUntilNanos(Configuration known, ReplicaContext context) {
+    return context.peers().isDisconnected(known.primary())
+        ? context.granted().reliedOnUntilNanos(known.segment())
+        : context.granted().lentUntilNanos(known.segment());
+  }
 }

@@ -25,7 +25,8 @@ public final class LeaseCodec {
               LeaseRenewalProto.newBuilder()
                   .setNonce(renewal.nonce())
                   .setList(renewal.list())
-                  .setSameAs(renewal.sameAs()).setHalf(renewal.half()));
+                  .setSameAs(renewal.sameAs())
+                  .setHalf(renewal.half()));
       case ListUnknown unknown -> proto.setListUnknown(unknown.nonce());
       case LeaseAnswer answer ->
           proto.setAnswer(
@@ -85,7 +86,8 @@ public final class LeaseCodec {
   }
 
   private static LeaseRenewal renewal(LeaseRenewalProto proto) {
-    return new LeaseRenewal(proto.getNonce(), list(proto.getList()), proto.getSameAs(), proto.getHalf());
+    return new LeaseRenewal(
+        proto.getNonce(), list(proto.getList()), proto.getSameAs(), proto.getHalf());
   }
 
   private static int list(int number) {

@@ -1,11 +1,13 @@
 package io.starling.node.replication;
-import java.util.concurrent.atomic.AtomicBoolean;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import io.starling.node.shard.SegmentSnapshot;
-import java.util.stream.IntStream;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.node.shard.SegmentSnapshot;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class QuiescenceTest {
   /** So many that the sweep, one segment a tick, cannot stand in for a wake-up. */
@@ -14,17 +16,30 @@ class QuiescenceTest {
   private final TestGroup group = new TestGroup(3, SEGMENTS);
   private final TestNode primary = group.awaitPrimary(0);
 
-  QuiescenceTest() { group.ticks(300); }
+  QuiescenceTest() {
+    group.ticks(300);
+  }
 
-  private long activeReplicas() { return group.nodes.stream().mapToLong(node -> IntStream.range(0, SEGMENTS).filter(each -> !node.shard.isQuiescent(each)).count()).sum(); }
+  private long activeReplicas() {
+    return group.nodes.stream()
+        .mapToLong(
+            node ->
+                IntStream.range(0, SEGMENTS).filter(each -> !node.shard.isQuiescent(each)).count())
+        .sum();
+  }
 
-  @Test void heartbeatsWakeNoSegmentAndChangeNoSnapshot() {
+  @Test
+  void heartbeatsWakeNoSegmentAndChangeNoSnapshot() {
     var before = primary.shard.snapshots();
-    for (int tick = 0; tick < 50; tick++) { group.tick(); assertEquals(0, activeReplicas()); }
+    for (int tick = 0; tick < 50; tick++) {
+      group.tick();
+      assertEquals(0, activeReplicas());
+    }
     assertSame(before, primary.shard.snapshots());
   }
 
-  @Test void aWriteWakesTheLoopAndItsOwnSegmentOnly() {
+  @Test
+  void aWriteWakesTheLoopAndItsOwnSegmentOnly() {
     AtomicBoolean woken = new AtomicBoolean();
     assertTrue(primary.shard.sleep(Long.MAX_VALUE, () -> woken.set(true)) > 0);
     primary.call(0, "SET", "key", "value");
@@ -35,19 +50,27 @@ class QuiescenceTest {
     assertEquals(1, primary.shard.snapshots().getFirst().keys());
   }
 
-  @Test void keysOfQuiescentSegmentsExpire() {
-    IntStream.range(0, SEGMENTS).forEach(each -> primary.call(each, "SET", "key", "value", "PX", "500"));
+  @Test
+  void keysOfQuiescentSegmentsExpire() {
+    IntStream.range(0, SEGMENTS)
+        .forEach(each -> primary.call(each, "SET", "key", "value", "PX", "500"));
     group.ticks(10);
     assertEquals(0, activeReplicas());
     group.ticks(95);
     assertTrue(primary.shard.snapshots().stream().allMatch(each -> each.keys() == 0));
   }
 
-  @Test void aSilentPrimaryWakesAllItsReplicas() {
+  @Test
+  void aSilentPrimaryWakesAllItsReplicas() {
     assertTrue(primary.shard.snapshots().stream().allMatch(SegmentSnapshot::serving));
     group.cutOff(primary);
     group.ticks(76);
     assertTrue(primary.shard.snapshots().stream().noneMatch(SegmentSnapshot::serving));
-    assertEquals(SEGMENTS, group.nodes.stream().flatMap(node -> node.shard.snapshots().stream()).filter(SegmentSnapshot::serving).count());
+    assertEquals(
+        SEGMENTS,
+        group.nodes.stream()
+            .flatMap(node -> node.shard.snapshots().stream())
+            .filter(SegmentSnapshot::serving)
+            .count());
   }
 }

@@ -142,7 +142,10 @@ class ReclaimerTest {
     }
     for (int tick = 0; tick < 50; tick++) {
       for (char node : List.of('a', 'b', 'c')) {
-        ensemble.actor(node).context().tick(List.of(ensemble.replica(node)), segment -> ensemble.replica(node));
+        ensemble
+            .actor(node)
+            .context()
+            .tick(List.of(ensemble.replica(node)), segment -> ensemble.replica(node));
       }
       ensemble.pass(10);
     }

@@ -77,7 +77,8 @@ class SuccessorLeasesTest {
     putToTheVote('d', "bcd");
     assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch, false));
     for (char other : "ace".toCharArray()) {
-      assertFalse(ensemble.replica('b').grantLease(Ensemble.id(other), epoch, false), "to " + other);
+      assertFalse(
+          ensemble.replica('b').grantLease(Ensemble.id(other), epoch, false), "to " + other);
     }
   }
 

@@ -40,7 +40,11 @@ final class LeaseWatch {
         asked(request.nonce(), request.asked(), nowNanos, false);
       }
       case LeaseRenewal renewal ->
-          asked(renewal.nonce(), listByNonce.getOrDefault(renewal.sameAs(), List.of()), nowNanos, renewal.half());
+          asked(
+              renewal.nonce(),
+              listByNonce.getOrDefault(renewal.sameAs(), List.of()),
+              nowNanos,
+              renewal.half());
       case LeaseAnswer answer -> {}
       case ListUnknown unknown -> {}
     }

@@ -107,7 +107,8 @@ final class NodeDispatcher implements RequestDispatcher.Context {
   }
 
   /** The connection to a node broke. */
-  void disconnected(NodeId peer) { process.inLoop(() -> process.shard().disconnected(peer, machine.now()));
+  void disconnected(NodeId peer) {
+    process.inLoop(() -> process.shard().disconnected(peer, machine.now()));
     if (dispatcher.outstanding() > 0) {
       process.inLoop(() -> dispatcher.disconnected(peer, machine.now()));
     }

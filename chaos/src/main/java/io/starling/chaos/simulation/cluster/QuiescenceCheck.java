@@ -6,6 +6,7 @@ import io.starling.node.replication.Replica;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.node.shard.Shard;
 import java.util.Iterator;
+import java.util.List;
 
 /** Finds missed wake-ups: a quiescent replica has no work, and its snapshot is current (I24). */
 final class QuiescenceCheck {
@@ -21,7 +22,7 @@ final class QuiescenceCheck {
           cached.serving() && !replica.isServing() && replica.isOpen() && !replica.isWedged();
       if (shard.isQuiescent(replica.segment())
           && !lapsed
-          && (replica.hasWork() || !cached.equals(SegmentSnapshot.of(replica)))) {
+          && (replica.hasWork() || !state(cached).equals(state(SegmentSnapshot.of(replica))))) {
         throw new InvariantViolatedException(
             Invariant.I24,
             replica.segment(),
@@ -32,5 +33,19 @@ final class QuiescenceCheck {
                 + (replica.hasWork() ? " with work" : ""));
       }
     }
+  }
+
+  /** Without the size, which an injected loss of entries changes behind the replica's back. */
+  private static List<Object> state(SegmentSnapshot of) {
+    return List.of(
+        of.configuration(),
+        of.needed(),
+        of.verified(),
+        of.open(),
+        of.wedged(),
+        of.keys(),
+        of.expiring(),
+        of.equalMembers(),
+        of.learners());
   }
 }

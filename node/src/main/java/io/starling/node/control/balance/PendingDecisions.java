@@ -121,6 +121,9 @@ final class PendingDecisions {
 
   /** What is wanted of this node's segments, decisions included. */
   SortedMap<Integer, MigrationRequest> over(SortedMap<Integer, MigrationRequest> structural) {
+    if (bySegment.isEmpty()) {
+      return structural;
+    }
     TreeMap<Integer, MigrationRequest> all = new TreeMap<>(structural);
     bySegment.forEach(
         (segment, decision) -> {

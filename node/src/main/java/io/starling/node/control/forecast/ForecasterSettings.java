@@ -45,7 +45,7 @@ public record ForecasterSettings(Duration distance, Duration interval) {
   }
 
   List<ExpectedDemand> nothing() {
-    return Collections.nCopies(distances().size(), ExpectedDemand.STAYS);
+    return Collections.nCopies(distance.isZero() ? 0 : 1 + FURTHER.size(), ExpectedDemand.STAYS);
   }
 
   /**

@@ -1,15 +1,13 @@
 package io.starling.node.control.placement;
 
 import io.starling.gossip.agreement.Configuration;
-import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +20,8 @@ public final class KnownConfigurations {
 
   private final AtomicReferenceArray<@Nullable Known> bySegment;
   private final LongSupplier nanoTime;
+  private final AtomicLong version = new AtomicLong();
+  private volatile ConfigurationIndex index = ConfigurationIndex.of(0, List.of());
 
   /**
    * @param nanoTime monotonic, in nanoseconds
@@ -42,6 +42,7 @@ public final class KnownConfigurations {
   public void learned(Configuration configuration) {
     long now = nanoTime.getAsLong();
     bySegment.updateAndGet(configuration.segment(), known -> merged(known, configuration, now));
+    version.incrementAndGet();
   }
 
   private static Known merged(@Nullable Known known, Configuration news, long now) {
@@ -83,7 +84,7 @@ public final class KnownConfigurations {
 
   /** The lowest feature level of any known segment; 1 if none is known. */
   public int featureLevel() {
-    return all().stream().mapToInt(Configuration::featureLevel).min().orElse(FeatureLevel.STRINGS);
+    return index().featureLevel();
   }
 
   /** Number of segments of the cluster. */
@@ -93,46 +94,44 @@ public final class KnownConfigurations {
 
   /** The configuration of every segment that is known, in order. */
   public List<Configuration> all() {
-    List<Configuration> all = new ArrayList<>();
-    for (int segment = 0; segment < bySegment.length(); segment++) {
-      Configuration known = of(segment);
-      if (known != null) {
-        all.add(known);
-      }
-    }
-    return all;
+    return index().all();
+  }
+
+  /** The same by segment. */
+  public SortedMap<Integer, Configuration> bySegment() {
+    return index().bySegment();
   }
 
   /** The members of every segment that is known. */
   public SortedMap<Integer, List<NodeId>> members() {
-    TreeMap<Integer, List<NodeId>> members = new TreeMap<>();
-    for (int segment = 0; segment < bySegment.length(); segment++) {
-      Configuration known = of(segment);
-      if (known != null) {
-        members.put(segment, known.members());
-      }
-    }
-    return members;
+    return index().members();
   }
 
   /** Segments of which a node is the primary. */
   public int primariesOf(NodeId node) {
-    return count(known -> known.primary().equals(node));
+    return index().primaries().getOrDefault(node, 0);
   }
 
   /** Segments of which a node is a member. */
   public int copiesOf(NodeId node) {
-    return count(known -> known.hasMember(node));
+    return index().copies().getOrDefault(node, 0);
   }
 
-  private int count(Predicate<Configuration> wanted) {
-    int count = 0;
-    for (int segment = 0; segment < bySegment.length(); segment++) {
-      Configuration known = of(segment);
-      if (known != null && wanted.test(known)) {
-        count++;
+  /** The version is read first, so an index that misses a concurrent change is not reused. */
+  ConfigurationIndex index() {
+    long current = version.get();
+    ConfigurationIndex cached = index;
+    if (cached.version() != current) {
+      List<Configuration> all = new ArrayList<>();
+      for (int segment = 0; segment < bySegment.length(); segment++) {
+        Configuration known = of(segment);
+        if (known != null) {
+          all.add(known);
+        }
       }
+      cached = ConfigurationIndex.of(current, all);
+      index = cached;
     }
-    return count;
+    return cached;
   }
 }

@@ -65,6 +65,11 @@ public final class PlacementReconciler {
   private volatile NodeLifecycle own = NodeLifecycle.STAYS;
   private volatile NodeLifecycle maintenance = NodeLifecycle.STAYS;
   private boolean rolesFirst;
+  private SortedMap<Integer, Placement<NodeId>> result = Collections.emptySortedMap();
+
+  /** The version of the configurations for which the result may be reused; -1 if for none. */
+  private long resultVersion = -1;
+
   private volatile SortedMap<NodeId, Duration> away =
       Collections.unmodifiableSortedMap(new TreeMap<>());
 
@@ -140,9 +145,9 @@ public final class PlacementReconciler {
   /** Returns the desired placement of each segment. */
   public SortedMap<Integer, Placement<NodeId>> run(long nowNanos) {
     healthyAtNanos = own == NodeLifecycle.AILS ? healthyAtNanos : nowNanos;
-    SortedMap<Integer, List<NodeId>> present = configurations.members();
-    TreeSet<NodeId> placed = new TreeSet<>();
-    present.values().forEach(placed::addAll);
+    ConfigurationIndex known = configurations.index();
+    SortedMap<Integer, List<NodeId>> present = known.members();
+    TreeSet<NodeId> placed = new TreeSet<>(known.copies().keySet());
     presence.observe(members.get(), placed, nowNanos);
     List<NodeId> live =
         presence.live(nowNanos).stream().filter(node -> !leaveOf(node).isLeaving()).toList();
@@ -151,10 +156,16 @@ public final class PlacementReconciler {
             present, live, leavers(placed, live, nowNanos), sites.get(), refusals.now(nowNanos));
     if (!now.equals(situation)) {
       desired = rule.desired(present, live, now.leavers, now.sites, now.refusals);
-      situation = now;
+      resultVersion = -1;
     }
+    situation = now;
     noteAway(nowNanos);
-    return keepPrimaries(desired, live, nowNanos);
+    boolean steady = !rolesFirst && live.containsAll(placed);
+    if (!steady || resultVersion != known.version()) {
+      result = Collections.unmodifiableSortedMap(keepPrimaries(desired, live, nowNanos));
+      resultVersion = steady ? known.version() : -1;
+    }
+    return result;
   }
 
   /** Something has become of a move that this node has begun; in the thread of runs. */
