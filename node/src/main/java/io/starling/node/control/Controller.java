@@ -128,7 +128,7 @@ public final class Controller {
 
   /**
    * Runs one round. Call it several times a second: load is measured once a second, while repairs
-   * and migrations advance on every call.
+   * and migrations advance on every call that finds a change or a move.
    */
   public void tick(Now now) {
     this.now = now;

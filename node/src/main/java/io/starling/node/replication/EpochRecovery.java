@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -328,7 +329,13 @@ final class EpochRecovery implements Role {
   /** What is known to be damaged is forgotten first, and merged once more. */
   private void leadIfSound() {
     if (!replica.repair().isNeeded()) {
-      replica.lead(lease);
+      long root = replica.ownCopy().root();
+      replica.lead(
+          lease,
+          summaries.entrySet().stream()
+              .filter(each -> each.getValue().root() == root)
+              .map(Map.Entry::getKey)
+              .toList());
     }
   }
 

@@ -120,11 +120,14 @@ final class Leader implements Role {
   }
 
   /** The primary of an epoch whose copy is the merge of a majority. */
-  static Leader afterMerge(Replica replica, ReplicaContext context, HeldLease lease) {
+  static Leader afterMerge(
+      Replica replica, ReplicaContext context, HeldLease lease, List<NodeId> equal) {
     if (!lease.isHeld(context.nanos())) {
       context.wantLeases(replica);
     }
-    return new Leader(replica, context, lease, /* succeeds= */ false);
+    Leader leader = new Leader(replica, context, lease, /* succeeds= */ false);
+    leader.sync.equalAtMerge(equal);
+    return leader;
   }
 
   /** The primary of an epoch that the one before it has handed over, perhaps to itself. */

@@ -24,6 +24,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -56,6 +57,14 @@ final class LeaderSync {
 
   /** Those whose last pause was for lack of space; asking to be compared does not end it. */
   private final TreeSet<NodeId> shortOfSpace = new TreeSet<>();
+
+  /** Those last found unreachable. They may have missed the epoch, so they are gathered first. */
+  private final TreeSet<NodeId> absent = new TreeSet<>();
+
+  /** Members whose root equalled the own at the end of the merge. */
+  private final TreeSet<NodeId> equalAtMerge = new TreeSet<>();
+
+  private final TreeSet<NodeId> withoutPermit = new TreeSet<>();
 
   private long compareAtNanos;
 
@@ -103,11 +112,12 @@ final class LeaderSync {
     compareIfDue();
   }
 
+  /** An absent member is no work: heartbeats show when it returns. */
   boolean hasWork() {
     for (FollowerProgress follower : followers.all()) {
-      if (!follower.isInSync()
-          || follower.isLearner()
-          || !context.peers().isReachable(follower.node(), context.nanos())) {
+      if (follower.isLearner()
+          || (!follower.isInSync()
+              && context.peers().isReachable(follower.node(), context.nanos()))) {
         return true;
       }
     }
@@ -167,16 +177,33 @@ final class LeaderSync {
    * nothing.
    */
   private void approach(FollowerProgress follower) {
-    if (!follower.knowsEpoch() || !context.peers().isReachable(follower.node(), context.nanos())) {
+    boolean reachable = context.peers().isReachable(follower.node(), context.nanos());
+    if (!reachable) {
+      absent.add(follower.node());
+    }
+    if (!reachable || absent.remove(follower.node()) || !follower.knowsEpoch()) {
       context.output().send(follower.node(), new Gather(replica.configuration()));
       pause(follower);
     } else if (follower.state() == State.BEHIND
         && !replica.order().isIncomplete()
         && !replica.ownCopy().isPurging()
         && (!follower.isLearner() || context.moveBudget().mayBegin(follower.node(), isSmall()))
-        && context.permits().tryAcquire(follower.node())) {
+        && mayStart(follower.node())) {
       start(follower);
     }
+  }
+
+  /**
+   * Permits bound the memory of frames. Equal copies need none, so a failover opens all its
+   * segments at once.
+   */
+  private boolean mayStart(NodeId node) {
+    return (equalAtMerge.remove(node) && !replica.isOpen() && withoutPermit.add(node))
+        || context.permits().tryAcquire(node);
+  }
+
+  void equalAtMerge(List<NodeId> members) {
+    equalAtMerge.addAll(members);
   }
 
   /**
@@ -184,6 +211,7 @@ final class LeaderSync {
    * complete again; resends get the time to close the gap first, so that nothing is transferred.
    */
   void answered(FollowerProgress follower, CopySummary summary) {
+    absent.remove(follower.node());
     boolean hadGap = summary.completeness() != Completeness.COMPLETE && !summary.suspect();
     if (!hadGap || !shortOfSpace.contains(follower.node())) {
       tryAgainNanos.remove(follower.node());
@@ -338,7 +366,9 @@ final class LeaderSync {
       shipment(follower.node()).received(session.progress().bytesReceived());
     }
     tell(follower.node(), session, outcome);
-    context.permits().release(follower.node());
+    if (!withoutPermit.remove(follower.node())) {
+      context.permits().release(follower.node());
+    }
     noteShipped(follower.node());
     if (outcome instanceof SyncOutcome.PeerEqual equal) {
       inSync(follower, equal.marker());

@@ -2,6 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.storage.id.NodeId;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * When this loop last heard from each peer. Only a hint where to begin something; what is right
@@ -10,7 +11,7 @@ import java.util.TreeMap;
 public final class PeerLiveness {
   private final long leaseNanos;
   private final TreeMap<NodeId, Long> heardNanos = new TreeMap<>();
-  private long checkedAtNanos;
+  private final TreeSet<NodeId> reachable = new TreeSet<>();
 
   /**
    * @param leaseNanos how long a lease lasts: peers that are well say something many times in it
@@ -32,6 +33,7 @@ public final class PeerLiveness {
   /** The connection to this peer broke. */
   public void lost(NodeId peer) {
     heardNanos.remove(peer);
+    reachable.remove(peer);
   }
 
   /** Whether a message of this peer came in lately; a pause of a lease is forgiven. */
@@ -39,13 +41,16 @@ public final class PeerLiveness {
     return silentNanos(peer, nowNanos) < 2 * leaseNanos;
   }
 
-  /** Whether a peer's silence has made it unreachable since the previous call. */
-  boolean takeNewlyUnreachable(long nowNanos) {
+  /** Whether a peer has become reachable since the previous call. */
+  boolean takeNewlyReachable(long nowNanos) {
     boolean found = false;
-    for (long heard : heardNanos.values()) {
-      found |= nowNanos - heard >= 2 * leaseNanos && checkedAtNanos - heard < 2 * leaseNanos;
+    for (NodeId peer : heardNanos.keySet()) {
+      if (isReachable(peer, nowNanos)) {
+        found |= reachable.add(peer);
+      } else {
+        reachable.remove(peer);
+      }
     }
-    checkedAtNanos = nowNanos;
     return found;
   }
 

@@ -432,9 +432,9 @@ public final class Replica {
   }
 
   /** The gathering is done and the own copy is the merge: the primary goes on to open its epoch. */
-  void lead(HeldLease lease) {
+  void lead(HeldLease lease, List<NodeId> equal) {
     order.forgetPosition();
-    role = Leader.afterMerge(this, context, lease);
+    role = Leader.afterMerge(this, context, lease, equal);
     repair.watch(role::tick);
   }
 

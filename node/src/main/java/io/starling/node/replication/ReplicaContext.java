@@ -207,7 +207,7 @@ public final class ReplicaContext {
    */
   public void tick(Collection<Replica> replicas, IntFunction<@Nullable Replica> bySegment) {
     moveBudget.tick(nanos());
-    if (peers.takeNewlyUnreachable(nanos())) {
+    if (peers.takeNewlyReachable(nanos())) {
       schedule.wakeAll();
     }
     List<Replica> due = schedule.due(bySegment, nanos());

@@ -71,10 +71,10 @@ class ControllerTest {
   }
 
   @Test
-  void measuresOnceASecondAndMigratesOnEveryTick() {
+  void measuresOnceASecondAndDoesNothingBetweenIfNothingChanged() {
     List<String> full = List.of("load", "health", "publish", "balance", "migrate");
     assertEquals(full, tickAt(0));
-    assertEquals(List.of("migrate"), tickAt(999));
+    assertEquals(List.of(), tickAt(999));
     assertEquals(full, tickAt(1000));
   }
 

@@ -73,4 +73,16 @@ class QuiescenceTest {
             .filter(SegmentSnapshot::serving)
             .count());
   }
+
+  @Test
+  void anAbsentMemberKeepsNoPrimaryActiveAndCatchesUpOnItsReturn() {
+    TestNode absent =
+        group.nodes.stream().filter(node -> node != primary).findFirst().orElseThrow();
+    group.cutOff(absent);
+    primary.call(0, "SET", "key", "value");
+    group.ticks(1_000);
+    assertTrue(IntStream.range(0, SEGMENTS).allMatch(primary.shard::isQuiescent));
+    group.reconnect(absent);
+    group.await("the missed write", () -> absent.copy(0).keyCount() == 1);
+  }
 }

@@ -35,7 +35,7 @@ final class QuiescenceCheck {
     }
   }
 
-  /** Without the size, which an injected loss of entries changes behind the replica's back. */
+  /** Without the size, which the write buffer corrects later if it replaced a damaged entry. */
   private static List<Object> state(SegmentSnapshot of) {
     return List.of(
         of.configuration(),
