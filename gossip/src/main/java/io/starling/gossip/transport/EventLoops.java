@@ -78,11 +78,19 @@ public final class EventLoops {
     return new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory(name, true), io);
   }
 
-  private static boolean hasIoUring() {
+  /**
+   * Sets Netty's io_uring options. Netty reads them once, so call this before any other library
+   * opens an event loop; otherwise {@link #open} falls back to epoll.
+   */
+  public static void configure() {
     System.getProperties().putIfAbsent(NO_IO_WAIT, "true");
     System.getProperties().putIfAbsent(ACCEPT_MULTISHOT, "false");
     System.getProperties()
         .putIfAbsent(RECEIVE_MULTISHOT, String.valueOf(PausableReads.isSupported()));
+  }
+
+  private static boolean hasIoUring() {
+    configure();
     return IoUring.isAvailable()
         && IoUring.isIoringEnterNoIoWaitEnabled()
         && IoUring.isRegisterBufferRingIncSupported();

@@ -3,6 +3,7 @@ package io.starling.node.admin;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.ssl.SslContext;
+import io.starling.gossip.transport.EventLoops;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -66,6 +67,7 @@ public final class AdminServer implements AutoCloseable {
       @Nullable String secret,
       @Nullable String legacySecret,
       @Nullable SslContext tls) {
+    EventLoops.configure();
     LoopResources loops = LoopResources.create("admin", 1, true);
     Workers workers =
         new Workers(
