@@ -12,6 +12,8 @@ import io.starling.gossip.membership.RecodedMember;
 import io.starling.gossip.status.StatusCodec;
 import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.routing.ForwardMessage;
 import io.starling.node.snapshot.SnapshotCodec;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
@@ -27,10 +29,13 @@ import io.starling.node.wire.MigrationCodec;
 import io.starling.node.wire.PubSubCodec;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.node.wire.WakeUpCodec;
+import io.starling.node.wire.bundle.BundleReader;
+import io.starling.node.wire.bundle.BundleWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Every decoder of what another node says, as a function from bytes to bytes. */
@@ -57,7 +62,8 @@ enum PeerDecoder {
   CATALOG,
   CALL,
   STEP,
-  LOCKED;
+  LOCKED,
+  BUNDLE;
 
   /** What the message in these bytes is written as; null if there is none and it was refused. */
   byte @Nullable [] recoded(byte[] bytes) {
@@ -82,6 +88,7 @@ enum PeerDecoder {
       case RECORD -> ReplicaCodec.encode(ReplicaCodec.decodeRecord(bytes));
       case LEASE -> LeaseCodec.toProto(LeaseCodec.decode(buffer)).toByteArray();
       case FORWARD -> ForwardCodec.toProto(ForwardCodec.decode(buffer)).toByteArray();
+      case BUNDLE -> recodeBundle(bytes);
       case MIGRATION -> MigrationCodec.encode(MigrationCodec.decode(bytes));
       case SYNC -> SyncCodec.encode(SyncCodec.decode(bytes));
       case FRAME -> FrameCodec.encode(FrameCodec.decode(bytes));
@@ -109,5 +116,25 @@ enum PeerDecoder {
     ByteArrayOutputStream encoded = new ByteArrayOutputStream();
     codec.serialize(message, encoded);
     return encoded.toByteArray();
+  }
+
+  /** Leaves out what the writer would not put into one bundle. */
+  private static byte[] recodeBundle(byte[] bytes) {
+    BundleWriter writer = new BundleWriter();
+    BundleReader.read(
+        bytes,
+        bytes.length,
+        new BundleReader.Receiver() {
+          @Override
+          public void receive(ReplicaMessage message) {
+            boolean unused = !writer.isFull() && writer.add(message);
+          }
+
+          @Override
+          public void receive(ForwardMessage message) {
+            boolean unused = !writer.isFull() && writer.add(message);
+          }
+        });
+    return Arrays.copyOf(writer.bytes(), writer.length());
   }
 }

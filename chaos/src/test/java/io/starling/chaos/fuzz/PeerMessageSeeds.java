@@ -86,6 +86,7 @@ import io.starling.node.wire.MigrationCodec;
 import io.starling.node.wire.PubSubCodec;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.node.wire.WakeUpCodec;
+import io.starling.node.wire.bundle.BundleWriter;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -101,6 +102,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -220,6 +222,11 @@ public final class PeerMessageSeeds {
 
   private void replicaMessage(ReplicaMessage message) {
     add(PeerDecoder.REPLICA, ReplicaCodec.toProto(message).toByteArray());
+    BundleWriter bundle = new BundleWriter();
+    SegmentRequest request = new SegmentRequest(5, List.of(new byte[] {'k'}), Levels.DEFAULT);
+    if (bundle.add(message) && bundle.add(new ForwardMessage.Forward(9, request))) {
+      add(PeerDecoder.BUNDLE, Arrays.copyOf(bundle.bytes(), bundle.length()));
+    }
   }
 
   private void lease() {

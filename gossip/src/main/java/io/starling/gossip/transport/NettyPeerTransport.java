@@ -218,6 +218,12 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   }
 
   @Override
+  public boolean isUncongested(NodeId to) {
+    PeerLink link = links.get(to);
+    return link != null && link.isUncongested();
+  }
+
+  @Override
   public void onMessage(int kind, PeerMessageHandler handler) {
     RemovedNodes removed = local.removed();
     handlers.put(

@@ -35,6 +35,8 @@ final class Outbox {
 
   private static final int SMALL_MESSAGE_BYTES_MAX = 1 << 10;
 
+  private static final int NEARLY_EMPTY_DIVISOR = 16;
+
   private final ByteBufAllocator allocator;
   private final int bytesMax;
   private final ArrayDeque<Batch> urgent = new ArrayDeque<>(1);
@@ -122,6 +124,10 @@ final class Outbox {
   /** Bytes that have not left yet. */
   synchronized long bytes() {
     return bytes;
+  }
+
+  synchronized boolean isNearlyEmpty() {
+    return open && bytes < bytesMax / NEARLY_EMPTY_DIVISOR;
   }
 
   synchronized void open() {

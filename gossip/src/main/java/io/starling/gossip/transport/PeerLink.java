@@ -77,6 +77,11 @@ final class PeerLink {
     return state == State.CONNECTED;
   }
 
+  /** Any thread. */
+  boolean isUncongested() {
+    return isConnected() && outbox.isNearlyEmpty();
+  }
+
   /** Whether this process of the peer is connected. Any thread. */
   boolean isConnectedTo(long incarnation) {
     Session current = session;

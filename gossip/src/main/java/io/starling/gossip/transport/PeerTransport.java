@@ -38,6 +38,9 @@ public interface PeerTransport {
    */
   boolean isConnected(NodeId to);
 
+  /** Whether a peer is connected and its queue is nearly empty, so that a refusal is unlikely. */
+  boolean isUncongested(NodeId to);
+
   /**
    * Says who gets the messages of one kind. To be called before the first message can arrive;
    * messages of a kind without a handler are dropped.

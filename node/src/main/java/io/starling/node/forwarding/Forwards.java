@@ -2,6 +2,7 @@ package io.starling.node.forwarding;
 
 import io.starling.node.forwarding.PipelineOrder.Line;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,23 +33,20 @@ final class Forwards {
     }
   }
 
+  private static final int WRITE_BUCKET_BITS = 13;
+  private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
+
   private final PipelineOrder order;
   private final long doubtMaxNanos;
   private final long timeoutNanos;
   private final Runnable tryAgainSoon;
   private final Map<Long, Forwarded> byId = new LinkedHashMap<>();
 
-  /** How many writes are under way, by connection and segment. */
-  private final Map<Origin, Integer> writes = new LinkedHashMap<>();
+  /** Writes in flight, by a hash of connection and segment. */
+  private final int[] writes = new int[1 << WRITE_BUCKET_BITS];
 
   /** For each node, the oldest request that it has answered since the last tick. */
   private final Map<NodeId, Attempt> oldestAnswered = new LinkedHashMap<>();
-
-  private record Origin(long connection, int segment) {
-    static Origin of(SegmentRequest request) {
-      return new Origin(request.connection(), request.segment());
-    }
-  }
 
   /**
    * @param settings how long others wait for one in doubt
@@ -68,7 +66,7 @@ final class Forwards {
   void add(long id, Forwarded forwarded) {
     byId.put(id, forwarded);
     if (forwarded.attempt().mayWrite()) {
-      writes.merge(Origin.of(forwarded.attempt().request()), 1, Integer::sum);
+      writes[bucketOf(forwarded.attempt().request())]++;
     }
   }
 
@@ -76,9 +74,17 @@ final class Forwards {
     return byId.get(id);
   }
 
-  /** Whether a write of the same connection, to the same segment, is still under way. */
+  /**
+   * Whether a write of the same connection and segment may be in flight. A hash collision only
+   * sends a read to the primary.
+   */
   boolean holdsWriteBefore(SegmentRequest request) {
-    return writes.containsKey(Origin.of(request));
+    return writes[bucketOf(request)] > 0;
+  }
+
+  private static int bucketOf(SegmentRequest request) {
+    long origin = request.connection() * HashSlot.COUNT + request.segment();
+    return (int) ((origin * GOLDEN_RATIO) >>> (Long.SIZE - WRITE_BUCKET_BITS));
   }
 
   /** The request was answered, or is given up; null if it is not known any more. */
@@ -181,8 +187,7 @@ final class Forwards {
 
   private void over(Attempt attempt) {
     if (attempt.mayWrite()) {
-      writes.computeIfPresent(
-          Origin.of(attempt.request()), (origin, count) -> count == 1 ? null : count - 1);
+      writes[bucketOf(attempt.request())]--;
     }
     if (order.settle(attempt)) {
       tryAgainSoon.run();

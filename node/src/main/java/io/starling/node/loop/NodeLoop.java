@@ -26,8 +26,6 @@ import io.starling.node.shard.SegmentSnapshot;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.shard.ShardOutput;
-import io.starling.node.wire.ForwardCodec;
-import io.starling.node.wire.PeerKind;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
@@ -92,7 +90,7 @@ public final class NodeLoop {
     this.ticker = new LoopTimer(eventLoop, this::tickOrFail);
     this.snapshotPeriod = new Period(SNAPSHOT_MILLIS, now().monotonicNanos());
     this.measurePeriod = new Period(MEASURE_MILLIS, now().monotonicNanos());
-    this.peers = new PeerSender(context.transport());
+    this.peers = new PeerSender(context.transport(), eventLoop, context.services().level());
     this.buffer = context.disk().attach(place, eventLoop, context.clock().monotonicNanos());
     RequestDeadline deadline =
         new RequestDeadline(
@@ -420,9 +418,7 @@ public final class NodeLoop {
 
     @Override
     public boolean send(NodeId to, ForwardMessage message) {
-      boolean mayGetLost =
-          message instanceof ForwardMessage.Forward && !context.transport().isConnected(to);
-      return !mayGetLost && peers.send(to, PeerKind.FORWARD, ForwardCodec.toProto(message));
+      return peers.send(to, message);
     }
 
     @Override

@@ -83,6 +83,9 @@ public final class NodeLoops {
         PeerKind.LEASE, (kind, from, payload) -> guarded(from, payload, this::lease));
     transport.onMessage(
         PeerKind.FORWARD, (kind, from, payload) -> guarded(from, payload, this::forward));
+    // A bundle is not bulk traffic, however long it is.
+    transport.onMessage(
+        PeerKind.BUNDLE, (kind, from, payload) -> dropIfMalformed(from, payload, this::bundle));
     transport.addListener(
         new PeerListener() {
           @Override
@@ -107,6 +110,10 @@ public final class NodeLoops {
     if (payload.readableBytes() >= RequestCost.LARGE_BYTES) {
       loops.forEach(NodeLoop::noteBulkTraffic);
     }
+    dropIfMalformed(from, payload, receiver);
+  }
+
+  private static void dropIfMalformed(NodeId from, ByteBuf payload, Receiver receiver) {
     try {
       receiver.receive(from, payload);
     } catch (IllegalArgumentException malformed) {
@@ -133,11 +140,19 @@ public final class NodeLoops {
 
   private void forward(NodeId from, ByteBuf payload) {
     ForwardMessage message = ForwardCodec.decode(payload.nioBuffer());
-    NodeLoop loop =
-        message instanceof Forward forward
-            ? of(forward.request().segment())
-            : loops.get((int) Long.remainderUnsigned(message.id(), loops.size()));
+    NodeLoop loop = loopFor(message);
     loop.run(() -> loop.receive(from, message));
+  }
+
+  private void bundle(NodeId from, ByteBuf payload) {
+    IncomingBundle.deliver(this, from, payload);
+  }
+
+  /** A request goes to the loop of its segment, and an answer to the loop that asked. */
+  NodeLoop loopFor(ForwardMessage message) {
+    return message instanceof Forward forward
+        ? of(forward.request().segment())
+        : loops.get((int) Long.remainderUnsigned(message.id(), loops.size()));
   }
 
   /** Takes requests to their segments; replies come in the loop of the caller, if it is one. */

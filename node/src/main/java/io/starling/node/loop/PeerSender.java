@@ -4,14 +4,19 @@ import com.google.protobuf.MessageLite;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
 import io.starling.gossip.transport.PeerTransport;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.routing.ForwardMessage;
 import io.starling.node.wire.AppendCodec;
+import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.ReplicaCodec;
+import io.starling.node.wire.bundle.BundleWriter;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,16 +28,22 @@ final class PeerSender {
   private static final int SMALL_BYTES_MAX = 4 << 10;
 
   private final PeerTransport transport;
+  private final OutgoingBundles bundles;
   private @Nullable ReplicaMessage last;
   private byte[] lastEncoded = {};
 
-  PeerSender(PeerTransport transport) {
+  PeerSender(PeerTransport transport, Executor endOfTurn, NodeLevel level) {
+    this.bundles = new OutgoingBundles(transport, endOfTurn, level);
     this.transport = transport;
   }
 
   /** A small write, which goes to one peer after the other, is encoded once. */
   @SuppressWarnings("ReferenceEquality") // To compare two would take as long as to encode one.
   boolean send(NodeId to, ReplicaMessage message) {
+    BundleWriter bundle = bundles.to(to);
+    if (bundle != null && bundle.add(message)) {
+      return true;
+    }
     if (message != last) {
       byte[] encoded = AppendCodec.encode(message);
       if (encoded == null) {
@@ -44,13 +55,25 @@ final class PeerSender {
     return send(to, PeerKind.REPLICA, lastEncoded);
   }
 
+  /** A request is not queued for a connection that may never be made. */
+  boolean send(NodeId to, ForwardMessage message) {
+    BundleWriter bundle = bundles.to(to);
+    if (bundle != null && bundle.add(message)) {
+      return true;
+    }
+    boolean mayGetLost = message instanceof ForwardMessage.Forward && !transport.isConnected(to);
+    return !mayGetLost && send(to, PeerKind.FORWARD, ForwardCodec.toProto(message));
+  }
+
   boolean send(NodeId to, int kind, MessageLite message) {
+    bundles.flush(to);
     return message.getSerializedSize() <= SMALL_BYTES_MAX
         ? send(to, kind, message.toByteArray())
         : transport.send(to, kind, out -> stream(message, out));
   }
 
   boolean send(NodeId to, int kind, byte[] encoded) {
+    bundles.flush(to);
     return transport.send(to, kind, (ByteBuf out) -> out.writeBytes(encoded));
   }
 

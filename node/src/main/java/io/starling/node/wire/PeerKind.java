@@ -53,5 +53,8 @@ public final class PeerKind {
   /** The transfer of snapshots. */
   public static final int SNAPSHOT = MessageKind.FIRST_FREE + 19;
 
+  /** Small replication and forwarding messages of one loop turn, from feature level 2. */
+  public static final int BUNDLE = MessageKind.FIRST_FREE + 20;
+
   private PeerKind() {}
 }

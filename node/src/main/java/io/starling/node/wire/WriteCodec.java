@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Versioned writes as Protobuf. Arrays are wrapped, not copied: nobody writes to them any more. */
-final class WriteCodec {
+public final class WriteCodec {
 
   private WriteCodec() {}
 
@@ -35,7 +35,7 @@ final class WriteCodec {
   }
 
   /** A segment's index: unsigned on the wire, never so large that it were negative here. */
-  static int segment(int index) {
+  public static int segment(int index) {
     if (index < 0) {
       throw new IllegalArgumentException("negative segment index: " + index);
     }
@@ -47,7 +47,7 @@ final class WriteCodec {
   }
 
   /** The version that these fields of a {@link VersionProto} make. */
-  static Version version(long epoch, long sequence) {
+  public static Version version(long epoch, long sequence) {
     if (epoch < 0 || sequence < 0) {
       throw new IllegalArgumentException("invalid version " + epoch + '.' + sequence);
     }
@@ -99,7 +99,7 @@ final class WriteCodec {
   }
 
   /** The entry that these fields of an {@link EntryProto} make. */
-  static KeyedEntry entry(
+  public static KeyedEntry entry(
       Version version, byte[] key, byte[] value, long expireAtMillis, int flags) {
     if (key.length > Key.STORED_LENGTH_MAX || value.length > Entry.VALUE_LENGTH_MAX) {
       throw new IllegalArgumentException(

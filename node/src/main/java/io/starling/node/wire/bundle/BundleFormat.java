@@ -1,0 +1,16 @@
+package io.starling.node.wire.bundle;
+
+/** The size limit and record types of a bundle. They are part of the peer protocol. */
+public final class BundleFormat {
+  public static final int BYTES_MAX = 48 << 10;
+
+  static final byte APPEND = 1;
+  static final byte APPENDED = 2;
+  static final byte FORWARD = 3;
+  static final byte ANSWER_OK = 4;
+  static final byte ANSWER_NIL = 5;
+  static final byte ANSWER_NUMBER = 6;
+  static final byte ANSWER_BULK = 7;
+
+  private BundleFormat() {}
+}
