@@ -3,7 +3,8 @@ package io.starling.node.disk;
 import io.starling.node.loop.StoreThread;
 import io.starling.storage.journal.Checkpoint;
 import io.starling.storage.journal.MappedJournal;
-import java.util.function.LongSupplier;
+import java.time.Duration;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 
 /**
@@ -30,10 +31,16 @@ final class Checkpoints {
   private final Checkpoint checkpoint;
   private final StoreThread storeThread;
   private final RandomGenerator random;
-  private final LongSupplier cutFromMax;
+  private final ToLongFunction<Duration> cutFromMax;
   private boolean underWay;
   private long cutAt;
-  private long cutFrom;
+  private long cutAtNanos = System.nanoTime();
+
+  /** The share of the allowed growth at which the next checkpoint begins. */
+  private double cutFromShare;
+
+  /** The length that forces the first checkpoint after a crash. */
+  private long inheritedLimit;
 
   /** The position up to which the stores are durable; none: negative. */
   private volatile long storedUpTo = NONE;
@@ -43,14 +50,14 @@ final class Checkpoints {
 
   /**
    * @param random another one on each node
-   * @param cutFromMax bytes that the journal may grow by
+   * @param cutFromMax bytes that the journal may grow by, given the time since it was last cut
    */
   Checkpoints(
       MappedJournal journal,
       Checkpoint checkpoint,
       StoreThread storeThread,
       RandomGenerator random,
-      LongSupplier cutFromMax) {
+      ToLongFunction<Duration> cutFromMax) {
     this.journal = journal;
     this.checkpoint = checkpoint;
     this.storeThread = storeThread;
@@ -59,12 +66,12 @@ final class Checkpoints {
     // What processes before this one left goes with the first record that comes after it.
     this.cutAt = journal.firstPosition();
     this.pressing = grownBytes() > 0;
-    this.cutFrom = pressing ? grownBytes() + 1 : drawn();
+    this.inheritedLimit = pressing ? grownBytes() + 1 : NONE;
+    this.cutFromShare = drawn();
   }
 
-  private long drawn() {
-    long half = cutFromMax.getAsLong() / 2;
-    return Math.max(1, half + random.nextLong(half + 1));
+  private double drawn() {
+    return random.nextDouble(0.5, 1);
   }
 
   /**
@@ -77,16 +84,21 @@ final class Checkpoints {
     if (grownBytes() >= lengthMax) {
       pressing = true;
     }
+    long allowed = cutFromMax.applyAsLong(Duration.ofNanos(System.nanoTime() - cutAtNanos));
+    long cutFrom =
+        inheritedLimit == NONE ? (long) Math.ceil(cutFromShare * allowed) : inheritedLimit;
     if (!underWay && grownBytes() >= Math.min(lengthMax, cutFrom)) {
       underWay = true;
-      long growthBytes = Math.max(1, cutFromMax.getAsLong() / SPREAD_PART);
+      long growthBytes = Math.max(1, allowed / SPREAD_PART);
       CheckpointPace pace = new CheckpointPace(System.nanoTime(), journal.position(), growthBytes);
       storeThread.execute(() -> syncNext(checkpoint.begin(), pace));
     } else if (storedUpTo >= 0) {
       syncMetadata.run();
       checkpoint.cut(storedUpTo);
       cutAt = storedUpTo;
-      cutFrom = drawn();
+      cutAtNanos = System.nanoTime();
+      cutFromShare = drawn();
+      inheritedLimit = NONE;
       storedUpTo = NONE;
       underWay = false;
       pressing = false;

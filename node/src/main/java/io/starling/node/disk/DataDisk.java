@@ -137,7 +137,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
             new Checkpoint(journal, stores, context.loops(), buffers::appliedPosition),
             storeThread,
             new SplittableRandom(directory.nodeId().low()),
-            () -> settings.checkpointBytesFor(quota.usedBytes()));
+            sinceLast -> settings.checkpointBytesFor(quota.usedBytes(), sinceLast));
   }
 
   private boolean hasRoomForJournal(long bytes) {

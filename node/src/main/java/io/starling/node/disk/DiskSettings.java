@@ -27,6 +27,9 @@ public record DiskSettings(
   /** What the journal holds is replayed after a kill. */
   private static final int CHECKPOINT_GROWTH_MAX = 2;
 
+  /** Linux writes dirty pages back after this time, so rarer checkpoints would save nothing. */
+  private static final Duration WRITEBACK_AGE = Duration.ofSeconds(30);
+
   public DiskSettings {
     if (reserveBytes < 0 || checkpointBytes < 1 || syncInterval.toMillis() < 1) {
       throw new IllegalArgumentException(
@@ -54,11 +57,15 @@ public record DiskSettings(
    * By how much the journal may grow beside so many bytes of entries. A checkpoint writes each page
    * that was touched, and the next write to it is a page fault: with scattered writes that is all
    * that is stored, each time.
+   *
+   * <p>A fixed limit would make a bulk load quadratic, so it applies only once the last checkpoint
+   * is old.
    */
-  long checkpointBytesFor(long storedBytes) {
+  long checkpointBytesFor(long storedBytes, Duration sinceLast) {
+    boolean recent = sinceLast.compareTo(WRITEBACK_AGE) < 0;
     return Math.clamp(
         storedBytes / STORED_TO_JOURNALLED,
         checkpointBytes,
-        CHECKPOINT_GROWTH_MAX * checkpointBytes);
+        recent ? Long.MAX_VALUE : CHECKPOINT_GROWTH_MAX * checkpointBytes);
   }
 }

@@ -92,6 +92,14 @@ final class CheckpointsTest {
     }
   }
 
+  @Test
+  void onlyFastWritesLetTheJournalGrowWithTheData() {
+    DiskSettings settings = DiskSettings.of(directory, false, 0);
+    assertEquals(96L << 20, settings.checkpointBytesFor(0, Duration.ZERO));
+    assertEquals(2L << 30, settings.checkpointBytesFor(4L << 30, Duration.ofSeconds(29)));
+    assertEquals(192L << 20, settings.checkpointBytesFor(4L << 30, Duration.ofSeconds(30)));
+  }
+
   private long grownUntilTheStoresAreSynced(int node) throws InterruptedException {
     try (Disk disk = new Disk(node, 1)) {
       disk.writeUntilBegun();
@@ -126,7 +134,7 @@ final class CheckpointsTest {
               new Checkpoint(journal, stores, begun::countDown),
               thread,
               new SplittableRandom(node),
-              () -> GROWTH_MAX);
+              sinceLast -> GROWTH_MAX);
     }
 
     void write() {

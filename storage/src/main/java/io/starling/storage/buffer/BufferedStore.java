@@ -24,6 +24,9 @@ final class BufferedStore implements SegmentStore {
   static final int GROUP_ENTRIES = 32;
   private static final int GROUP_BYTES = 256 << 10;
 
+  /** What a resize counts for in a step. Small maps grow at once, and many at the same time. */
+  private static final int RESIZE_BYTES = 128 << 10;
+
   /** A map grows into a new file of at most about this many times its content. */
   private static final int GROWTH_FACTOR = 3;
 
@@ -343,7 +346,9 @@ final class BufferedStore implements SegmentStore {
         sealedClears = false;
         return GROUP_BYTES / 4; // It may have created a file.
       }
+      long resizes = map.resizeCount();
       long bytes = drainGroup(prefetch);
+      bytes += RESIZE_BYTES * (map.resizeCount() - resizes);
       if (nextSealed == ABSENT) {
         endDrain();
       }

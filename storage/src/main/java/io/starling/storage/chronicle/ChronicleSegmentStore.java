@@ -229,6 +229,11 @@ public final class ChronicleSegmentStore implements SegmentStore {
   }
 
   @Override
+  public long resizeCount() {
+    return entries.resizeCount();
+  }
+
+  @Override
   public int sliceCount() {
     return entries.slices();
   }

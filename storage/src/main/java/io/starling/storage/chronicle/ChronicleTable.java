@@ -51,6 +51,7 @@ final class ChronicleTable {
   private @Nullable Resize resize;
   private ShrinkPolicy shrinking;
   private boolean growsGradually;
+  private long resizeCount;
 
   private ChronicleTable(TableFiles files, DiskSpace space, FixedTable table, boolean presized) {
     this.shrinking = new ShrinkPolicy(presized);
@@ -278,6 +279,7 @@ final class ChronicleTable {
     target.publish();
     files.background().execute(table::close);
     table = target;
+    resizeCount++;
     file.moveTo(target.path(), files.background());
     growsGradually = isLarge(target);
     shrinking = new ShrinkPolicy(/* presized= */ false);
@@ -329,6 +331,10 @@ final class ChronicleTable {
   /** Bytes that the entries take. */
   long takenBytes() {
     return table.takenBytes();
+  }
+
+  long resizeCount() {
+    return resizeCount;
   }
 
   int slices() {

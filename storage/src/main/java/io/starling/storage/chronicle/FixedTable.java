@@ -33,6 +33,7 @@ final class FixedTable {
   private final HeapBytes restored = new HeapBytes();
   private long entries;
   private long chunks;
+  private long removals;
 
   private FixedTable(Path path, ChronicleMap<byte[], byte[]> map, TableShape shape) {
     this.path = path;
@@ -90,6 +91,11 @@ final class FixedTable {
   /** Chunks that the entries take. */
   long chunkCount() {
     return chunks;
+  }
+
+  /** Counts removals, including that of an entry which outgrew its place. Only they shift slots. */
+  long removals() {
+    return removals;
   }
 
   EntryFinder finder() {
@@ -247,6 +253,7 @@ final class FixedTable {
   }
 
   private void discount(long keySize, long valueSize) {
+    removals++;
     entries--;
     chunks -= shape.chunks(keySize, valueSize);
   }

@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * the head of each file sealed.
  */
 final class MapFile {
+  private static final long CACHED_BYTES_MIN = 512 << 10;
+
+  /** Caching a larger file could take longer than its table has left before it is full. */
+  private static final long CACHED_BYTES_MAX = 32 << 20;
+
   private MapFile() {}
 
   /**
@@ -41,7 +46,7 @@ final class MapFile {
           "not enough disk space for " + shape.fileBytes() + " bytes in " + path);
     }
     try {
-      FileHead.lay(unfinished, head(shape, files.heads()));
+      FileHead.lay(unfinished, head(shape, files.heads()), isCached(shape));
       return open(unfinished);
     } catch (IOException e) {
       StoreFullException refusal = CreateFailures.report(files.directory(), e);
@@ -137,5 +142,11 @@ final class MapFile {
         .checksumEntries(false)
         .putReturnsNull(true)
         .skipCloseOnExitHook(true);
+  }
+
+  private static boolean isCached(TableShape shape) {
+    return !shape.holdsParts()
+        && shape.fileBytes() >= CACHED_BYTES_MIN
+        && shape.fileBytes() <= CACHED_BYTES_MAX;
   }
 }

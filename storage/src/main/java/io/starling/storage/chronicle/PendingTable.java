@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /** An unpublished table whose file may still be being created in the background. */
 final class PendingTable {
   /** Creating a smaller file is quick even where its zeros have to be written. */
-  private static final long BACKGROUND_BYTES_MIN = 8 << 20;
+  private static final long BACKGROUND_BYTES_MIN = 2 << 20;
 
   private final Supplier<FixedTable> factory;
   private final Executor background;

@@ -33,7 +33,7 @@ final class Resize {
   private byte[] buffer = new byte[0];
   private int slice;
   private @Nullable SliceCursor cursor;
-  private boolean sliceChanged;
+  private long removalsBeforeSlice;
   private long credit;
 
   Resize(FixedTable source, PendingTable target) {
@@ -52,22 +52,20 @@ final class Resize {
 
   /** Repeats a put that was applied to the source. */
   boolean put(byte[] key, long keyHash, HeapBytes value) {
-    return !noteChange(keyHash) || target.get().put(key, keyHash, value);
+    return !hasReached(keyHash) || target.get().put(key, keyHash, value);
   }
 
   /** Repeats a removal that was applied to the source. */
   void remove(byte[] key) {
-    if (noteChange(Hashing.xxh64().hashBytesToLong(key))) {
+    if (hasReached(Hashing.xxh64().hashBytesToLong(key))) {
       target.get().remove(key);
     }
   }
 
   /** Returns whether the copy has reached the slice of the key. */
-  private boolean noteChange(long keyHash) {
+  private boolean hasReached(long keyHash) {
     long changed = keyHash & (source.shape().slices() - 1);
-    boolean inProgress = changed == slice && cursor != null;
-    sliceChanged |= inProgress;
-    return inProgress || changed < slice;
+    return changed < slice || (changed == slice && cursor != null);
   }
 
   /** The work that a put of this size owes, so that the copy ends before the source is full. */
@@ -100,8 +98,7 @@ final class Resize {
    * @throws StoreFullException if the target file could not be created
    */
   boolean finish() {
-    // A put that found no room has removed and reinserted the old entry of its key.
-    sliceChanged = cursor != null;
+
     credit = Long.MAX_VALUE;
     return copy(target.get());
   }
@@ -111,15 +108,16 @@ final class Resize {
     while (fits && credit > 0 && !isComplete()) {
       if (cursor == null) {
         cursor = source.cursor(slice);
+        removalsBeforeSlice = source.removals();
       }
       if (cursor.next()) {
         byte[] key = cursor.key();
         credit -= key.length + cursor.valueLength() + ENTRY_WORK;
         fits = copyIfAbsent(key, cursor, into);
       } else {
-        fits = !sliceChanged || copyMissed(into);
+        fits = source.removals() == removalsBeforeSlice || copyMissed(into);
         credit -= SLICE_WORK;
-        sliceChanged = false;
+
         cursor = null;
         slice++;
       }

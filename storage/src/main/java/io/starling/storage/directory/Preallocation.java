@@ -18,6 +18,8 @@ import org.slf4j.LoggerFactory;
 public final class Preallocation {
   private static final Logger LOG = LoggerFactory.getLogger(Preallocation.class);
   private static final int ZEROS_BYTES = 256 << 10;
+  private static final int FOLIO_BYTES = 32 << 10;
+  private static final ByteBuffer FOLIO = ByteBuffer.allocateDirect(FOLIO_BYTES);
   private static final AtomicBoolean FALLBACK_LOGGED = new AtomicBoolean();
 
   private Preallocation() {}
@@ -40,6 +42,18 @@ public final class Preallocation {
     writeZeros(file.getChannel(), from, length);
     if (!FALLBACK_LOGGED.getAndSet(true)) {
       LOG.info("fallocate is not available for {}; reserving disk space by writing zeros", path);
+    }
+  }
+
+  /**
+   * Puts a range of a new file, which holds only zeros, into the page cache. Otherwise the thread
+   * that fills the mapping waits for read-ahead, whose folios grow to megabytes: on ext4 each write
+   * fault then walks all blocks of its folio, and writeback writes all of them. A write makes
+   * folios no larger than itself.
+   */
+  public static void cacheZeros(FileChannel file, long from, long to) throws IOException {
+    for (long at = from; at < to; ) {
+      at += file.write(FOLIO.slice(0, (int) Math.min(FOLIO_BYTES - at % FOLIO_BYTES, to - at)), at);
     }
   }
 

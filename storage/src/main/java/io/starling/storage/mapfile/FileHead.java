@@ -46,14 +46,18 @@ public final class FileHead {
   /**
    * Creates the file of an empty map with this head, and reserves its disk space.
    *
+   * @param cached whether to put the file into the page cache
    * @throws IOException if there is a file, or no room on the disk
    */
-  public static void lay(Path path, byte[] head) throws IOException {
+  public static void lay(Path path, byte[] head, boolean cached) throws IOException {
     Files.createFile(path);
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       ByteBuffer page = ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN);
       long length = page.getLong(FILE_LENGTH);
       Preallocation.extend(path, file, length + LENGTH);
+      if (cached) {
+        Preallocation.cacheZeros(file.getChannel(), 0, length);
+      }
       write(page, file.getChannel(), length);
       write(page, file.getChannel(), 0);
     }

@@ -1,5 +1,7 @@
 package io.starling.storage.mapfile;
 
+import net.openhft.chronicle.core.Memory;
+import net.openhft.chronicle.core.OS;
 import net.openhft.chronicle.hash.impl.VanillaChronicleHash;
 
 /**
@@ -10,10 +12,17 @@ import net.openhft.chronicle.hash.impl.VanillaChronicleHash;
  * between two calls of {@link #next}, entries may be missed or seen twice.
  */
 public final class SliceCursor implements StoredValue {
+  private static final Memory MEMORY = OS.memory();
+  private static final int PREFETCH_SLOTS = 32;
+
   private final MapGeometry geometry;
   private final long slice;
   private final EntryPlace place = new EntryPlace();
   private int slot = -1;
+
+  /** Keeps the compiler from removing the reads of {@link #prefetch}. */
+  @SuppressWarnings("UnusedVariable")
+  private int prefetched;
 
   private SliceCursor(MapGeometry geometry, long slice) {
     this.geometry = geometry;
@@ -29,12 +38,28 @@ public final class SliceCursor implements StoredValue {
   /** Goes to the next entry. False if there is none. */
   public boolean next() {
     while (++slot < geometry.slots()) {
+      if (slot % PREFETCH_SLOTS == 0) {
+        prefetch();
+      }
       long at = geometry.slotAt(slice, slot);
       if (at != 0 && place.locate(geometry, slice, geometry.chunkOf(at))) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Entries are not in slot order, so each is a cache miss. These reads wait for many at once. */
+  private void prefetch() {
+    int end = Math.min(slot + PREFETCH_SLOTS, geometry.slots());
+    int sum = 0;
+    for (int ahead = slot; ahead < end; ahead++) {
+      int chunk = geometry.chunkOf(geometry.slotAt(slice, ahead));
+      if (chunk >= 0 && chunk < geometry.chunks()) {
+        sum += MEMORY.readByte(slice + geometry.chunkOffset(chunk));
+      }
+    }
+    prefetched = sum;
   }
 
   /** The fraction of the slice that the cursor has passed, 0 to 1. */

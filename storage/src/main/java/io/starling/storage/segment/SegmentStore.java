@@ -116,4 +116,9 @@ public interface SegmentStore extends AutoCloseable {
      */
     boolean visit(Key key, EntryHeader header, Supplier<byte[]> value);
   }
+
+  /** How often the entries have moved into another file since the store was opened. */
+  default long resizeCount() {
+    return 0;
+  }
 }

@@ -39,6 +39,7 @@ class WriteBehindTest implements WriteBehind.Disk {
   private int mapWrites;
   private int syncRequests;
   private boolean full;
+  private boolean alwaysResizes;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
@@ -117,6 +118,21 @@ class WriteBehindTest implements WriteBehind.Disk {
     assertEquals(position, buffer.appliedPosition());
   }
 
+  @Test
+  void aStepEndsAfterAFewResizes() {
+    alwaysResizes = true;
+    put(KEY, 1);
+    Entry entry = model.get(KEY);
+    for (int segment = 1; segment < 20; segment++) {
+      buffer.open(segment, new CheckedMap()).put(KEY, entry);
+    }
+    synced = position;
+
+    buffer.tick(1_000_000_000);
+
+    assertEquals(4, mapWrites);
+  }
+
   /** Length 0 deletes. */
   private void put(Key key, int length) {
     Version version = new Version(1, ++position);
@@ -186,6 +202,11 @@ class WriteBehindTest implements WriteBehind.Disk {
 
   /** Has four slices, can be full, and accepts no entry ahead of the journal. */
   private final class CheckedMap implements SegmentStore {
+    @Override
+    public long resizeCount() {
+      return alwaysResizes ? mapWrites : 0;
+    }
+
     @Override
     public void put(Key key, Entry entry) {
       assertTrue(entry.version().sequence() <= synced);
