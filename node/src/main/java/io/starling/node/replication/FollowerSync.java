@@ -42,6 +42,7 @@ final class FollowerSync {
   /** What the copy took at its primary when it was last offered. */
   private long offeredBytes;
 
+  private int lastFrameBytes;
   private long sourceSyncId;
   private long targetSyncId;
 
@@ -104,7 +105,7 @@ final class FollowerSync {
     TargetSession session = target;
     if (session != null) {
       if (message instanceof SyncFrame frame && !replica.isMember()) {
-        context.moveBudget().spend(FrameCodec.expandedLength(frame.bytes()), context.nanos());
+        lastFrameBytes = FrameCodec.expandedLength(frame.bytes());
       }
       session.received(message, context.nanos());
     }
@@ -289,7 +290,9 @@ final class FollowerSync {
       if (message instanceof SyncFrameReceived && context.output().isDiskBacklogged()) {
         context.output().whenLogDurable(() -> sendInTime(message));
       } else if (message instanceof SyncFrameReceived && !replica.isMember()) {
-        context.moveBudget().goOn(() -> sendInTime(message), context.nanos());
+        context
+            .moveBudget()
+            .acknowledge(lastFrameBytes, () -> sendInTime(message), context.nanos());
       } else {
         context.output().send(primary, replica.carry(message));
       }

@@ -324,14 +324,16 @@ final class Handover {
       return true;
     }
     int segment = configuration.segment();
-    if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, context.nanos())) {
+    boolean idle = replica.isUnused();
+    if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, idle, context.nanos())) {
       return false;
     }
     boolean prompt =
         latencyProbe.isOver(
             wanted.members().stream()
                 .filter(node -> context.peers().isReachable(node, context.nanos()))
-                .toList());
+                .toList(),
+            idle);
     boolean good = prompt && canDrain(wanted);
     if (!good && (prompt || !latencyProbe.isUnderWay())) {
       context.handovers().giveBack(segment);

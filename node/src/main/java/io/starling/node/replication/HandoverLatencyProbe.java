@@ -20,6 +20,8 @@ final class HandoverLatencyProbe {
   /** Of a lease: whoever needs longer for an answer is late. Leases are chosen for a network. */
   private static final int SOON_PART = 32;
 
+  private static final int UNUSED_SOON_PART = 4;
+
   /** In leases, after which any moment is good. */
   private static final int TIMEOUT = 5;
 
@@ -58,11 +60,11 @@ final class HandoverLatencyProbe {
 
   /** Whether all of these have answered a call that was made a moment ago, and no earlier. */
   boolean hasJustHeard(List<NodeId> nodes) {
-    return called && !isLate() && readinessCheck.isComplete(nodes);
+    return called && !isLate(SOON_PART) && readinessCheck.isComplete(nodes);
   }
 
-  private boolean isLate() {
-    return context.nanos() - calledAtNanos > context.settings().lease().grantedNanos() / SOON_PART;
+  private boolean isLate(int leasePart) {
+    return context.nanos() - calledAtNanos > context.settings().lease().grantedNanos() / leasePart;
   }
 
   /** A node says that it holds its copy. */
@@ -74,8 +76,9 @@ final class HandoverLatencyProbe {
    * Whether now is a good moment. If not, {@link #isUnderWay} tells whether that may soon change.
    *
    * @param concerned who will hold the segment, or lead it
+   * @param idle whether no client is likely to wait for the seal
    */
-  boolean isOver(List<NodeId> concerned) {
+  boolean isOver(List<NodeId> concerned, boolean idle) {
     long now = context.nanos();
     long lease = context.settings().lease().grantedNanos();
     if (!tried) {
@@ -87,7 +90,7 @@ final class HandoverLatencyProbe {
       calledAtNanos = now;
       readinessCheck.begin();
     }
-    boolean late = isLate();
+    boolean late = isLate(idle ? UNUSED_SOON_PART : SOON_PART);
     if ((!late && readinessCheck.isComplete(concerned))
         || now - triedSinceNanos > TIMEOUT * lease) {
       return true;

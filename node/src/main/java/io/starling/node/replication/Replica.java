@@ -332,6 +332,10 @@ public final class Replica {
     return heat.operations(context.nanos());
   }
 
+  boolean isUnused() {
+    return heat.isUnused(context.nanos());
+  }
+
   /** Whether this node would evaluate a command now. */
   public boolean isServing() {
     return role instanceof Leader leader && leader.refusalToServe() == null;

@@ -5,7 +5,6 @@ import io.starling.node.control.migration.MigrationMessage.Granted;
 import io.starling.node.control.migration.MigrationMessage.Offer;
 import io.starling.storage.id.NodeId;
 import java.util.Collection;
-import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -118,9 +117,8 @@ final class InboundReservations {
     return new TreeSet<>(grants.keySet());
   }
 
-  /** Why they come, one for each. */
-  List<MoveKind> kinds() {
-    return grants.values().stream().map(grant -> grant.offer.kind()).toList();
+  boolean admits(int segment) {
+    return grants.containsKey(segment);
   }
 
   /** Bytes of all that was granted. */

@@ -13,7 +13,6 @@ import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.storage.id.NodeId;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,7 +33,7 @@ public final class Mover {
   private final TreeMap<Integer, Configuration> known = new TreeMap<>();
   private final TreeMap<Integer, MigrationRequest> wanted = new TreeMap<>();
   private Predicate<NodeId> stays = node -> true;
-  private boolean mayBeginMore;
+
   private AdmissionState standing = new AdmissionState(false, false, 0, 0);
 
   /** Where the effects go. */
@@ -85,7 +84,7 @@ public final class Mover {
       return Optional.empty();
     }
     known.put(now.segment(), now);
-    mayBeginMore |= outbound.adopted(now, nowNanos) && outbound.hasPutOff();
+    outbound.adopted(now, nowNanos);
     if (former != null) {
       MigrationRequest wish = wanted.get(now.segment());
       MoveKind why =
@@ -143,13 +142,11 @@ public final class Mover {
 
   /** Begins what has had to wait for moves that are over by now, if there are such. */
   public void goOn(long nowNanos) {
-    if (mayBeginMore) {
-      aimAll(nowNanos);
-    }
+    outbound.takeStartable().forEach(segment -> aimAt(segment, nowNanos));
   }
 
   private void aimAll(long nowNanos) {
-    mayBeginMore = false;
+
     outbound.beginRound();
     aim(known, nowNanos);
   }
@@ -185,8 +182,11 @@ public final class Mover {
   public void receive(NodeId from, MigrationMessage message, long nowNanos) {
     switch (message) {
       case Offer offer -> {
+        boolean renewal = inbound.admits(offer.segment());
         MigrationMessage answer = inbound.offered(from, offer, standing, nowNanos);
-        output.admit(inbound.admitted());
+        if (!renewal) {
+          output.admit(inbound.admitted());
+        }
         output.send(from, answer);
       }
       case Granted granted ->
@@ -215,12 +215,9 @@ public final class Mover {
     return inbound.grantedBytes();
   }
 
-  /** How soon what is on its way, in or out, is wanted. */
-  public MigrationPriority priority() {
-    EnumSet<MoveKind> kinds = EnumSet.noneOf(MoveKind.class);
-    kinds.addAll(inbound.kinds());
-    outbound.moves().forEach(move -> kinds.add(move.wanted().kind()));
-    return MigrationPriority.of(kinds);
+  /** Whether any copy is on its way to or from this node. */
+  public boolean isCopying() {
+    return movesIn() + movesOut() > 0;
   }
 
   /** Copies on their way to this node. */

@@ -8,7 +8,9 @@ import io.starling.node.control.migration.Move.Tries;
 import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -50,7 +52,14 @@ final class OutboundMigrations {
   private final TreeMap<NodeId, Long> arrivals = new TreeMap<>();
 
   private long nextNumber;
-  private boolean putOff;
+
+  /**
+   * Segments that wait for the concurrency limit of their kind, and the moves that count against
+   * it.
+   */
+  private final EnumMap<MoveKind, TreeSet<Integer>> waiting = new EnumMap<>(MoveKind.class);
+
+  private final EnumMap<MoveKind, Integer> running = new EnumMap<>(MoveKind.class);
 
   /**
    * @param firstNumber grows from one process of this node to the next
@@ -91,12 +100,19 @@ final class OutboundMigrations {
 
   /** All segments are about to be asked for, with {@link #towards}. */
   void beginRound() {
-    putOff = false;
+    waiting.clear();
   }
 
-  /** Whether a segment of this round has to wait until the move of another is over. */
-  boolean hasPutOff() {
-    return putOff;
+  /** Removes and returns the waiting segments that the concurrency limits allow now. */
+  List<Integer> takeStartable() {
+    List<Integer> startable = new ArrayList<>();
+    waiting.forEach(
+        (kind, segments) -> {
+          for (int free = freeSlots(kind); free > 0 && !segments.isEmpty(); free--) {
+            startable.add(segments.removeFirst());
+          }
+        });
+    return startable;
   }
 
   /** A segment is wanted nowhere else any more. */
@@ -115,22 +131,21 @@ final class OutboundMigrations {
     if (rests) {
       return null;
     }
-    if (isFull(request.kind())) {
-      putOff = true;
+    if (freeSlots(request.kind()) <= 0) {
+      waiting.computeIfAbsent(request.kind(), unused -> new TreeSet<>()).add(known.segment());
       return null;
     }
     pausedUntilNanos.remove(known.segment());
     Move begun = new Move(known, request, nextNumber, tried(known.segment()), nowNanos);
     nextNumber += begun.offers().size();
     moves.put(known.segment(), begun);
+    running.merge(request.kind(), 1, Integer::sum);
     offerIfDue(begun, nowNanos);
     return begun;
   }
 
-  private boolean isFull(MoveKind kind) {
-    int max = settings.outMax(kind);
-    return moves.size() >= max
-        && moves.values().stream().filter(move -> move.wanted().kind() == kind).count() >= max;
+  private int freeSlots(MoveKind kind) {
+    return settings.outMax(kind) - running.getOrDefault(kind, 0);
   }
 
   private Tries tried(int segment) {
@@ -230,18 +245,16 @@ final class OutboundMigrations {
 
   private void end(Move move) {
     moves.remove(move.from().segment());
+    running.merge(move.wanted().kind(), -1, Integer::sum);
     move.offers().forEach((node, number) -> output.accept(node, new Ended(number)));
   }
 
-  /**
-   * This node is not the primary of a segment any more, or the segment is in another epoch. Answers
-   * whether that ends a move.
-   */
-  boolean adopted(Configuration now, long nowNanos) {
+  /** This node is not the primary of a segment any more, or the segment is in another epoch. */
+  void adopted(Configuration now, long nowNanos) {
     Move move = moves.get(now.segment());
     tries.remove(now.segment());
     if (move == null || move.from().equals(now)) {
-      return false;
+      return;
     }
     if (now.members().containsAll(move.offers().keySet())) {
       end(move);
@@ -249,7 +262,6 @@ final class OutboundMigrations {
     } else {
       undo(move, "the segment's configuration changed");
     }
-    return true;
   }
 
   /**

@@ -13,6 +13,8 @@ public final class HandoverTurns {
   /** One segment of so many may be on its way. */
   private static final int SHARE = 64;
 
+  private static final int UNUSED_FACTOR = 8;
+
   private final int atLeast;
   private final long holdNanos;
 
@@ -37,11 +39,17 @@ public final class HandoverTurns {
 
   /** Takes a turn; who has one has it for as long again. */
   public boolean tryTake(int segment, long nowNanos) {
+    return tryTake(segment, /* idle= */ false, nowNanos);
+  }
+
+  /** The same. Segments that no client uses go in larger groups, which share their disk syncs. */
+  public boolean tryTake(int segment, boolean idle, long nowNanos) {
+    int limit = idle ? Math.max(max, UNUSED_FACTOR * atLeast) : max;
     taken.remove(segment);
-    if (taken.size() >= max) {
+    if (taken.size() >= limit) {
       taken.values().removeIf(runsOutNanos -> nowNanos - runsOutNanos >= 0);
     }
-    if (taken.size() >= max) {
+    if (taken.size() >= limit) {
       return false;
     }
     taken.put(segment, nowNanos + holdNanos);

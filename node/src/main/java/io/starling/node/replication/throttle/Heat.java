@@ -6,19 +6,28 @@ package io.starling.node.replication.throttle;
  */
 public final class Heat {
   private static final long WINDOW_NANOS = 10_000_000_000L;
+  private static final long UNUSED_NANOS = 2_000_000_000L;
 
   private long windowStartNanos;
+  private long usedAtNanos;
   private long inWindow;
   private long inWindowBefore;
 
   public Heat(long nowNanos) {
     this.windowStartNanos = nowNanos;
+    this.usedAtNanos = nowNanos;
   }
 
   /** One operation more. */
   public void used(long nowNanos) {
     moveOn(nowNanos);
     inWindow++;
+    usedAtNanos = nowNanos;
+  }
+
+  /** Whether there has been no operation for two seconds. */
+  public boolean isUnused(long nowNanos) {
+    return nowNanos - usedAtNanos >= UNUSED_NANOS;
   }
 
   public long operations(long nowNanos) {

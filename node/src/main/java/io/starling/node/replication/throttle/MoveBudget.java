@@ -6,9 +6,9 @@ import java.util.TreeMap;
 
 /**
  * What a loop may ship in a second for copies on their way, in or out: a bucket of tokens. A frame
- * is paid for when it has come or gone, also on credit; the acknowledgement that calls for the next
- * one is held back until the debt is paid. So both ends slow the same stream, and each of them
- * alone can.
+ * is paid for when it is sent or acknowledged, also on credit; the acknowledgement that calls for
+ * the next one is held back until the debt is paid. So both ends slow the same stream, and each of
+ * them alone can.
  *
  * <p>What is held back goes on after a while whatever is owed: a stream that was let begin does not
  * time out, and comes to an end. Nothing that safety waits for is asked here: no merge of an
@@ -83,6 +83,19 @@ public final class MoveBudget {
     if (!Double.isInfinite(bytesPerSecond)) {
       saved -= bytes;
     }
+  }
+
+  /**
+   * Acknowledges a received frame in turn, and pays for it then. If frames were paid on arrival,
+   * all waiting acknowledgements would go at once, and bring a burst of frames.
+   */
+  public void acknowledge(long frameBytes, Runnable send, long nowNanos) {
+    goOn(
+        () -> {
+          spend(frameBytes, filledAtNanos);
+          send.run();
+        },
+        nowNanos);
   }
 
   /** Goes on with a stream: now if nothing is owed and nobody waits, otherwise in turn. */

@@ -12,13 +12,12 @@ class MovePaceTest {
   private static final long STEP = 250_000_000;
 
   private final MovePace pace = new MovePace(CAP, 0);
-  private MigrationPriority priority = MigrationPriority.HIGH;
+
   private long now;
 
   private double step(double commands, double p99, double lag, boolean ships) {
     now += STEP;
-    return pace.next(
-        new Sample(commands, p99, p99, lag, ships ? priority : MigrationPriority.NONE), now);
+    return pace.next(new Sample(commands, p99, p99, lag, ships), now);
   }
 
   private double steps(int count, double p99, boolean ships) {
@@ -38,7 +37,7 @@ class MovePaceTest {
   @Test
   void clientsThatAskLittleBecauseTheyWaitAreNotGone() {
     steps(20, 1, false);
-    steps(30, 2, true);
+    steps(30, 20, true);
     for (int i = 0; i < 40; i++) {
       assertEquals(1e6, step(3, 900, 0, true));
     }
@@ -47,9 +46,9 @@ class MovePaceTest {
   @Test
   void clientsThatAskNothingAreGoneOnlyAfterAWhile() {
     steps(20, 1, false);
-    steps(30, 2, true);
+    steps(30, 20, true);
     for (int i = 0; i < 16; i++) {
-      assertTrue(step(0, 0, 0, true) < 10e6);
+      assertTrue(step(0, 0, 0, true) < 12e6);
     }
     for (int i = 0; i < 4; i++) {
       step(0, 0, 0, true);
@@ -78,56 +77,23 @@ class MovePaceTest {
     steps(20, 1, false);
     double before = steps(12, 1, true);
     assertTrue(steps(1, 2, true) < 0.7 * before);
-    assertEquals(1e6, steps(30, 2, true));
+    assertEquals(1e6, steps(30, 20, true));
   }
 
   @Test
-  void whatIsNotPressingBeginsLowerAndGivesWayFurther() {
-    priority = MigrationPriority.LOW;
+  void aMildSlowdownHoldsTheBaseRate() {
     steps(20, 1, false);
-    assertTrue(steps(1, 1, true) < 3e5);
-    assertTrue(steps(20, 1, true) > 5e6);
-    assertTrue(steps(30, 2, true) < 1.2e5);
-    assertTrue(steps(4, 1, true) < 4e5);
+    assertEquals(8e6, steps(12, 3, true));
+    assertTrue(steps(20, 1, true) > 16e6);
+    assertEquals(8e6, steps(12, 3, true));
   }
 
   @Test
-  void whatIsNotPressingDoesNotTakeALongDisturbanceForUsual() {
-    priority = MigrationPriority.LOW;
-    steps(70, 1, false);
-    steps(50, 50, false);
-    assertTrue(steps(8, 10, true) < 1.2e5);
-  }
-
-  @Test
-  void whatHurtsFromItsFirstMomentIsNotTakenForUsualAtOnce() {
-    priority = MigrationPriority.LOW;
-    steps(200, 1, false);
-    assertTrue(steps(100, 2, true) < 2e5);
-  }
-
-  @Test
-  void whatIsNotPressingEndsAsWell() {
-    priority = MigrationPriority.LOW;
+  void aVeryLateLoopGoesBelowTheBaseRate() {
     steps(20, 1, false);
-    double rate = 0;
-    // A good moment now and then, so that the bad ones never pass for usual.
-    for (int round = 0; round < 50; round++) {
-      steps(1, 1, true);
-      rate = steps(19, 2, true);
-    }
-    assertEquals(1e6, rate);
-    steps(20, 1, false);
-    assertTrue(steps(1, 1, true) < 3e5);
-  }
-
-  @Test
-  void whatIsPressingIsNotHeldUpByWhatIsNot() {
-    priority = MigrationPriority.LOW;
-    steps(20, 1, false);
-    assertTrue(steps(8, 2, true) < 2e5);
-    priority = MigrationPriority.HIGH;
-    assertEquals(1e6, steps(1, 2, true));
+    steps(12, 3, true);
+    step(1000, 1, 60, true);
+    assertTrue(step(1000, 1, 60, true) < 5e6);
   }
 
   @Test
@@ -148,8 +114,8 @@ class MovePaceTest {
   @Test
   void whatIsNoBetterAtTheFloorIsNotBlamedOnMoves() {
     steps(20, 1, false);
-    assertEquals(1e6, steps(100, 3, true));
-    assertTrue(steps(600, 3, true) > 10e6);
+    assertEquals(1e6, steps(100, 20, true));
+    assertTrue(steps(600, 20, true) > 10e6);
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.starling.node.control.migration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
@@ -93,17 +95,33 @@ class MoverTest {
   }
 
   @Test
-  void isInNoHasteWhileAllThatComesOrGoesOnlyEvensOut() {
+  void isCopyingWhileACopyComesOrGoes() {
     adopt(1, 1, 1, 2, 3);
-    assertEquals(MigrationPriority.NONE, mover.priority());
-    want(MoveKind.SPREAD, 1, 1, 2, 4);
-    assertEquals(MigrationPriority.LOW, mover.priority());
+    tick();
     receive(2, new MigrationMessage.Offer(7, SEGMENT + 1, 1, MoveKind.FILL, 10));
-    assertEquals(MigrationPriority.HIGH, mover.priority());
+    assertTrue(mover.isCopying());
     receive(2, new MigrationMessage.Ended(7));
-    assertEquals(MigrationPriority.LOW, mover.priority());
-    want(MoveKind.DRAIN, 1, 1, 3, 4);
-    assertEquals(MigrationPriority.HIGH, mover.priority());
+    assertFalse(mover.isCopying());
+    want(MoveKind.SPREAD, 1, 1, 2, 4);
+    assertTrue(mover.isCopying());
+  }
+
+  @Test
+  void aFinishedMoveStartsTheNextWithoutVisitingOtherSegments() {
+    TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
+    for (int segment = 0; segment < 1000; segment++) {
+      var unused = mover.adopted(new Configuration(segment, 1, id(1), ids(1, 2, 3)), now);
+      wants.put(segment, new MigrationRequest(placement(1, 1, 2, 4), MoveKind.SPREAD, 10));
+    }
+    mover.want(wants, stays);
+    tick();
+    aims.clear();
+
+    adopt(2, 1, 1, 2, 4);
+    mover.goOn(now);
+
+    assertEquals(List.of(SETTINGS.fillsOut()), List.copyOf(aims.keySet()));
+    assertEquals(SETTINGS.fillsOut(), mover.movesOut());
   }
 
   @Test

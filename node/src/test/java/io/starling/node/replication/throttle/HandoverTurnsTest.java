@@ -42,4 +42,14 @@ class HandoverTurnsTest {
     turns.giveBack(1);
     assertFalse(turns.tryTake(4, 100));
   }
+
+  @Test
+  void areMoreForUnusedSegments() {
+    for (int segment = 0; segment < 16; segment++) {
+      assertTrue(turns.tryTake(segment, true, 0));
+    }
+    assertFalse(turns.tryTake(16, true, 0));
+    turns.giveBack(0);
+    assertFalse(turns.tryTake(16, false, 0));
+  }
 }

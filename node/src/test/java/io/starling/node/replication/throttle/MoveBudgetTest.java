@@ -138,4 +138,13 @@ class MoveBudgetTest {
     assertEquals(List.of("a"), done);
     assertEquals(1_000_000, budget.spentBytes());
   }
+
+  @Test
+  void framesThatArriveTogetherAreAcknowledgedOneByOne() {
+    budget.limit(1_000_000, 0);
+    List.of("a", "b", "c").forEach(name -> budget.acknowledge(100_000, () -> done.add(name), 0));
+    assertEquals(List.of("a"), done);
+    budget.tick(100 * MILLI);
+    assertEquals(List.of("a", "b"), done);
+  }
 }
