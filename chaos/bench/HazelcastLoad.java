@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
@@ -35,8 +36,12 @@ final class HazelcastLoad {
 
   private HazelcastLoad(IMap<String, byte[]> map, int keys, int valueBytes) {
     this.map = map;
-    this.keys = IntStream.range(0, keys).mapToObj("key:%012d"::formatted).toArray(String[]::new);
+    this.keys = IntStream.range(0, keys).mapToObj(HazelcastLoad::key).toArray(String[]::new);
     this.valueBytes = valueBytes;
+  }
+
+  private static String key(int number) {
+    return "key:" + Long.toString(1_000_000_000_000L + number).substring(1);
   }
 
   private byte[] value(SplittableRandom random) {
@@ -79,14 +84,18 @@ final class HazelcastLoad {
     long begin = System.nanoTime();
     SplittableRandom random = new SplittableRandom(begin);
     Map<String, byte[]> batch = new HashMap<>();
+    CompletableFuture<Void> previous = CompletableFuture.completedFuture(null);
     for (String key : keys) {
       batch.put(key, value(random));
       if (batch.size() == FILLED_AT_ONCE) {
-        map.putAll(batch);
-        batch.clear();
+        CompletableFuture<Void> next = map.setAllAsync(batch).toCompletableFuture();
+        previous.join();
+        previous = next;
+        batch = new HashMap<>();
       }
     }
-    map.putAll(batch);
+    previous.join();
+    map.setAll(batch);
     return answer(keys.length, System.nanoTime() - begin, new Histogram(3));
   }
 

@@ -60,8 +60,8 @@ public final class CompareCommand implements Callable<Integer> {
       """
       Quick form, at full data sizes. It leaves out the contestants and tasks that have no target, \
       and shortens: rounds (1 s for 2), warm-ups (4 s for 20), joins (one round for five), failover \
-      (5 kills for 20, Jedis only), idle CPU (10 s after 20, for 30 after 60), and the load before \
-      a join (30 s for 53). Explicit options take precedence.
+      (3 kills for 20, Jedis only), idle CPU (10 s after 20, for 30 after 60), and the load before \
+      a join (25 s for 53, on the nodes of the replication part). Explicit options take precedence.
       """;
 
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -89,7 +89,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Number of rounds. Default: 5; with --quick, 1 for joins.")
+      description = "Number of rounds. Default: 5; 12 for replication; with --quick, 1 for joins.")
   private @Nullable Integer rounds;
 
   @Option(
@@ -107,7 +107,7 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--kills",
       paramLabel = "N",
-      description = "Kills per client library, for failover. Default: 20, or 5 with --quick.")
+      description = "Kills per client library, for failover. Default: 20, or 3 with --quick.")
   private @Nullable Integer kills;
 
   @Option(
@@ -196,15 +196,31 @@ public final class CompareCommand implements Callable<Integer> {
             OwnProgram.jvmOptions(),
             UUID.randomUUID().toString());
     String environment = BenchmarkEnvironment.describe(products, hazelcast, directory);
-    for (Map.Entry<String, Part> each : wanted.entrySet()) {
-      Path own = Files.createTempDirectory(directory, "starling-compare");
-      runner.run(each.getKey(), each.getValue(), new Stage(own, program), environment);
+    for (List<String> group : byStage(List.copyOf(wanted.keySet()))) {
+      try (Stage stage =
+          new Stage(Files.createTempDirectory(directory, "starling-compare"), program)) {
+        for (String name : group) {
+          runner.run(name, Objects.requireNonNull(wanted.get(name)), stage, environment);
+        }
+      } catch (IOException e) {
+        group.forEach(name -> runner.fail(name, e.toString()));
+      }
     }
     if (quick) {
       out.println(QUICK_NOTE);
       out.flush();
     }
     return runner.finish();
+  }
+
+  /** Each part has its own stage, except that the quick form saves one start and warm-up. */
+  private List<List<String>> byStage(List<String> names) {
+    List<String> sharing = List.of("replication", "join-under-load");
+    boolean shares = quick && !oneSession && names.containsAll(sharing);
+    return names.stream()
+        .map(name -> shares && sharing.contains(name) ? sharing : List.of(name))
+        .distinct()
+        .toList();
   }
 
   private void checkOptions() {
@@ -248,10 +264,10 @@ public final class CompareCommand implements Callable<Integer> {
             Duration.ofSeconds(orDefault(warmUpSeconds, 20, 4)));
     JoinSpeed joins = new JoinSpeed(comparison, orDefault(rounds, 5, 1), entries);
     return switch (name) {
-      case "replication" -> new PipelinedReplication(comparison);
+      case "replication" -> new PipelinedReplication(comparison, orDefault(rounds, 12, 12));
       case "one-node" -> new OneNode(comparison, new Contest(pace, progress));
       case "three-nodes" -> new ThreeNodes(comparison, new Contest(pace, progress));
-      case "failover" -> new FailoverTime(comparison, orDefault(kills, 20, 5));
+      case "failover" -> new FailoverTime(comparison, orDefault(kills, 20, 3));
       case "footprint" -> new Footprint(comparison.products());
       case "scale" -> {
         ScaleBenchmark benchmark =

@@ -56,9 +56,9 @@ record Join(String name, Procedure procedure) {
   private static Growth joinStarling(Stage stage, int entries)
       throws IOException, InterruptedException {
     ClusterUnderTest nodes = stage.starlingWithSpare(/* oneSession= */ false);
-    GrowingCluster cluster = GrowingCluster.settled(nodes);
     Growth.fill(nodes, entries);
-    Thread.sleep(IDLE);
+    GrowingCluster cluster = GrowingCluster.settled(nodes); // takes at least as long as IDLE
+
     return cluster.timeJoin(entries, JoinTimer.FAST_POLL, JoinTimer.TRANSFER_TIMEOUT).growth();
   }
 

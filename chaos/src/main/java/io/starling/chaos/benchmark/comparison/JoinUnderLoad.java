@@ -14,9 +14,11 @@ import io.starling.chaos.harness.process.ClusterUnderTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * The same join with and without clients, each on new nodes.
+ * The same join with and without clients. The former uses the warm nodes that {@link
+ * PipelinedReplication} left on the stage, if there are any.
  *
  * @param loadShare share of peak throughput to send
  */
@@ -25,21 +27,39 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
   /** Longer than any join; the load is stopped when the join has ended. */
   private static final Duration LOAD_MAX = Duration.ofMinutes(10);
 
+  private record Loaded(LoadedJoin phases, String text) {}
+
   @Override
   public String run(Stage stage) throws IOException, InterruptedException {
-    double idleSeconds;
-    try (Stage own = stage.nested()) {
-      idleSeconds = Join.starling().procedure().run(own, entries).secondsFromJoin();
+    Optional<ClusterUnderTest> warm = stage.leftRunning();
+    Loaded loaded;
+    try (ClusterUnderTest nodes =
+        warm.isPresent() ? warm.get() : stage.starlingWithSpare(oneSession)) {
+      loaded = underLoad(nodes, warm.isPresent());
     }
-    comparison.progress().println("join without load: " + fixed(idleSeconds, 1) + " s");
-    ClusterUnderTest nodes = stage.starlingWithSpare(oneSession);
-    GrowingCluster cluster = GrowingCluster.settled(nodes);
+    double seconds = loaded.phases().join().growth().secondsFromJoin();
+    comparison.progress().println("join under load: " + fixed(seconds, 1) + " s");
+    double idleSeconds = Join.starling().procedure().run(stage, entries).secondsFromJoin();
+    recordTarget(seconds / idleSeconds, loaded.phases());
+    return String.format(
+        Locale.ROOT,
+        "**A join with %,d entries** of %d B takes %.1f s without load and %.1f s under load. %s",
+        entries,
+        Growth.VALUE_BYTES,
+        idleSeconds,
+        seconds,
+        loaded.text());
+  }
+
+  private Loaded underLoad(ClusterUnderTest nodes, boolean warm)
+      throws IOException, InterruptedException {
     BenchLoad clients = Growth.fill(nodes, entries);
+    GrowingCluster cluster = GrowingCluster.settled(nodes);
     boolean quick = comparison.quick();
     double peak =
-        quick
+        warm
             ? clients
-                .closedLoop(1, Duration.ofSeconds(15), Duration.ofSeconds(4))
+                .closedLoop(1, Duration.ofSeconds(10), Duration.ofSeconds(4))
                 .answersPerSecond()
             : clients.peakRate(1);
     int rate = Math.max(1, (int) (peak * loadShare));
@@ -48,24 +68,14 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     Duration timeout = quick ? Duration.ofMinutes(2) : JoinTimer.TRANSFER_TIMEOUT;
     try (RunningLoad load = clients.start(rate, LOAD_MAX)) {
       LoadedJoin phases = LoadedJoin.measure(cluster, entries, load, before, timeout);
-      double seconds = phases.join().growth().secondsFromJoin();
-      recordTarget(seconds / idleSeconds, phases);
-      return String.format(
-          Locale.ROOT,
+      String text =
           """
-    **A join with %,d entries** of %d B takes %.1f s without load and %.1f s under load. %d cluster \
-    clients send %.0f %% of their closed-loop peak of %,.0f requests/s, half of them writes. \
-    Latency counts from when a request was due.
+          %d cluster clients send %.0f %% of their closed-loop peak of %,.0f requests/s, half of them \
+          writes. Latency counts from when a request was due.
 
-    %s""",
-          entries,
-          Growth.VALUE_BYTES,
-          idleSeconds,
-          seconds,
-          clients.clients(),
-          100 * loadShare,
-          peak,
-          phases.table(load));
+          %s"""
+              .formatted(clients.clients(), 100 * loadShare, peak, phases.table(load));
+      return new Loaded(phases, text);
     }
   }
 
@@ -84,12 +94,6 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
             + " times before"
             + (errors == 0 ? "" : ", " + errors + " errors");
     boolean met = target.isMetBy(slowdown) && p99Ratio <= SpeedTarget.P99_RATIO_MAX && errors == 0;
-    comparison
-        .targets()
-        .put(
-            target,
-            figure,
-            met,
-            comparison.quick() ? "one join each, short warm-up" : "one join each");
+    comparison.targets().put(target, figure, met, "one join each");
   }
 }

@@ -31,11 +31,10 @@ final class PartRunner {
     return targets;
   }
 
-  /** Runs a part and closes its stage. */
   void run(String name, Part part, Stage stage, String environment) throws InterruptedException {
     progress.println("== " + name);
     long begin = System.nanoTime();
-    try (stage) {
+    try {
       String figures = part.run(stage).strip() + "\n\n" + environment;
       out.println(figures);
       out.flush();

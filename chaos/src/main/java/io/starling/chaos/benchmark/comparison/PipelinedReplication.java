@@ -15,25 +15,31 @@ import java.util.List;
 import java.util.Locale;
 
 /** Pipelined writes to three new nodes, from their first request on, and then their idle cost. */
-record PipelinedReplication(Comparison comparison) implements Part {
+record PipelinedReplication(Comparison comparison, int rounds) implements Part {
   private static final Task TASK = new Task(Operation.SET, 50, 16);
   private static final int NODES = 3;
   private static final int KEYS = 200_000;
   private static final int VALUE_BYTES = 200;
   private static final int REQUESTS = 400_000;
-  private static final int ROUNDS = 12;
-  private static final int WARM_ROUNDS = 5;
+
+  private static final int WARM_ROUNDS_MAX = 5;
   private static final Duration AFTER_START = Duration.ofSeconds(5);
 
   @Override
   public String run(Stage stage) throws IOException, InterruptedException {
     RedisProduct product = comparison.products().preferred();
-    ClusterUnderTest other = stage.redis(product, NODES - 1, true);
-    ClusterUnderTest starling = stage.starling(NODES);
+    try (Stage own = stage.nested()) {
+      ClusterUnderTest other = own.redis(product, NODES - 1, true);
+      return measure(stage.starlingWithSpare(/* oneSession= */ false), other, product);
+    }
+  }
+
+  private String measure(ClusterUnderTest starling, ClusterUnderTest other, RedisProduct product)
+      throws IOException, InterruptedException {
     Thread.sleep(AFTER_START);
     List<Measurement> ours = new ArrayList<>();
     List<Measurement> theirs = new ArrayList<>();
-    for (int round = 1; round <= ROUNDS; round++) {
+    for (int round = 1; round <= rounds; round++) {
       ours.add(round(starling));
       theirs.add(round(other));
       comparison
@@ -60,13 +66,13 @@ record PipelinedReplication(Comparison comparison) implements Part {
 
     %s"""
         .formatted(
-            ROUNDS,
+            rounds,
             REQUESTS,
             TASK.clients(),
             TASK.pipeline(),
             KEYS,
             VALUE_BYTES,
-            WARM_ROUNDS,
+            warmRounds(),
             table.markdown());
   }
 
@@ -82,7 +88,7 @@ record PipelinedReplication(Comparison comparison) implements Part {
       targets.put(
           SpeedTarget.REPLICATED_SET,
           StandingsTable.speedup(warm(ours), warm(theirs)),
-          "last %d of %d rounds".formatted(WARM_ROUNDS, ROUNDS));
+          "last %d of %d rounds".formatted(warmRounds(), rounds));
     } else {
       targets.skip(SpeedTarget.REPLICATED_SET, "Valkey 9");
     }
@@ -103,15 +109,19 @@ record PipelinedReplication(Comparison comparison) implements Part {
     comparison.targets().put(target, fixed(percent, 1) + " %", target.isMetBy(percent), sample);
   }
 
-  private static List<Measurement> warm(List<Measurement> rounds) {
-    return rounds.subList(ROUNDS - WARM_ROUNDS, ROUNDS);
+  private int warmRounds() {
+    return Math.clamp(rounds / 2, 1, WARM_ROUNDS_MAX);
   }
 
-  private static void addRow(Table table, String name, List<Measurement> rounds) {
-    Measurement warm = Measurement.median(warm(rounds));
+  private List<Measurement> warm(List<Measurement> all) {
+    return all.subList(rounds - warmRounds(), rounds);
+  }
+
+  private void addRow(Table table, String name, List<Measurement> all) {
+    Measurement warm = Measurement.median(warm(all));
     table.row(
         name,
-        fixed(rounds.getFirst().perSecond(), 0),
+        fixed(all.getFirst().perSecond(), 0),
         fixed(warm.perSecond(), 0),
         fixed(warm.p50Millis(), 2),
         fixed(warm.p99Millis(), 2),

@@ -1,6 +1,7 @@
 package io.starling.chaos.benchmark.growth;
 
 import io.starling.chaos.harness.load.BenchLoad;
+import io.starling.chaos.harness.load.BulkFill;
 import io.starling.chaos.harness.load.Endpoints;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.report.Quantiles;
@@ -20,15 +21,11 @@ public record Growth(
   /** The value size in all timed joins. */
   public static final int VALUE_BYTES = 200;
 
-  /** So few missing entries do not change any result. */
-  private static final double FAILED_SHARE_MAX = 0.005;
-
   /** Writes the entries for a timed join, and returns a load on them. */
   public static BenchLoad fill(ClusterUnderTest servers, int entries)
       throws IOException, InterruptedException {
-    BenchLoad load = BenchLoad.of(Endpoints.primaries(servers, 0), entries, VALUE_BYTES);
-    load.fill(FAILED_SHARE_MAX);
-    return load;
+    BulkFill.run(servers, entries, VALUE_BYTES);
+    return BenchLoad.of(Endpoints.primaries(servers, 0), entries, VALUE_BYTES);
   }
 
   public double perSecondFromJoin() {

@@ -65,7 +65,7 @@ final class ScaleRun {
     figures.accept("resident memory of an empty node, MiB", fixed(empty / (1 << 20), 0));
     long begin = System.nanoTime();
     BenchLoad load = Growth.fill(nodes, size.keys());
-    figures.accept("loading, keys/s", fixed(size.keys() / secondsSince(begin), 0));
+    figures.accept("loading with MSET, keys/s", fixed(size.keys() / secondsSince(begin), 0));
     figures.accept(
         "added resident memory, B/key",
         fixed((mean(ProcessUsage::residentBytes) - empty) / size.keys(), 0));

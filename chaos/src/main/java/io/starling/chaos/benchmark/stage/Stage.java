@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -52,6 +53,13 @@ public final class Stage implements AutoCloseable {
     List<ServerUnderTest> nodes = StarlingNode.servers(used, onLoopback(4), newDirectory());
     started.add(ClusterUnderTest.start(nodes, 3, null, START_TIMEOUT));
     return started.getLast();
+  }
+
+  /** The servers that an earlier part started last on this stage, if all are still ready. */
+  public Optional<ClusterUnderTest> leftRunning() {
+    return started.reversed().stream()
+        .findFirst()
+        .filter(cluster -> cluster.members().stream().allMatch(node -> node.server().isReady()));
   }
 
   /** A stage for servers with a shorter life than this one's. The caller closes it. */
