@@ -62,11 +62,16 @@ record LoopOutput(
 
   @Override
   public void whenAcknowledgeable(long logPosition, Runnable then) {
-    if (disk.syncsBeforeAcknowledging() || buffer.isBacklogged()) {
+    if (!acknowledgesAtOnce()) {
       disk.thread().whenLogSynced(eventLoop, then);
     } else {
       then.run();
     }
+  }
+
+  @Override
+  public boolean acknowledgesAtOnce() {
+    return !disk.syncsBeforeAcknowledging() && !buffer.isBacklogged();
   }
 
   @Override

@@ -50,10 +50,7 @@ final class WriteDelivery {
     if (!consecutive && replica.order().isEnforced()) {
       write.follows(new Version(previousEpoch, previousSequence));
     }
-    Version version = write.write().version();
-    previousEpoch = version.epoch();
-    previousSequence = version.sequence();
-    replica.order().reached(version);
+    reached(write.write().version());
     Append append = append(write);
     for (FollowerProgress follower : followers.all()) {
       if (follower.takesWrites()) {
@@ -61,6 +58,13 @@ final class WriteDelivery {
         context.output().send(follower.node(), append);
       }
     }
+  }
+
+  /** Makes a write the predecessor of the next one, whether or not it had recipients. */
+  void reached(Version version) {
+    previousEpoch = version.epoch();
+    previousSequence = version.sequence();
+    replica.order().reached(version);
   }
 
   private Append append(PendingWrite write) {

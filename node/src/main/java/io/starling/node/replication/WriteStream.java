@@ -13,6 +13,7 @@ import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
@@ -175,12 +176,21 @@ final class WriteStream {
       return replaced.isPresent();
     }
     try {
-      PendingWrite sent = send(toWrite(view), 1, view.changedBytes());
+      Write write = toWrite(view);
+      PendingWrite sent = null;
+      if (commitsAtOnce(write)) {
+        long unused = apply(write);
+        delivery.reached(write.version());
+      } else {
+        sent = send(write, 1, view.changedBytes());
+      }
       noteLastKey(view.changes());
       context.keyspace().countRemovals(view.expiredKeys(), 0);
       Announcements.afterCommit(view, pending, waiter);
-      awaitLevel(sent, level, waiter);
-      countOwnCopy(sent);
+      if (sent != null) {
+        awaitLevel(sent, level, waiter);
+        countOwnCopy(sent);
+      }
     } catch (DamagedEntryException damaged) {
       replica.repair().found(damaged.key());
       return false;
@@ -363,15 +373,28 @@ final class WriteStream {
     }
   }
 
-  /** Applies a write to the own copy and sends it; throws as {@link SegmentCopy#apply} does. */
-  private PendingWrite send(Write write, int commands, long bytes) {
+  /** With no recipient and no sync to wait for, a write need not be tracked. */
+  private boolean commitsAtOnce(Write write) {
+    return followers.all().isEmpty()
+        && pending.isEmpty()
+        && !replica.marks().suspect()
+        && context.output().acknowledgesAtOnce()
+        && !TransactionRecord.requiresSync(write);
+  }
+
+  /** Applies a write to the own copy; returns and throws as {@link SegmentCopy#apply} does. */
+  private long apply(Write write) {
     SegmentCopy copy = replica.ownCopy();
     long garbageBefore = copy.census().garbageBytes();
     long bytesBefore = copy.usedBytes();
     long position = copy.apply(write);
     context.quota().changed(copy.usedBytes() - bytesBefore);
     context.quota().garbageChanged(copy.census().garbageBytes() - garbageBefore);
-    PendingWrite sent = new PendingWrite(write, commands, bytes, position, context.nanos());
+    return position;
+  }
+
+  private PendingWrite send(Write write, int commands, long bytes) {
+    PendingWrite sent = new PendingWrite(write, commands, bytes, apply(write), context.nanos());
     if (write instanceof Write.Put put) {
       passingBatch = isNextPassing() && put.entries().size() > 1 ? sent : null;
     }

@@ -195,6 +195,11 @@ final class Actor implements ReplicaOutput {
   }
 
   @Override
+  public boolean acknowledgesAtOnce() {
+    return !syncsFirst;
+  }
+
+  @Override
   public void whenLogDurable(Runnable then) {
     disk.addLast(then);
   }

@@ -90,12 +90,16 @@ final class NodeOutput implements ShardOutput {
 
   @Override
   public void whenAcknowledgeable(long logPosition, Runnable then) {
-    if ((context.character().syncsEachWrite() || isDiskBacklogged())
-        && !machine.disk().isSynced(logPosition)) {
+    if (!acknowledgesAtOnce() && !machine.disk().isSynced(logPosition)) {
       machine.disk().syncJournal(() -> process.inLoop(then));
     } else {
       then.run();
     }
+  }
+
+  @Override
+  public boolean acknowledgesAtOnce() {
+    return !context.character().syncsEachWrite() && !isDiskBacklogged();
   }
 
   @Override

@@ -48,6 +48,11 @@ public interface ReplicaOutput {
    */
   void whenAcknowledgeable(long logPosition, Runnable then);
 
+  /** Whether {@link #whenAcknowledgeable} is certain not to wait just now. */
+  default boolean acknowledgesAtOnce() {
+    return false;
+  }
+
   /** Waits until everything that entered the journal until now is on disk. */
   void whenLogDurable(Runnable then);
 
