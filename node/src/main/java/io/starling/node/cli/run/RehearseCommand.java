@@ -110,10 +110,24 @@ final class RehearseCommand implements Callable<Integer> {
     }
   }
 
+  /**
+   * Cluster clients, and then plain ones that pipeline, so that requests are forwarded and grouped.
+   */
   private static void putLoadOn(Stage stage) {
-    int unused =
-        new CommandLine(new BenchCommand())
-            .execute("--admin", stage.admin().toString(), "--duration", "1", "--read-ratio", "0.5");
+    bench("--admin=" + stage.admin());
+    bench(
+        "--host=" + HOST,
+        "--port=" + stage.ports.getFirst(),
+        "--closed-loop",
+        "--pipeline=16",
+        "--key-count=10000",
+        "--value-size=3000");
+  }
+
+  private static void bench(String... options) {
+    List<String> arguments = new ArrayList<>(List.of("--duration=1", "--read-ratio=0.5"));
+    arguments.addAll(List.of(options));
+    int unused = new CommandLine(new BenchCommand()).execute(arguments.toArray(String[]::new));
   }
 
   static void delete(Path directory) throws IOException {
