@@ -13,6 +13,7 @@ import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
@@ -127,14 +128,17 @@ final class WriteStream {
   }
 
   /**
-   * A sole member commits at once, so nothing would ever queue. Waiting for the end of the turn
-   * lets the commands on one paged value share their head and pages, and those on one hot key share
-   * its journal record.
+   * Whether to wait for the end of the turn although nothing is in flight. With recipients, the
+   * small writes of a turn then share one append and one round trip. On a sole member, commands on
+   * one paged value share their head and pages, and those on one hot key its journal record.
    */
   private boolean gainsFromGroup(CommandView view) {
-    return (view.changes().mayHavePagedValues() || rewritesLastKey(view.changes()))
-        && replica.configuration().majority() == 1
-        && !isBlocked();
+    ChangeSet changes = view.changes();
+    boolean gains =
+        followers.otherMembers().isEmpty()
+            ? changes.mayHavePagedValues() || rewritesLastKey(changes)
+            : isOneSmallValue(changes) && StoredKeys.isHead(changes.keyAt(0));
+    return gains && !isBlocked();
   }
 
   /** Requests that are taken together share one reading of the clock. */

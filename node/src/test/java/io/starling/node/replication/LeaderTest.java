@@ -242,10 +242,9 @@ class LeaderTest {
     ensemble.hold("c>a");
     List<RecordedReplies> counts = new ArrayList<>();
     for (int client = 0; client < 3; client++) {
-      counts.add(ensemble.take('a', "INCR n"));
-      counts.add(ensemble.take('a', "SET other" + client + " v"));
+      counts.add(ensemble.submit('a', "INCR n"));
+      counts.add(ensemble.submit('a', "SET other" + client + " v"));
     }
-    ensemble.settle();
     List<Append> sent = ensemble.onTheWay("a>b", Append.class);
     assertEquals(List.of(1L), sequences(sent));
     assertEquals("", counts.getFirst().toString());

@@ -48,4 +48,15 @@ class SoleMemberTest {
     assertEquals("[1, DISKFULL, TRYAGAIN]", replies.toString());
     assertEquals("1", ensemble.valueAt('a', "k"));
   }
+
+  @Test
+  void withDurabilitySyncTheReplyWaitsForTheDisk() {
+    ensemble.actor('a').syncFirst();
+    ensemble.actor('a').holdDisk();
+    List<RecordedReplies> replies = take("INCR k", "GET k");
+    ensemble.settle();
+    assertEquals("[, ]", replies.toString());
+    ensemble.actor('a').releaseDisk();
+    assertEquals("[1, 1]", replies.toString());
+  }
 }

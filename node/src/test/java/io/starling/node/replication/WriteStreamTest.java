@@ -125,4 +125,19 @@ class WriteStreamTest {
     ensemble.release("a>b");
     assertEquals("[3000001, 100000, OK]", replies.toString());
   }
+
+  @Test
+  void theSmallWritesOfOneTurnShareOneAppend() {
+    ensemble.release("a>c");
+    List<RecordedReplies> replies =
+        Stream.of("SET x 1", "INCR k", "INCR x", "GET x")
+            .map(command -> ensemble.take('a', command))
+            .toList();
+    assertEquals("[, , , ]", replies.toString());
+
+    ensemble.settle();
+
+    assertEquals(List.of(1, 2), entriesSent());
+    assertEquals("[OK, 2, 2, 2]", replies.toString());
+  }
 }
