@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ final class Inbox {
   private final Executor loop;
   private final Supplier<Now> clock;
   private final Copies copies;
+  private final IntPredicate servedHere;
   private final Consumer<RuntimeException> bugs;
   private final Prefetch prefetch = new Prefetch(INPUTS_MAX * KEYS_PER_APPEND_MAX);
   private final Runnable takeAsScheduled = this::takeAsScheduled;
@@ -77,9 +79,16 @@ final class Inbox {
 
   /**
    * @param loop runs a task when all that has arrived was read
+   * @param servedHere whether requests for a segment are evaluated here rather than forwarded
    * @param bugs told of what a step throws; the next one is taken all the same
    */
-  Inbox(Executor loop, Supplier<Now> clock, Copies copies, Consumer<RuntimeException> bugs) {
+  Inbox(
+      Executor loop,
+      Supplier<Now> clock,
+      Copies copies,
+      IntPredicate servedHere,
+      Consumer<RuntimeException> bugs) {
+    this.servedHere = servedHere;
     this.loop = loop;
     this.clock = clock;
     this.copies = copies;
@@ -168,7 +177,8 @@ final class Inbox {
 
   private void prefetch(List<Input> inputs) {
     for (Input input : inputs) {
-      SegmentCopy copy = copies.of(input.segment);
+      boolean looksUp = input.database == STORED || servedHere.test(input.segment);
+      SegmentCopy copy = looksUp ? copies.of(input.segment) : null;
       if (copy != null) {
         Key stored =
             input.database == STORED

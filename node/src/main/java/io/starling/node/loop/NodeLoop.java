@@ -124,7 +124,7 @@ public final class NodeLoop {
     this.admission =
         new AdmissionQueue(new LoopAdmission(shard, dispatcher, eventLoop, this::admitDelayed));
     services.reportWorkTo(admission);
-    this.inbox = new Inbox(eventLoop, context.clock()::now, shard::copy, bugs::met);
+    this.inbox = new Inbox(eventLoop, context.clock()::now, shard::copy, shard::isOpen, bugs::met);
     this.seals = new SealMeter(context.metrics().of(eventLoop).seals());
     this.timer = new SegmentTimer(context.metrics().segments(), context.clock()::monotonicNanos);
     this.meter =

@@ -444,4 +444,10 @@ public final class Shard {
   public @Nullable Replica replica(int segment) {
     return replicas.get(segment);
   }
+
+  /** Whether this node is the primary of a segment and has opened it. */
+  public boolean isOpen(int segment) {
+    Replica replica = replicas.get(segment);
+    return replica != null && replica.isOpen();
+  }
 }

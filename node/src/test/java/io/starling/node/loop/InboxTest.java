@@ -34,7 +34,8 @@ class InboxTest {
   private long nowNanos;
   private @Nullable SegmentCopy copy;
   private final Inbox inbox =
-      new Inbox(tasks::add, () -> new Now(nowNanos, 0), segment -> copy, bugs::add);
+      new Inbox(
+          tasks::add, () -> new Now(nowNanos, 0), segment -> copy, segment -> true, bugs::add);
 
   private void add(long connection, String command) {
     List<byte[]> words =

@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 final class RecordReader {
   private final byte[] head = new byte[RecordLayout.HEAD_LENGTH_MAX];
-  private final RecordChecksum checksum = new RecordChecksum();
+
   private int headLength;
   private int valueLength;
   private boolean intact;
@@ -49,7 +49,8 @@ final class RecordReader {
     intact =
         valueLength >= 0
             && valueLength <= Entry.VALUE_LENGTH_MAX
-            && RecordLayout.getInt(head, RecordLayout.CHECKSUM) == checksum.of(key, head, wanted);
+            && RecordLayout.getInt(head, RecordLayout.CHECKSUM)
+                == RecordChecksum.of(key, head, wanted);
     if (!intact) {
       // A length that is damaged would be counted when the record is forgotten.
       valueLength = Math.toIntExact(size) - wanted;

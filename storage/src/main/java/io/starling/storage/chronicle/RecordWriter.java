@@ -9,7 +9,7 @@ final class RecordWriter {
   private static final byte[] NONE = new byte[0];
 
   private final byte[] head = new byte[RecordLayout.HEAD_LENGTH_MAX];
-  private final RecordChecksum checksum = new RecordChecksum();
+
   private final HeapBytes record = new HeapBytes();
 
   /** A record with the value in it. Valid until the next call. */
@@ -44,7 +44,8 @@ final class RecordWriter {
   }
 
   private HeapBytes sealed(Key key, int headLength, byte[] value) {
-    RecordLayout.putInt(head, RecordLayout.CHECKSUM, checksum.of(key.bytes(), head, headLength));
+    RecordLayout.putInt(
+        head, RecordLayout.CHECKSUM, RecordChecksum.of(key.bytes(), head, headLength));
     return record.set(head, headLength, value, 0, value.length);
   }
 }
