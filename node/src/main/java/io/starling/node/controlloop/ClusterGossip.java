@@ -29,12 +29,20 @@ import java.util.random.RandomGenerator;
 final class ClusterGossip {
   private static final int MESSAGE_BYTES_MAX = 64 << 10;
 
+  /** After this many rounds with the same configurations and members, most rounds are skipped. */
+  private static final int SETTLED_ROUNDS = 20;
+
+  private static final int SETTLED_SLOWDOWN = 4;
+
   private final PeerTransport transport;
   private final Executor executor;
   private final AssignmentMap assignments;
   private final AssignmentExchange assignmentExchange;
   private final StatusExchange statusExchange;
   private volatile List<NodeStatus> statuses = List.of();
+  private List<NodeId> lastMembers = List.of();
+  private long lastDigest;
+  private long unchangedRounds;
 
   /**
    * @param startMillis wall-clock time of this start: grows from one to the next
@@ -113,7 +121,13 @@ final class ClusterGossip {
    * decided without it, and a newcomer waits to be filled. In the executor, some times a second.
    */
   void compare(List<NodeId> members) {
-    assignmentExchange.tick(members);
+    boolean same = lastDigest == assignments.digest() && lastMembers.equals(members);
+    unchangedRounds = same ? unchangedRounds + 1 : 0;
+    lastDigest = assignments.digest();
+    lastMembers = members;
+    if (unchangedRounds < SETTLED_ROUNDS || unchangedRounds % SETTLED_SLOWDOWN == 0) {
+      assignmentExchange.tick(members);
+    }
     if (members.stream().anyMatch(member -> statusExchange.status(member).isEmpty())) {
       statusExchange.members(members);
       statusExchange.askUnknown();

@@ -10,16 +10,17 @@ import org.jspecify.annotations.Nullable;
 
 /** One list of segments that a peer is asked for, and the heartbeats that asked for it lately. */
 final class AskedList {
-  private static final int REMEMBERED_MAX = 8;
 
   /** A heartbeat, when it was sent, and whether it asked for a half lease. */
   record Sent(long nonce, List<SegmentEpoch> asked, long atNanos, boolean half) {}
 
   private final int number;
+  private final int rememberedMax;
   private final Deque<Sent> sent = new ArrayDeque<>();
   private @Nullable LeaseRequest lastInFull;
 
-  AskedList(int number) {
+  AskedList(int number, int rememberedMax) {
+    this.rememberedMax = rememberedMax;
     this.number = number;
   }
 
@@ -31,7 +32,7 @@ final class AskedList {
             ? known
             : new LeaseRequest(nonce, number, List.copyOf(asked));
     lastInFull = request;
-    if (sent.size() == REMEMBERED_MAX) {
+    if (sent.size() == rememberedMax) {
       sent.removeFirst();
     }
     boolean saysIt = request.nonce() == nonce;

@@ -22,6 +22,11 @@ import java.util.TreeSet;
  * one in all for up to {@link LeaseRequest#SEGMENTS_MAX} segments of a loop.
  */
 public final class LeaseRequests {
+  private static final int HEARTBEATS_REMEMBERED = 8;
+
+  /** In a failover, each new primary asks before the first answer has arrived. */
+  private static final int AT_ONCE_REMEMBERED = 256;
+
   private final long trustedNanos;
   private final int loop;
   private final int loopCount;
@@ -56,7 +61,8 @@ public final class LeaseRequests {
       while (end < asked.size() && number(asked.get(end)) == number) {
         end++;
       }
-      AskedList list = lists.computeIfAbsent(number, AskedList::new);
+      AskedList list =
+          lists.computeIfAbsent(number, unused -> new AskedList(number, HEARTBEATS_REMEMBERED));
       heartbeat.add(
           list.ask(
               nextNonce++, asked.subList(from, end), nowNanos, halves.suffices(peer, nowNanos)));
@@ -71,7 +77,11 @@ public final class LeaseRequests {
    * @param asked at most {@link LeaseRequest#SEGMENTS_MAX}
    */
   public LeaseMessage askAtOnce(NodeId peer, List<SegmentEpoch> asked, long nowNanos) {
-    AskedList list = lists(peer).computeIfAbsent(LeaseRequest.LISTS_MAX - 1 - loop, AskedList::new);
+    AskedList list =
+        lists(peer)
+            .computeIfAbsent(
+                LeaseRequest.LISTS_MAX - 1 - loop,
+                number -> new AskedList(number, AT_ONCE_REMEMBERED));
     return list.ask(nextNonce++, asked, nowNanos, /* half= */ false);
   }
 
@@ -107,6 +117,7 @@ public final class LeaseRequests {
       Sent sent = list.find(answer.nonce());
       if (sent != null) {
         grant(sent, answer, grants);
+        return;
       }
     }
   }

@@ -144,4 +144,19 @@ class LeaseRequestsTest {
     assertEquals(LeaseRequest.SEGMENTS_MAX, told.get(0).asked().size());
     assertTrue(told.get(0).asked().contains(new SegmentEpoch(10_001, 2)));
   }
+
+  @Test
+  void countsTheFirstOfManyRequestsBetweenTwoHeartbeats() {
+    NodeId member = new NodeId(0, 7);
+    LeaseRequests burst = new LeaseRequests(LeaseSettings.DEFAULT, 0, 0, 1);
+    for (int segment = 0; segment < 100; segment++) {
+      burst.askAtOnce(member, List.of(new SegmentEpoch(segment, 2)), 0);
+    }
+    List<Integer> leased = new ArrayList<>();
+    burst.answered(
+        member,
+        new LeaseAnswer(0, 0, 1, List.of()),
+        (segment, epoch, until) -> leased.add(segment));
+    assertEquals(List.of(0), leased);
+  }
 }
