@@ -58,7 +58,8 @@ public final class CompareCommand implements Callable<Integer> {
   private static final int KILLS_MAX = 100;
   private static final String QUICK_NOTE =
       """
-      Quick form, at full data sizes. It leaves out the contestants and tasks that have no target, \
+      Quick form. The join beside Hazelcast has a fifth of the entries (see --many-entries). \
+      The run leaves out the contestants and tasks that have no target, \
       and shortens: rounds (1 s for 2), warm-ups (4 s for 20), joins (one round for five), failover \
       (3 kills for 20, Jedis only), idle CPU (10 s after 20, for 30 after 60), and the load before \
       a join (25 s for 53, on the nodes of the replication part). Explicit options take precedence.
@@ -83,7 +84,8 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Option(
       names = "--quick",
-      description = "Measure fewer contestants for less time, at the same data sizes.")
+      description =
+          "Measure fewer contestants for less time, and moves-of-many with fewer entries.")
   private boolean quick;
 
   @Option(
@@ -124,6 +126,13 @@ public final class CompareCommand implements Callable<Integer> {
       defaultValue = "1000000",
       description = "Entries stored before a node joins.")
   private int entries;
+
+  @Option(
+      names = "--many-entries",
+      paramLabel = "N",
+      description =
+          "Entries for moves-of-many. Default: five times --entries, or once with --quick.")
+  private @Nullable Integer manyEntries;
 
   @Option(
       names = "--load",
@@ -181,7 +190,8 @@ public final class CompareCommand implements Callable<Integer> {
     RedisProducts products = RedisProducts.find(valkey);
     PartRunner runner = new PartRunner(out, progress, readme);
     Comparison comparison =
-        new Comparison(quick, products, hazelcast(), runner.targets(), progress);
+        new Comparison(
+            quick, products, hazelcast(), runner.targets(), new LinkedHashMap<>(), progress);
     Map<String, Part> wanted = new LinkedHashMap<>();
     for (String name : parts == null ? defaultParts() : parts) {
       wanted.put(name, part(name, comparison, runner));
@@ -231,6 +241,9 @@ public final class CompareCommand implements Callable<Integer> {
         "--hazelcast: no such file: " + hazelcast);
     require(
         entries >= JoinSpeed.ENTRIES_MIN, "--entries must be at least " + JoinSpeed.ENTRIES_MIN);
+    require(
+        manyEntries == null || manyEntries >= JoinSpeed.ENTRIES_MIN,
+        "--many-entries must be at least " + JoinSpeed.ENTRIES_MIN);
     require(load > 0 && load < 1, "--load must be above 0 and below 1, not " + load);
     require(
         kills == null || (kills >= 1 && kills <= KILLS_MAX),
@@ -279,7 +292,12 @@ public final class CompareCommand implements Callable<Integer> {
         yield stage -> benchmark.run(stage, reason -> runner.fail(name, reason));
       }
       case "moves" -> joins::run;
-      case "moves-of-many" -> joins::runWithMany;
+      case "moves-of-many" ->
+          stage ->
+              joins.runWithMany(
+                  stage,
+                  orDefault(
+                      manyEntries, Math.multiplyExact(JoinSpeed.MANY_FACTOR, entries), entries));
       case "join-under-load" -> new JoinUnderLoad(comparison, entries, load, oneSession);
       case "moves-under-load" ->
           stage ->

@@ -1,9 +1,11 @@
 package io.starling.chaos.benchmark.comparison;
 
+import io.starling.chaos.benchmark.growth.Growth;
 import io.starling.chaos.benchmark.stage.RedisProducts;
 import io.starling.chaos.benchmark.targets.TargetTable;
 import io.starling.chaos.harness.process.Hazelcast;
 import java.io.PrintWriter;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param quick whether to measure fewer contestants, for less time
  * @param hazelcast null if it does not take part
+ * @param idleJoins joins of Starling without load that were measured already, by number of entries
  */
 record Comparison(
     boolean quick,
     RedisProducts products,
     @Nullable Hazelcast hazelcast,
     TargetTable targets,
+    Map<Integer, Growth> idleJoins,
     PrintWriter progress) {}

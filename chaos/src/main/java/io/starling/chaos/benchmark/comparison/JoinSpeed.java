@@ -20,7 +20,7 @@ record JoinSpeed(Comparison comparison, int rounds, int entries) {
   static final int ENTRIES_MIN = 10_000;
 
   /** With this multiple of the entries, the transfer dominates the fixed cost. */
-  private static final int MANY_FACTOR = 5;
+  static final int MANY_FACTOR = 5;
 
   /** Measures all products and returns the results in Markdown. */
   String run(Stage stage) throws IOException, InterruptedException {
@@ -62,19 +62,22 @@ record JoinSpeed(Comparison comparison, int rounds, int entries) {
   }
 
   /** Like {@link #run}, with more entries and without the products that keep fewer copies. */
-  String runWithMany(Stage stage) throws IOException, InterruptedException {
-    int many = Math.multiplyExact(MANY_FACTOR, entries);
+  String runWithMany(Stage stage, int many) throws IOException, InterruptedException {
+
     List<Join> joins = Stream.concat(withThreeCopies().stream(), baselines().stream()).toList();
     List<Row> rows = measure(stage, joins, many);
     TargetTable targets = comparison.targets();
     if (comparison.hazelcast() == null) {
       targets.skip(SpeedTarget.LARGE_JOIN, "--hazelcast");
-    } else if (entries != SpeedTarget.ENTRIES) {
-      targets.skip(SpeedTarget.LARGE_JOIN, "the default --entries");
     } else {
       double starling = Growth.median(rows.get(0).rounds()).perSecondFromJoin();
       double hazelcast = Growth.median(rows.get(1).rounds()).perSecondFromJoin();
-      targets.put(SpeedTarget.LARGE_JOIN, starling / hazelcast, "rounds: " + rounds);
+      String sample = fixed(many, 0) + " entries, rounds: " + rounds;
+      if (many == MANY_FACTOR * SpeedTarget.ENTRIES) {
+        targets.put(SpeedTarget.LARGE_JOIN, starling / hazelcast, sample);
+      } else {
+        targets.putUnjudged(SpeedTarget.LARGE_JOIN, starling / hazelcast, sample);
+      }
     }
     return summary(many, rows);
   }
@@ -91,8 +94,19 @@ record JoinSpeed(Comparison comparison, int rounds, int entries) {
   private List<Join> withThreeCopies() {
     Hazelcast hazelcast = comparison.hazelcast();
     return hazelcast == null
-        ? List.of(Join.starling())
-        : List.of(Join.starling(), Join.hazelcast(hazelcast, 2));
+        ? List.of(starling())
+        : List.of(starling(), Join.hazelcast(hazelcast, 2));
+  }
+
+  /** An equal join that another part has measured counts as one round. */
+  private Join starling() {
+    Join join = Join.starling();
+    return new Join(
+        join.name(),
+        (stage, count) -> {
+          Growth known = comparison.idleJoins().remove(count);
+          return known == null ? join.procedure().run(stage, count) : known;
+        });
   }
 
   private List<Join> baselines() {

@@ -39,7 +39,9 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     }
     double seconds = loaded.phases().join().growth().secondsFromJoin();
     comparison.progress().println("join under load: " + fixed(seconds, 1) + " s");
-    double idleSeconds = Join.starling().procedure().run(stage, entries).secondsFromJoin();
+    Growth idle = Join.starling().procedure().run(stage, entries);
+    comparison.idleJoins().put(entries, idle);
+    double idleSeconds = idle.secondsFromJoin();
     recordTarget(seconds / idleSeconds, loaded.phases());
     return String.format(
         Locale.ROOT,

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * and logs.
  */
 public final class Stage implements AutoCloseable {
-  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(4);
 
   private final Path directory;
   private final StarlingNode.Program program;

@@ -24,6 +24,11 @@ public final class TargetTable {
     put(target, fixed(ratio, 2), target.isMetBy(ratio), sample);
   }
 
+  /** Records a ratio that was measured at another size than the target's, without a verdict. */
+  public void putUnjudged(SpeedTarget target, double ratio, String sample) {
+    rows.put(target, new Row(fixed(ratio, 2), "not judged", sample));
+  }
+
   /** Records that the run lacked something that the target refers to. */
   public void skip(SpeedTarget target, String needed) {
     rows.put(target, new Row("needs " + needed, "", ""));
