@@ -75,6 +75,7 @@ class ConsoleIT {
       assertShows("Nodes", shortId(2));
       assertShows("Segments", "commands/s");
       assertShows("Moves", "On 3 of 3 nodes");
+      recordLoad();
       assertShows("History and forecast", "Measured");
       assertShows("Hot keys", "Trending");
       assertShows("Decisions", "Recent decisions");
@@ -289,6 +290,16 @@ class ConsoleIT {
     nodes.get(1).awaitReady(3);
     nodes.get(2).awaitReady(3);
     browser.assertClean();
+  }
+
+  /** A history starts with the first request that is measured. */
+  private static void recordLoad() {
+    browser.show("History and forecast");
+    try (Jedis client = first().client()) {
+      browser.await(
+          "a load history",
+          () -> !client.exists("absent") && browser.text("#view").contains("Measured"));
+    }
   }
 
   private static void writeDataThatIsSlowToCopy() {

@@ -61,7 +61,8 @@ class PrometheusIT {
       prometheus.awaitReady();
       prometheus.awaitData("sum(up{job='starling'}) == 3");
       prometheus.awaitData("up{job='starling-tls'} == 1");
-      prometheus.awaitData("count(starling_segment_latency_seconds_count) == 4");
+      // Another node may have a series too: it counts the keys of a segment whose role it gave up.
+      prometheus.awaitData("count(starling_segment_latency_seconds_count{zone='a'}) == 4");
       sendTraffic(a);
 
       RealPrometheus.promtool(data, a.page("/metrics"), "check", "metrics");

@@ -34,7 +34,7 @@ import java.util.function.LongSupplier;
  */
 public final class ScanCoverage {
   /** Segments beyond this many in one sample are assumed to hold keys. */
-  private static final int COUNTS_PER_SAMPLE_MAX = 128;
+  private static final int COUNTS_PER_SAMPLE_MAX = 1024;
 
   private static final List<byte[]> COUNT = List.of(WholeKeyspace.ascii("segment.count"));
 
