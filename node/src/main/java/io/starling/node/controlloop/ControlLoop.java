@@ -203,7 +203,7 @@ public final class ControlLoop {
     Now now = now();
     // Guarded on its own, so that a failing controller does not stop gossip and persistence.
     guarded(() -> controller.tick(now));
-    throttle.run(controller.mover().isCopying());
+    throttle.run(controller.mover().priority());
     gossip.compare(node.liveNodes());
     moveLog
         .takeDue(controller.migrations().report().underWay() == 0, now.monotonicNanos())

@@ -1,6 +1,7 @@
 package io.starling.node.controlloop;
 
 import io.starling.node.control.LoadMonitor;
+import io.starling.node.control.migration.MigrationPriority;
 import io.starling.node.control.migration.MovePace;
 import io.starling.node.control.migration.MovePace.Sample;
 import io.starling.node.load.LatencyWindow;
@@ -34,9 +35,9 @@ final class MigrationThrottle {
   /**
    * Samples client latency and adjusts the rate. Called on every tick.
    *
-   * @param copying whether copies are on their way to or from this node
+   * @param priority of the copies that are on their way
    */
-  void run(boolean copying) {
+  void run(MigrationPriority priority) {
     latency.take(metrics.latencyCounts());
     double lag = 0;
     for (NodeLoop loop : loops.all()) {
@@ -44,7 +45,7 @@ final class MigrationThrottle {
     }
     double slow = latency.p99Millis();
     double p99 = latency.count() >= COUNT_MIN ? slow : 0;
-    Sample sample = new Sample(load.commandsPerSecond(), p99, slow, lag, copying);
+    Sample sample = new Sample(load.commandsPerSecond(), p99, slow, lag, priority);
     double rate = pace.next(sample, System.nanoTime());
     if (rate != appliedRate) {
       appliedRate = rate;

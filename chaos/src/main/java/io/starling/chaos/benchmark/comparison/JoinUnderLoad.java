@@ -67,9 +67,10 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     int rate = Math.max(1, (int) (peak * loadShare));
     comparison.progress().println("sending " + fixed(rate, 0) + " requests/s");
     Duration before = Duration.ofSeconds(quick ? 8 : 15);
-    Duration timeout = quick ? Duration.ofMinutes(2) : JoinTimer.TRANSFER_TIMEOUT;
+
     try (RunningLoad load = clients.start(rate, LOAD_MAX)) {
-      LoadedJoin phases = LoadedJoin.measure(cluster, entries, load, before, timeout);
+      LoadedJoin phases =
+          LoadedJoin.measure(cluster, entries, load, before, JoinTimer.TRANSFER_TIMEOUT);
       String text =
           """
           %d cluster clients send %.0f %% of their closed-loop peak of %,.0f requests/s, half of them \

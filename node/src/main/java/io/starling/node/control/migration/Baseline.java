@@ -31,11 +31,20 @@ final class Baseline {
 
   /** What three quarters of the samples do not exceed; infinite if there is none. */
   double usual() {
+    return quartile(3);
+  }
+
+  /** What half of them do not exceed; likewise. */
+  double median() {
+    return quartile(2);
+  }
+
+  private double quartile(int which) {
     if (isEmpty()) {
       return Double.POSITIVE_INFINITY;
     }
     double[] sorted = Arrays.copyOf(samples, count);
     Arrays.sort(sorted);
-    return sorted[(3 * count - 1) / 4];
+    return sorted[(which * count - 1) / 4];
   }
 }

@@ -20,8 +20,11 @@ import java.time.Duration;
  * <p>Clients that wait for answers ask little or nothing. They must not be taken for gone: moves
  * would be at their fastest when they hurt most.
  *
- * <p>Up to a base rate, only a severe slowdown counts as worse. A mild one comes mostly from JIT
- * compilation and handovers, which cost the same at any rate, so yielding would only prolong it.
+ * <p>What is {@linkplain Haste#LOW not pressing} begins gently. It goes to a process that has just
+ * begun, and has the others do what they have not done before: until that is compiled, a byte costs
+ * several times as much. So start, increase and floor are a tenth at first, and double each minute
+ * until they are whole. Until then the measure is the median of what was felt before: the start of
+ * that process is part of it.
  */
 public final class MovePace {
   /** Commands a second below which nobody is disturbed. */
@@ -37,14 +40,8 @@ public final class MovePace {
   private static final double START = 2e6;
   private static final double INCREASE_PER_SECOND = 2e6;
   private static final double DECREASE = 0.6;
-
-  /** Bytes a second that take about a tenth of a core. */
-  private static final double BASE = 8e6;
-
-  private static final double SEVERE = 3;
-  private static final double SEVERE_MILLIS = 5;
-  private static final double LAG_SEVERE_MILLIS = 50;
-
+  private static final double GENTLE = 0.1;
+  private static final Duration GENTLE_DOUBLES = Duration.ofMinutes(1);
   private static final double WORSE = 1.3;
   private static final double WORSE_MILLIS = 0.25;
   private static final double LAG_WORSE_MILLIS = 10;
@@ -67,8 +64,9 @@ public final class MovePace {
   private long decreasedAtNanos;
   private long shippedAtNanos;
   private long aboveFloorAtNanos;
-
+  private long begunAtNanos;
   private long disturbedAtNanos;
+  private boolean begun;
 
   /**
    * What this node has felt lately.
@@ -77,16 +75,20 @@ public final class MovePace {
    * @param p99Millis that its clients see; 0 if there were too few commands to tell
    * @param slowMillis the same, however few there were; 0 if there was none
    * @param lagMillis by how much a turn of a loop came too late, at most
-   * @param ships whether copies are on their way to it or from it
+   * @param priority of the copies that are on their way to it or from it
    */
   public record Sample(
       double commandsPerSecond,
       double p99Millis,
       double slowMillis,
       double lagMillis,
-      boolean ships) {
+      MigrationPriority priority) {
     boolean hasClients() {
       return commandsPerSecond >= COMMANDS_MIN || slowMillis >= SLOW_MILLIS;
+    }
+
+    boolean ships() {
+      return priority != MigrationPriority.NONE;
     }
   }
 
@@ -129,7 +131,7 @@ public final class MovePace {
   private void begin() {
     rate = Math.min(cap, START);
     wasWorse = false;
-    aboveFloorAtNanos = lastNanos;
+    begun = false;
   }
 
   private void learn(Sample sample) {
@@ -140,28 +142,41 @@ public final class MovePace {
   }
 
   private void adapt(Sample sample, double seconds, long nowNanos) {
-
-    boolean severe = exceeds(sample, SEVERE, SEVERE_MILLIS, LAG_SEVERE_MILLIS);
-    if (!severe && rate < BASE) {
-      rate = Math.min(BASE, rate + Math.max(rate, INCREASE_PER_SECOND) * seconds);
-    } else if (!exceeds(sample, WORSE, WORSE_MILLIS, LAG_WORSE_MILLIS)) {
-      rate += (wasWorse ? INCREASE_PER_SECOND : rate) * seconds;
+    if (!begun) {
+      begun = true;
+      begunAtNanos = nowNanos;
+      aboveFloorAtNanos = nowNanos;
+      rate = scale(sample.priority(), nowNanos) * START;
+    }
+    double scale = scale(sample.priority(), nowNanos);
+    boolean worse = isWorse(sample, /* gently= */ scale < 1);
+    if (!worse) {
+      rate += (wasWorse ? scale * INCREASE_PER_SECOND : rate) * seconds;
     } else if (nowNanos - decreasedAtNanos >= EFFECT.toNanos()) {
       wasWorse = true;
       decreasedAtNanos = nowNanos;
-      rate = Math.max(severe ? FLOOR : BASE, rate * DECREASE);
+      rate *= DECREASE;
     }
-    rate = Math.min(cap, rate);
-    if (rate > (severe ? FLOOR : BASE)) {
+    rate = Math.min(cap, Math.max(scale * FLOOR, rate));
+    if (rate > scale * FLOOR || !worse) {
       aboveFloorAtNanos = nowNanos;
     } else if (nowNanos - aboveFloorAtNanos >= HOPELESS.toNanos()) {
       learn(sample);
     }
   }
 
-  private boolean exceeds(Sample sample, double factor, double p99Millis, double lagMillis) {
-    return sample.p99Millis() > factor * p99Before.usual() + p99Millis
-        || sample.lagMillis() > lagBefore.usual() + lagMillis;
+  /** Of start, increase and floor. */
+  private double scale(MigrationPriority priority, long nowNanos) {
+    double doublings = (double) (nowNanos - begunAtNanos) / GENTLE_DOUBLES.toNanos();
+    return priority == MigrationPriority.LOW
+        ? Math.min(1, GENTLE * StrictMath.pow(2, doublings))
+        : 1;
+  }
+
+  private boolean isWorse(Sample sample, boolean gently) {
+    double p99 = gently ? p99Before.median() : p99Before.usual();
+    return sample.p99Millis() > WORSE * p99 + WORSE_MILLIS
+        || sample.lagMillis() > lagBefore.usual() + LAG_WORSE_MILLIS;
   }
 
   /** Whether clients hold moves back now. */

@@ -13,6 +13,7 @@ import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent.RampFailed;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.storage.id.NodeId;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -215,9 +216,12 @@ public final class Mover {
     return inbound.grantedBytes();
   }
 
-  /** Whether any copy is on its way to or from this node. */
-  public boolean isCopying() {
-    return movesIn() + movesOut() > 0;
+  /** How soon what is on its way, in or out, is wanted. */
+  public MigrationPriority priority() {
+    EnumSet<MoveKind> kinds = EnumSet.noneOf(MoveKind.class);
+    kinds.addAll(inbound.kinds());
+    outbound.moves().forEach(move -> kinds.add(move.wanted().kind()));
+    return MigrationPriority.of(kinds);
   }
 
   /** Copies on their way to this node. */

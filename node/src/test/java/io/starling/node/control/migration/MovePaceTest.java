@@ -12,12 +12,13 @@ class MovePaceTest {
   private static final long STEP = 250_000_000;
 
   private final MovePace pace = new MovePace(CAP, 0);
-
+  private MigrationPriority priority = MigrationPriority.HIGH;
   private long now;
 
   private double step(double commands, double p99, double lag, boolean ships) {
     now += STEP;
-    return pace.next(new Sample(commands, p99, p99, lag, ships), now);
+    return pace.next(
+        new Sample(commands, p99, p99, lag, ships ? priority : MigrationPriority.NONE), now);
   }
 
   private double steps(int count, double p99, boolean ships) {
@@ -37,7 +38,7 @@ class MovePaceTest {
   @Test
   void clientsThatAskLittleBecauseTheyWaitAreNotGone() {
     steps(20, 1, false);
-    steps(30, 20, true);
+    steps(30, 2, true);
     for (int i = 0; i < 40; i++) {
       assertEquals(1e6, step(3, 900, 0, true));
     }
@@ -46,9 +47,9 @@ class MovePaceTest {
   @Test
   void clientsThatAskNothingAreGoneOnlyAfterAWhile() {
     steps(20, 1, false);
-    steps(30, 20, true);
+    steps(30, 2, true);
     for (int i = 0; i < 16; i++) {
-      assertTrue(step(0, 0, 0, true) < 12e6);
+      assertTrue(step(0, 0, 0, true) < 10e6);
     }
     for (int i = 0; i < 4; i++) {
       step(0, 0, 0, true);
@@ -77,23 +78,56 @@ class MovePaceTest {
     steps(20, 1, false);
     double before = steps(12, 1, true);
     assertTrue(steps(1, 2, true) < 0.7 * before);
-    assertEquals(1e6, steps(30, 20, true));
+    assertEquals(1e6, steps(30, 2, true));
   }
 
   @Test
-  void aMildSlowdownHoldsTheBaseRate() {
+  void whatIsNotPressingBeginsLowerAndGivesWayFurther() {
+    priority = MigrationPriority.LOW;
     steps(20, 1, false);
-    assertEquals(8e6, steps(12, 3, true));
-    assertTrue(steps(20, 1, true) > 16e6);
-    assertEquals(8e6, steps(12, 3, true));
+    assertTrue(steps(1, 1, true) < 3e5);
+    assertTrue(steps(20, 1, true) > 5e6);
+    assertTrue(steps(30, 2, true) < 1.2e5);
+    assertTrue(steps(4, 1, true) < 4e5);
   }
 
   @Test
-  void aVeryLateLoopGoesBelowTheBaseRate() {
+  void whatIsNotPressingDoesNotTakeALongDisturbanceForUsual() {
+    priority = MigrationPriority.LOW;
+    steps(70, 1, false);
+    steps(50, 50, false);
+    assertTrue(steps(8, 10, true) < 1.2e5);
+  }
+
+  @Test
+  void whatHurtsFromItsFirstMomentIsNotTakenForUsualAtOnce() {
+    priority = MigrationPriority.LOW;
+    steps(200, 1, false);
+    assertTrue(steps(100, 2, true) < 2e5);
+  }
+
+  @Test
+  void whatIsNotPressingEndsAsWell() {
+    priority = MigrationPriority.LOW;
     steps(20, 1, false);
-    steps(12, 3, true);
-    step(1000, 1, 60, true);
-    assertTrue(step(1000, 1, 60, true) < 5e6);
+    double rate = 0;
+    // A good moment now and then, so that the bad ones never pass for usual.
+    for (int round = 0; round < 50; round++) {
+      steps(1, 1, true);
+      rate = steps(19, 2, true);
+    }
+    assertEquals(1e6, rate);
+    steps(20, 1, false);
+    assertTrue(steps(1, 1, true) < 3e5);
+  }
+
+  @Test
+  void whatIsPressingIsNotHeldUpByWhatIsNot() {
+    priority = MigrationPriority.LOW;
+    steps(20, 1, false);
+    assertTrue(steps(8, 2, true) < 2e5);
+    priority = MigrationPriority.HIGH;
+    assertEquals(1e6, steps(1, 2, true));
   }
 
   @Test
@@ -114,8 +148,8 @@ class MovePaceTest {
   @Test
   void whatIsNoBetterAtTheFloorIsNotBlamedOnMoves() {
     steps(20, 1, false);
-    assertEquals(1e6, steps(100, 20, true));
-    assertTrue(steps(600, 20, true) > 10e6);
+    assertEquals(1e6, steps(100, 3, true));
+    assertTrue(steps(600, 3, true) > 10e6);
   }
 
   @Test

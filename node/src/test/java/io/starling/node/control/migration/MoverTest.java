@@ -1,8 +1,6 @@
 package io.starling.node.control.migration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
@@ -95,15 +93,17 @@ class MoverTest {
   }
 
   @Test
-  void isCopyingWhileACopyComesOrGoes() {
+  void isInNoHasteWhileAllThatComesOrGoesOnlyEvensOut() {
     adopt(1, 1, 1, 2, 3);
-    tick();
-    receive(2, new MigrationMessage.Offer(7, SEGMENT + 1, 1, MoveKind.FILL, 10));
-    assertTrue(mover.isCopying());
-    receive(2, new MigrationMessage.Ended(7));
-    assertFalse(mover.isCopying());
+    assertEquals(MigrationPriority.NONE, mover.priority());
     want(MoveKind.SPREAD, 1, 1, 2, 4);
-    assertTrue(mover.isCopying());
+    assertEquals(MigrationPriority.LOW, mover.priority());
+    receive(2, new MigrationMessage.Offer(7, SEGMENT + 1, 1, MoveKind.FILL, 10));
+    assertEquals(MigrationPriority.HIGH, mover.priority());
+    receive(2, new MigrationMessage.Ended(7));
+    assertEquals(MigrationPriority.LOW, mover.priority());
+    want(MoveKind.DRAIN, 1, 1, 3, 4);
+    assertEquals(MigrationPriority.HIGH, mover.priority());
   }
 
   @Test
