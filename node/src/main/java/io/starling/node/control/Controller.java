@@ -25,7 +25,6 @@ import io.starling.node.control.migration.MigrationMessage.TakeBack;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.MoveKind;
-import io.starling.node.control.migration.MovePace;
 import io.starling.node.control.migration.Mover;
 import io.starling.node.control.migration.ReserveSize;
 import io.starling.node.control.placement.KnownSites;
@@ -158,7 +157,6 @@ public final class Controller {
   private void measure() {
     measuredAt = now;
     load.measure(input.sampleLoad(now));
-    placement.setIdle(load.commandsPerSecond() < MovePace.COMMANDS_MIN);
     health.measure(input.sampleHealth(load, now), input.pastFailures(now));
   }
 

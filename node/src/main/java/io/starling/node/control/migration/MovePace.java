@@ -28,7 +28,7 @@ import java.time.Duration;
  */
 public final class MovePace {
   /** Commands a second below which nobody is disturbed. */
-  public static final double COMMANDS_MIN = 20;
+  private static final double COMMANDS_MIN = 20;
 
   /** Clients that wait so long for an answer ask little because of that. */
   private static final double SLOW_MILLIS = 50;

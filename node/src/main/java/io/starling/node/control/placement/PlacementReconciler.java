@@ -65,7 +65,6 @@ public final class PlacementReconciler {
   private volatile NodeLifecycle own = NodeLifecycle.STAYS;
   private volatile NodeLifecycle maintenance = NodeLifecycle.STAYS;
   private boolean rolesFirst;
-  private boolean idle;
   private SortedMap<Integer, Placement<NodeId>> result = Collections.emptySortedMap();
 
   /** The version of the configurations for which the result may be reused; -1 if for none. */
@@ -125,14 +124,6 @@ public final class PlacementReconciler {
   public void maintenance(NodeLifecycle lifecycle, boolean rolesFirst) {
     this.maintenance = lifecycle;
     this.rolesFirst = rolesFirst;
-  }
-
-  /** Sets whether this node is without clients. Call it from the thread of {@link #run}. */
-  public void setIdle(boolean withoutClients) {
-    if (idle != withoutClients) {
-      idle = withoutClients;
-      resultVersion = -1;
-    }
   }
 
   public boolean isInMaintenance() {
@@ -257,15 +248,11 @@ public final class PlacementReconciler {
 
   /**
    * Who leads and can go on leading stays: whom load should lead elsewhere is no question of it.
-   * The exception is an idle single node that is joined by its equals: it passes roles on with the
-   * first copies, which saves a handover for each.
    */
   private SortedMap<Integer, Placement<NodeId>> keepPrimaries(
       SortedMap<Integer, Placement<NodeId>> placements, List<NodeId> live, long nowNanos) {
     TreeMap<Integer, Placement<NodeId>> kept = new TreeMap<>();
     TreeMap<NodeId, NodeLifecycle> lifecycles = new TreeMap<>();
-    boolean spreadsRoles =
-        idle && sites.get().values().stream().map(Site::size).distinct().count() == 1;
     placements.forEach(
         (segment, placement) -> {
           Configuration known = configurations.of(segment);
@@ -284,8 +271,7 @@ public final class PlacementReconciler {
           boolean leads =
               known != null
                   && live.contains(known.primary())
-                  && placement.members().contains(known.primary())
-                  && !(spreadsRoles && known.members().size() == 1);
+                  && placement.members().contains(known.primary());
           NodeId primary = known != null && leads ? known.primary() : placement.primary();
           kept.put(segment, new Placement<>(primary, placement.members()));
         });

@@ -42,7 +42,7 @@ class PlacementReconcilerTest {
           configurations,
           () -> members,
           node -> leaves.getOrDefault(node, NodeLifecycle.STAYS),
-          () -> new TreeMap<>(sites));
+          () -> sites);
 
   private static NodeId id(int number) {
     return new NodeId(number, number * 0x9e3779b97f4a7c15L);
@@ -250,24 +250,5 @@ class PlacementReconcilerTest {
 
     run(14);
     assertEquals(1, aim.get(0).members().size(), "it still says so");
-  }
-
-  @Test
-  void onlyAnIdleSingleNodePassesRolesOnWithTheFirstCopies() {
-    IntStream.rangeClosed(1, 3).forEach(node -> join(node, "north"));
-    allOn(1);
-    run(0);
-    run(2);
-    assertEquals(1, distinctPrimaries());
-    reconciler.setIdle(true);
-    run(3);
-    assertEquals(3, distinctPrimaries());
-    sites.put(id(3), new Site("north", 4, true));
-    run(4);
-    assertEquals(1, distinctPrimaries(), "the balancer shares roles by size");
-  }
-
-  private long distinctPrimaries() {
-    return aim.values().stream().map(Placement::primary).distinct().count();
   }
 }
