@@ -20,6 +20,7 @@ import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.command.ClientContext;
+import io.starling.node.command.blocking.Receipts;
 import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -250,7 +251,8 @@ final class ApplicationsRun {
       }
     }
     progress.println("deleted all keys; waiting for their pages to be freed");
-    if (!Poll.until(TIMEOUT, () -> leakedBytes() == 0)) {
+    // A receipt stays for up to two lifetimes, and a new primary starts the last one again.
+    if (!Poll.until(Receipts.LIFETIME.multipliedBy(3).plusSeconds(15), () -> leakedBytes() == 0)) {
       violations.add("pages have leaked: " + leakedBytes() + " bytes are in use without a key");
     }
   }
