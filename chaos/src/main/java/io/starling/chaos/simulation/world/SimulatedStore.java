@@ -69,8 +69,9 @@ final class SimulatedStore implements SegmentStore {
     return !damaged.isEmpty();
   }
 
+  /** The repair of a damaged entry writes an equal one, which is not here until it is put. */
   boolean holds(Write.KeyedEntry written) {
-    return written.entry().equals(entries.get(written.key()));
+    return !damaged.contains(written.key()) && written.entry().equals(entries.get(written.key()));
   }
 
   /** Lets a checker read all entries as they were written. */
