@@ -69,6 +69,7 @@ final class KeyObservers implements PrimaryState {
   @Override
   public WaitQueues waits() {
     inUse = true;
+    replica.wake();
     return waits;
   }
 

@@ -469,8 +469,17 @@ final class Leader implements Role {
 
   @Override
   public boolean hasWork() {
-    boolean requests = stream.hasWork() || locks.hasWork() || execution.observers().hasWork();
-    boolean changes = sync.hasWork() || handover.hasWork() || levelSwitch.hasWork();
+    return stream.hasWork() || sync.hasWork() || hasOtherWork();
+  }
+
+  @Override
+  public boolean isSteady() {
+    return !stream.isLingering() && followers.allInSync() && !hasOtherWork();
+  }
+
+  private boolean hasOtherWork() {
+    boolean requests = locks.hasWork() || execution.observers().hasWork();
+    boolean changes = handover.hasWork() || levelSwitch.hasWork();
     return requests || changes || refusalToServe() != null || expiryAndGc.hasWork();
   }
 

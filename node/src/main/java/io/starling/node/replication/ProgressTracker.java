@@ -145,7 +145,7 @@ final class ProgressTracker {
   }
 
   boolean allInSync() {
-    return followers.stream().allMatch(FollowerProgress::isInSync);
+    return slotsOf(follower -> !follower.isInSync()) == 0;
   }
 
   /** Members that a majority can do without. */

@@ -130,7 +130,7 @@ public final class Replica {
 
   /** Takes a message of another replica. */
   public void receive(NodeId from, ReplicaMessage message) {
-    wake();
+    context.schedule().received(message);
     if (message instanceof Gather gather) {
       chain.learn(gather.configuration());
     } else if (message instanceof Departing departing) {
@@ -184,7 +184,7 @@ public final class Replica {
 
   /** Evaluates a request, or says why not and where to go. */
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply) {
-    wake();
+    context.schedule().used(segment);
     heat.used(context.nanos());
     boolean fromAnyCopy =
         request.levels().read() == ReadLevel.ONE && !marks().lost() && !order.isIncomplete();
@@ -243,7 +243,7 @@ public final class Replica {
   public void aimAt(TargetConfiguration aim) {
     if (aim.epoch() == configuration().epoch()) {
       role.aimAt(aim);
-      if (hasWork()) {
+      if (hasWork() && !role.isSteady()) {
         wake();
       }
     }

@@ -212,7 +212,11 @@ public final class ReplicaContext {
     }
     List<Replica> due = schedule.due(bySegment, nanos());
     boolean someWait = permits.beginRound();
-    Collection<Replica> inOrder = someWait ? due.stream().sorted(MOST_URGENT_FIRST).toList() : due;
+    List<Replica> inOrder = new ArrayList<>(due);
+    inOrder.removeIf(replica -> schedule.skips(replica.segment()));
+    if (someWait) {
+      inOrder.sort(MOST_URGENT_FIRST);
+    }
     try {
       forEach(inOrder, Replica::tick);
     } finally {

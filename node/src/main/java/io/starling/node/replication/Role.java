@@ -25,6 +25,11 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
     return true;
   }
 
+  /** Whether it has no work but for reads and writes with recipients that are in sync. */
+  default boolean isSteady() {
+    return !hasWork();
+  }
+
   /** The others to be asked for their lease now; empty if this node should not lead. */
   default List<NodeId> grantorsToAsk() {
     return List.of();

@@ -100,7 +100,10 @@ final class SegmentLocks implements LockQueue.Server {
   /** Prepares a view for a request; null if the request cannot have to wait. */
   @Nullable LockWait attach(CommandView view, SegmentRequest request, ReplyReceiver receiver) {
     boolean step = request.isTransactionStep();
-    active |= step;
+    if (step) {
+      active = true;
+      replica.wake();
+    }
     if (active && receiver instanceof LockWait) {
       resumedView = view;
     }

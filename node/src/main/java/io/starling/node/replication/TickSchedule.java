@@ -1,6 +1,8 @@
 package io.starling.node.replication;
 
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.lease.GrantedLeases;
+import io.starling.node.replication.protocol.ReplicaMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -16,18 +18,25 @@ import org.jspecify.annotations.Nullable;
  * quiescent -> active:    an input, its next timer, or the end of the lease that it granted
  * </pre>
  *
- * Deadlines are kept in arrays, so that a tick does not touch the memory of quiescent replicas.
+ * An active replica that only reads and writes is steady, and takes every fifth tick. Any other
+ * input, its timer and the end of its lease give it the next one.
+ *
+ * <p>Deadlines are kept in arrays, so that a tick does not touch the memory of quiescent replicas.
  */
 public final class TickSchedule {
+  private static final int STEADY_ROUNDS = 5;
+
   private final GrantedLeases granted;
   private final BitSet known = new BitSet();
   private final BitSet active = new BitSet();
   private final BitSet hadInput = new BitSet();
+  private final BitSet steady = new BitSet();
   private final BitSet changed = new BitSet();
   private final BitSet primaries = new BitSet();
   private final BitSet backups = new BitSet();
   private long[] timerNanos = {};
   private int swept = -1;
+  private int round;
   private @Nullable Runnable onWake;
 
   TickSchedule(GrantedLeases granted) {
@@ -44,6 +53,20 @@ public final class TickSchedule {
 
   /** Must accompany every input that may give a replica work or change its state. */
   void wake(int segment) {
+    steady.clear(segment);
+    used(segment);
+  }
+
+  void received(ReplicaMessage message) {
+    if (message instanceof ReplicaMessage.Append || message instanceof ReplicaMessage.Appended) {
+      used(message.segment());
+    } else {
+      wake(message.segment());
+    }
+  }
+
+  /** Like {@link #wake}, for an ordinary request or write: a steady replica stays so. */
+  void used(int segment) {
     if (!hadInput.get(segment)) {
       hadInput.set(segment);
       active.set(segment);
@@ -52,6 +75,7 @@ public final class TickSchedule {
   }
 
   void wakeAll() {
+    steady.clear();
     active.or(known);
     wakeLoop();
   }
@@ -75,11 +99,13 @@ public final class TickSchedule {
    */
   List<Replica> due(IntFunction<@Nullable Replica> replicas, long nowNanos) {
     onWake = null;
+    round = (round + 1) % STEADY_ROUNDS;
     for (int segment = known.nextSetBit(0); segment >= 0; segment = known.nextSetBit(segment + 1)) {
       if (backups.get(segment)
           ? !granted.isLent(segment, nowNanos)
           : primaries.get(segment) && nowNanos - timerNanos[segment] >= 0) {
         active.set(segment);
+        steady.clear(segment);
       }
     }
     swept = known.nextSetBit(swept + 1);
@@ -90,19 +116,37 @@ public final class TickSchedule {
     return select(active, replicas);
   }
 
-  /** Makes a replica quiescent after its tick, if it may be. */
+  /** Whether an active replica sits out this tick. */
+  boolean skips(int segment) {
+    return steady.get(segment) && segment % STEADY_ROUNDS != round;
+  }
+
+  /** Makes a replica steady or quiescent after its tick, if it may be. */
   void ticked(Replica replica) {
     int segment = replica.segment();
+    if (skips(segment)) {
+      return;
+    }
+    steady.set(segment, isSteady(replica));
+    primaries.set(segment, replica.isPrimary());
+    backups.set(segment, replica.isMember() && !replica.isPrimary());
+    if (replica.role() instanceof Leader leader && replica.copy() != null) {
+      timerNanos[segment] = leader.nextTimerNanos();
+    }
     if (hadInput.get(segment)) {
       hadInput.clear(segment);
     } else if (!replica.hasWork()) {
       active.clear(segment);
-      primaries.set(segment, replica.isPrimary());
-      backups.set(segment, replica.isMember() && !replica.isPrimary());
-      if (replica.role() instanceof Leader leader) {
-        timerNanos[segment] = leader.nextTimerNanos();
-      }
     }
+  }
+
+  private static boolean isSteady(Replica replica) {
+    SegmentCopy copy = replica.copy();
+    return copy != null
+        && !copy.isPurging()
+        && !replica.isWedged()
+        && !replica.repair().isNeeded()
+        && replica.role().isSteady();
   }
 
   public boolean isQuiescent(int segment) {

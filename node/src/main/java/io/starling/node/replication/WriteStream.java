@@ -327,6 +327,10 @@ final class WriteStream {
     advance();
   }
 
+  boolean isLingering() {
+    return lingering;
+  }
+
   boolean hasWork() {
     return lingering || !queue.isEmpty() || !pending.isEmpty();
   }
@@ -339,6 +343,7 @@ final class WriteStream {
     WriteGroup group = queue.first();
     if (queue.groupCount() == 1 && group.linger()) {
       lingering = true;
+      replica.wake();
       return;
     }
     PendingWrite sent;
