@@ -27,6 +27,9 @@ public record DiskSettings(
   /** What the journal holds is replayed after a kill. */
   private static final int CHECKPOINT_GROWTH_MAX = 2;
 
+  /** Under sustained writes, a small node would otherwise sync all its files every few seconds. */
+  private static final int BUSY_FACTOR = 3;
+
   /** Linux writes dirty pages back after this time, so rarer checkpoints would save nothing. */
   private static final Duration WRITEBACK_AGE = Duration.ofSeconds(30);
 
@@ -65,7 +68,7 @@ public record DiskSettings(
     boolean recent = sinceLast.compareTo(WRITEBACK_AGE) < 0;
     return Math.clamp(
         storedBytes / STORED_TO_JOURNALLED,
-        checkpointBytes,
+        recent ? BUSY_FACTOR * checkpointBytes : checkpointBytes,
         recent ? Long.MAX_VALUE : CHECKPOINT_GROWTH_MAX * checkpointBytes);
   }
 }
