@@ -27,6 +27,8 @@ public final class Census {
   /** Stands for all spaces together. At feature level 1 they are all database 0. */
   public static final long ANY_SPACE = -1;
 
+  private static final int SMALL_VALUE_BYTES_MAX = 16 << 10;
+
   private record Space(KeyTally tally, RankCounts ranks) {
     Space() {
       this(new KeyTally(), new RankCounts());
@@ -55,6 +57,7 @@ public final class Census {
   private long keysAdded;
   private long tombstoneCount;
   private long tombstoneBytes;
+  private long largeValues;
   private long pagedValues;
   private long pagedStrings;
   private long pageCount;
@@ -104,6 +107,7 @@ public final class Census {
   }
 
   private void count(Key key, EntryHeader header, int sign) {
+    largeValues += header.valueLength() > SMALL_VALUE_BYTES_MAX ? sign : 0;
     if (header.isHead()) {
       all.count(key, header, sign);
       spaceOf(key).tally.count(key, header, sign);
@@ -206,6 +210,7 @@ public final class Census {
     reservedKeyCount = 0;
     tombstoneCount = 0;
     tombstoneBytes = 0;
+    largeValues = 0;
     pagedValues = 0;
     pagedStrings = 0;
     pageCount = 0;
@@ -321,5 +326,9 @@ public final class Census {
       }
     }
     return false;
+  }
+
+  boolean hasLargeValues() {
+    return largeValues > 0;
   }
 }

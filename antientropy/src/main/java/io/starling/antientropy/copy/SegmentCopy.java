@@ -363,9 +363,9 @@ public final class SegmentCopy {
     store.prefetch(key, group);
   }
 
-  /** See {@link SegmentStore#holdsOnlySmallValues}. */
+  /** Whether no entry has a value of more than 16 KiB. */
   public boolean holdsOnlySmallValues() {
-    return store.holdsOnlySmallValues();
+    return !census.hasLargeValues();
   }
 
   /** Whether the entry of a key cannot be read; false if there is none. */

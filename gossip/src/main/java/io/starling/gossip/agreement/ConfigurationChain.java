@@ -38,6 +38,7 @@ public final class ConfigurationChain {
 
   private ChainState state;
   private boolean member;
+  private Configuration known;
   private @Nullable Proposal proposal;
   private int attempts;
 
@@ -61,6 +62,7 @@ public final class ConfigurationChain {
       RandomGenerator random) {
     this.self = self;
     this.state = state;
+    this.known = state.known();
     this.member = state.known().hasMember(self);
     this.settings = settings;
     this.output = output;
@@ -69,7 +71,7 @@ public final class ConfigurationChain {
 
   /** The highest decided configuration that this node has learned. */
   public Configuration known() {
-    return state.known();
+    return known;
   }
 
   /** Whether this node is a member of the known configuration. */
@@ -164,6 +166,7 @@ public final class ConfigurationChain {
     Configuration previous = state.known();
     handedOver = isProposalOfPrimary(decided);
     state = ChainState.of(decided);
+    known = decided;
     member = decided.hasMember(self);
     proposal = null;
     deadlineSet = false;

@@ -38,7 +38,7 @@ final class Inbox {
   static final int READS_IN_A_ROW_MAX = 4;
 
   /** Keys of one replicated write that are prefetched. */
-  private static final int KEYS_PER_APPEND_MAX = 8;
+  private static final int KEYS_PER_APPEND_MAX = 16;
 
   /** In place of a database: the key is a stored key. */
   private static final int STORED = -1;

@@ -72,13 +72,12 @@ final class CopyOrder {
   }
 
   boolean admits(Append append) {
-    Version at = position;
-    if (at == null) {
+    if (position == null) {
       return allowsGaps(Completeness.CATCHING_UP);
     }
     Version predecessor = append.predecessor();
-    return (at.epoch() == append.epoch() || at.epoch() == predecessor.epoch())
-        && !predecessor.isAfter(at);
+    return (epoch == append.epoch() || epoch == predecessor.epoch())
+        && !predecessor.isAfter(new Version(epoch, sequence));
   }
 
   boolean allowsGaps(Completeness state) {

@@ -37,6 +37,10 @@ final class FollowerAppends {
   private final BooleanSupplier counts;
   private final NodeId primary;
   private final TreeMap<Version, Append> held = new TreeMap<>();
+
+  /** False until a write is held, so that appends in order never look at the map. */
+  private boolean hadGap;
+
   private long heldBytes;
   private long gapSinceNanos;
   private boolean marking;
@@ -73,6 +77,7 @@ final class FollowerAppends {
   }
 
   private void hold(Append append) {
+    hadGap = true;
     if (held.isEmpty()) {
       gapSinceNanos = context.nanos();
     }
@@ -85,7 +90,7 @@ final class FollowerAppends {
 
   /** Applies the held writes that may be applied now, and stops waiting if it is time. */
   void tick() {
-    if (held.isEmpty() || replica.isWedged()) {
+    if (!hadGap || held.isEmpty() || replica.isWedged()) {
       return;
     }
     while (!held.isEmpty() && replica.order().admits(held.firstEntry().getValue())) {

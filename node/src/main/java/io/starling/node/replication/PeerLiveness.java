@@ -3,6 +3,7 @@ package io.starling.node.replication;
 import io.starling.storage.id.NodeId;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * When this loop last heard from each peer. Only a hint where to begin something; what is right
@@ -12,6 +13,8 @@ public final class PeerLiveness {
   private final long leaseNanos;
   private final TreeMap<NodeId, Long> heardNanos = new TreeMap<>();
   private final TreeSet<NodeId> reachable = new TreeSet<>();
+  private @Nullable NodeId lastHeard;
+  private long lastHeardNanos;
 
   /**
    * @param leaseNanos how long a lease lasts: peers that are well say something many times in it
@@ -22,7 +25,12 @@ public final class PeerLiveness {
 
   /** A message of this peer came in. */
   public void heard(NodeId peer, long nowNanos) {
-    heardNanos.put(peer, nowNanos);
+    // The messages of a bundle share their sender and their time.
+    if (nowNanos != lastHeardNanos || !peer.equals(lastHeard)) {
+      heardNanos.put(peer, nowNanos);
+      lastHeard = peer;
+      lastHeardNanos = nowNanos;
+    }
   }
 
   /** This loop has stood still for so long, until now: that was not the silence of its peers. */
@@ -32,6 +40,7 @@ public final class PeerLiveness {
 
   /** The connection to this peer broke. */
   public void lost(NodeId peer) {
+    lastHeard = null;
     heardNanos.remove(peer);
     reachable.remove(peer);
   }

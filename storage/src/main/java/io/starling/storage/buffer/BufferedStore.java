@@ -123,13 +123,6 @@ final class BufferedStore implements SegmentStore {
   }
 
   @Override
-  public boolean holdsOnlySmallValues() {
-    return map.holdsOnlySmallValues()
-        && !(hasOpen && open.hasLargeValues())
-        && !(hasSealed && sealed.hasLargeValues());
-  }
-
-  @Override
   public boolean admit(long growthBytes, int longestValue) {
     if (writesThrough) {
       return false;

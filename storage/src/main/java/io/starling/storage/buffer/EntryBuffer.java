@@ -50,6 +50,8 @@ final class EntryBuffer {
   private static final int BYTES_MIN = 512;
   private static final int SLOTS_MIN = 16;
   private static final int OVERSIZE_FACTOR = 4;
+  private static final int SMALL_BYTES_MAX = 128 << 10;
+  private static final int DECAY_DIVISOR = 16;
 
   private final Map<Integer, byte[]> largeValues = new TreeMap<>();
   private byte[] records = new byte[BYTES_MIN];
@@ -59,6 +61,7 @@ final class EntryBuffer {
 
   private int end;
   private int count;
+  private int recentBytes;
   private long largeBytes;
 
   /** The length of {@link #slots} less 1, known without waiting for the array's memory. */
@@ -225,21 +228,24 @@ final class EntryBuffer {
     return intAt(at + VALUE_LENGTH);
   }
 
-  boolean hasLargeValues() {
-    return largeBytes > 0;
-  }
-
   long bytes() {
     return end + largeBytes;
   }
 
-  /** Empties the buffer, and keeps its arrays unless they were mostly unused. */
+  /**
+   * Empties the buffer, and keeps its arrays unless they were mostly unused. Rounds vary with the
+   * disk's latency, so a small array is judged by several of them: replacing it each time fills the
+   * old generation with garbage.
+   */
   void reset() {
-    if (records.length > BYTES_MIN && records.length / OVERSIZE_FACTOR > end) {
+    recentBytes =
+        Math.max(
+            end, records.length > SMALL_BYTES_MAX ? 0 : recentBytes - recentBytes / DECAY_DIVISOR);
+    if (records.length > BYTES_MIN && records.length / OVERSIZE_FACTOR > recentBytes) {
       records = new byte[BYTES_MIN];
       slots = new long[SLOTS_MIN];
       mask = SLOTS_MIN - 1;
-    } else {
+    } else if (count > 0) {
       Arrays.fill(slots, 0);
     }
     largeValues.clear();

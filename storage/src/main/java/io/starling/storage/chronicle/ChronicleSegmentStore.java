@@ -112,11 +112,6 @@ public final class ChronicleSegmentStore implements SegmentStore {
   }
 
   @Override
-  public boolean holdsOnlySmallValues() {
-    return parts == null;
-  }
-
-  @Override
   public boolean fits(long moreEntries, long moreBytes, int longestValue) {
     if (longestValue <= INLINE_LENGTH_MAX) {
       return entries.fits(moreEntries, moreBytes);

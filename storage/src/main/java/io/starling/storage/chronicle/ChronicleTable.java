@@ -48,6 +48,10 @@ final class ChronicleTable {
   private final DiskSpace space;
   private final TableFile file;
   private FixedTable table;
+
+  /** That of the table, one cache miss nearer to each lookup. */
+  private EntryFinder finder;
+
   private @Nullable Resize resize;
   private ShrinkPolicy shrinking;
   private boolean growsGradually;
@@ -59,6 +63,7 @@ final class ChronicleTable {
     this.space = space;
     this.file = new TableFile(files.directory(), table.path());
     this.table = table;
+    this.finder = table.finder();
     this.growsGradually = isLarge(table);
   }
 
@@ -112,12 +117,12 @@ final class ChronicleTable {
 
   /** What looks keys up, until the table changes. */
   EntryFinder finder() {
-    return table.finder();
+    return finder;
   }
 
   /** The entry of a key, until the table changes; null if there is none. */
   @Nullable StoredValue find(byte[] key, long keyHash) {
-    return table.find(key, keyHash);
+    return finder.find(key, keyHash) ? finder : null;
   }
 
   /**
@@ -279,6 +284,7 @@ final class ChronicleTable {
     target.publish();
     files.background().execute(table::close);
     table = target;
+    finder = target.finder();
     resizeCount++;
     file.moveTo(target.path(), files.background());
     growsGradually = isLarge(target);

@@ -1,5 +1,6 @@
 package io.starling.storage.mapfile;
 
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import net.openhft.chronicle.core.Memory;
 import net.openhft.chronicle.core.OS;
 import net.openhft.chronicle.hash.impl.VanillaChronicleHash;
@@ -40,6 +41,9 @@ record MapGeometry(
     int chunkLength) {
   private static final Memory MEMORY = OS.memory();
 
+  /** Maps of one shape share an instance, which then stays in the processor's cache. */
+  private static final AtomicReferenceArray<MapGeometry> SHARED = new AtomicReferenceArray<>(509);
+
   static final int COUNTERS_LENGTH = (int) VanillaChronicleHash.TIER_COUNTERS_AREA_SIZE;
 
   static MapGeometry of(VanillaChronicleHash<?, ?, ?, ?> map) {
@@ -50,21 +54,25 @@ record MapGeometry(
     int counters = Math.toIntExact(map.tierHashLookupOuterSize);
     int freeList = counters + COUNTERS_LENGTH;
     long entries = freeList + map.tierFreeListOuterSize + map.tierEntrySpaceInnerOffset;
-    return new MapGeometry(
-        map.actualSegments,
-        map.segmentHeadersOffset,
-        headerLength,
-        map.tierSize,
-        map.tierHashLookupSlotSize,
-        map.tierHashLookupKeyBits,
-        Math.toIntExact(map.tierHashLookupCapacity),
-        Math.toIntExact(map.maxEntriesPerHashLookup),
-        counters,
-        freeList,
-        Math.toIntExact(map.tierFreeListInnerSize),
-        Math.toIntExact(entries),
-        Math.toIntExact(map.actualChunksPerSegmentTier),
-        Math.toIntExact(map.chunkSize));
+    MapGeometry geometry =
+        new MapGeometry(
+            map.actualSegments,
+            map.segmentHeadersOffset,
+            headerLength,
+            map.tierSize,
+            map.tierHashLookupSlotSize,
+            map.tierHashLookupKeyBits,
+            Math.toIntExact(map.tierHashLookupCapacity),
+            Math.toIntExact(map.maxEntriesPerHashLookup),
+            counters,
+            freeList,
+            Math.toIntExact(map.tierFreeListInnerSize),
+            Math.toIntExact(entries),
+            Math.toIntExact(map.actualChunksPerSegmentTier),
+            Math.toIntExact(map.chunkSize));
+    return SHARED.updateAndGet(
+        Math.floorMod(geometry.hashCode(), SHARED.length()),
+        known -> geometry.equals(known) ? known : geometry);
   }
 
   long sliceOffset(int slice) {

@@ -31,11 +31,6 @@ public interface SegmentStore extends AutoCloseable {
   /** Has a group fetch what a look-up of this key will need; a hint, and changes nothing. */
   default void prefetch(Key key, Prefetch group) {}
 
-  /** Whether it is certain that no value is larger than 16 KiB. */
-  default boolean holdsOnlySmallValues() {
-    return false;
-  }
-
   /**
    * Makes {@code key} map to {@code entry}, whatever was there. On an exception the old entry is
    * still there.
