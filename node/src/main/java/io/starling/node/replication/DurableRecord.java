@@ -10,6 +10,7 @@ import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ final class DurableRecord {
   private CopyMarks marks;
   private CopyMarks writtenMarks;
   private long durableEpoch;
+  private List<NodeId> durableMembers;
 
   /** What the disk says, and will go on saying, about gaps in the copy. */
   private Completeness durableCompleteness;
@@ -50,6 +52,7 @@ final class DurableRecord {
     this.durableCompleteness = marks.completeness();
 
     this.durableEpoch = chain.known().epoch();
+    this.durableMembers = chain.known().members();
   }
 
   /** The marks in force. */
@@ -68,6 +71,11 @@ final class DurableRecord {
    */
   boolean isBound(Configuration known) {
     return isDurable(known.epoch()) || known.equals(durablyAccepted);
+  }
+
+  /** Whether a restart now could take a node for a member. */
+  boolean namesMember(NodeId node) {
+    return durableMembers.contains(node);
   }
 
   /** Writes what was learned and is not on disk at all. */
@@ -98,6 +106,7 @@ final class DurableRecord {
         new SegmentRecord(chain, writtenMarks),
         () -> {
           durableEpoch = state.known().epoch();
+          durableMembers = state.known().members();
           Accepted accepted = state.accepted();
           durablyAccepted = accepted == null ? null : accepted.value();
           then.run();

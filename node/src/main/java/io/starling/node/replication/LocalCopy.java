@@ -133,11 +133,11 @@ final class LocalCopy {
   }
 
   /**
-   * Drops a non-member's copy. It stays for now if a snapshot reads it, or if the disk is too full
-   * to record the drop.
+   * Drops a non-member's copy. It stays for now if a snapshot reads it, if the record on disk still
+   * calls this node a member, or if the disk is too full to record the drop.
    */
   void dropLearnerCopy() {
-    if (copy != null && !copy.snapshots().any()) {
+    if (copy != null && !copy.snapshots().any() && !replica.record().namesMember(context.self())) {
       drop();
       replica.role().copyChanged();
       replica.record().markDropped();

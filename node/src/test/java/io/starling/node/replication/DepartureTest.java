@@ -2,6 +2,7 @@ package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
@@ -102,5 +103,20 @@ class DepartureTest {
     ensemble.passUntil(() -> ensemble.replica('b').isEqualLearner());
     assertFalse(ensemble.replica('b').isMember());
     assertTrue(ensemble.replica('b').isNeeded());
+  }
+
+  @Test
+  void aFormerMemberKeepsItsCopyUntilItsOwnDiskKnowsThatItHasLeft() {
+    Ensemble four = new Ensemble("abcd", "a/abc");
+    four.awaitServing('a');
+    four.actor('c').holdDisk();
+    four.aim('a', new Placement<>(Ensemble.id('a'), Ensemble.members("abd")), List.of());
+    four.passUntil(() -> !four.replica('c').isMember());
+
+    four.pass(20_000);
+    assertNotNull(four.replica('c').copy());
+
+    four.actor('c').releaseDisk();
+    four.passUntil(() -> four.replica('c').copy() == null);
   }
 }
