@@ -22,6 +22,7 @@ final class StallTime {
   private final String resource;
   private final Pattern total;
   private @Nullable Path file;
+  private String fileGroup = "";
   private long toldMicros;
   private long nanos;
 
@@ -42,6 +43,10 @@ final class StallTime {
    * @param group relative to the root of all groups
    */
   long takeNanos(String group) {
+    if (file != null && group.equals(fileGroup) && isTaken(file)) {
+      return nanos;
+    }
+    fileGroup = group;
     Path groups = root.resolve("sys/fs/cgroup");
     List<Path> places =
         List.of(

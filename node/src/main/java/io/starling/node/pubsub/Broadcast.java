@@ -84,6 +84,12 @@ final class Broadcast {
     return log.bytesFrom(log.answered()) > LOG_BYTES_MAX / 2;
   }
 
+  /** Whether every peer has everything, so that ticks only send heartbeats. */
+  boolean isIdle() {
+    return peers.values().stream()
+        .allMatch(peer -> !peer.silent && !peer.wantsResend && peer.acknowledged == log.end());
+  }
+
   long published() {
     return log.end();
   }

@@ -23,6 +23,8 @@ import java.util.function.LongConsumer;
 public final class PubSub {
   public static final Duration TICK = Duration.ofMillis(100);
 
+  public static final Duration IDLE_TICK = Duration.ofSeconds(1);
+
   /** Counts since the start. */
   public record Totals(long published, long timeouts, long gaps) {}
 
@@ -186,5 +188,10 @@ public final class PubSub {
       }
     }
     broadcast.flush(nowNanos);
+  }
+
+  /** Whether one tick in {@link #IDLE_TICK} is enough until the next input. */
+  public boolean isIdle() {
+    return queries.isEmpty() && !hasUndelivered() && broadcast.isIdle();
   }
 }

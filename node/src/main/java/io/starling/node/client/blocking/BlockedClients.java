@@ -31,9 +31,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The blocking commands of a node's clients, at most one for each connection, and CLIENT UNBLOCK.
@@ -54,6 +56,8 @@ public final class BlockedClients implements ConnectionExtension {
   private final AtomicLong attempts = new AtomicLong();
   private final long seed;
   private final long[] epochs;
+  private final AtomicBoolean checkScheduled = new AtomicBoolean();
+  private volatile @Nullable ScheduledExecutorService timer;
   private volatile boolean stopping;
 
   /**
@@ -122,6 +126,7 @@ public final class BlockedClients implements ConnectionExtension {
             () -> new AttemptId(seed + connection.id(), attempts.incrementAndGet()),
             driver -> new BlockedCommand(call, first, cluster.layout()::segmentOfKey, driver));
     byNumber.put(number, wait);
+    checkEpochsSoon();
     byConnection.put(connection.id(), wait);
     connection.session().noteKeyCommand(call.command(), call.arguments());
     connection.session().accesses(cluster.layout().segmentOfKey(call.keys().getFirst()));
@@ -158,15 +163,25 @@ public final class BlockedClients implements ConnectionExtension {
 
   /** Has waiters register with each new primary, until the executor stops. */
   public void followEpochs(ScheduledExecutorService executor) {
-    Future<?> unused =
-        executor.scheduleWithFixedDelay(
-            this::checkEpochs, EPOCH_CHECK_MILLIS, EPOCH_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    timer = executor;
+    checkEpochsSoon();
+  }
+
+  /** The timer runs only while clients wait. */
+  private void checkEpochsSoon() {
+    ScheduledExecutorService executor = timer;
+    if (executor != null && !executor.isShutdown() && !checkScheduled.getAndSet(true)) {
+      Future<?> unused =
+          executor.schedule(this::checkEpochs, EPOCH_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
   }
 
   private void checkEpochs() {
+    checkScheduled.set(false);
     if (byNumber.isEmpty()) {
       return;
     }
+    checkEpochsSoon();
     BitSet changed = new BitSet();
     for (int segment = 0; segment < epochs.length; segment++) {
       long epoch = cluster.placement(segment).epoch();

@@ -49,6 +49,7 @@ public final class Broker implements EffectPublisher {
   private final PubSub core;
   private volatile KeyspaceEvents events = KeyspaceEvents.NONE;
   private boolean flushScheduled;
+  private boolean tickScheduled;
 
   /**
    * @param loop sends the batches and runs the timer
@@ -77,7 +78,8 @@ public final class Broker implements EffectPublisher {
           }
         });
     loop.scheduleWithFixedDelay(
-        () -> tick(self, membership), 0, PubSub.TICK.toNanos(), TimeUnit.NANOSECONDS);
+        () -> tick(self, membership), 0, PubSub.IDLE_TICK.toNanos(), TimeUnit.NANOSECONDS);
+    level.watch(() -> loop.execute(() -> tick(self, membership)));
   }
 
   private void tick(NodeId self, Membership membership) {
@@ -118,9 +120,18 @@ public final class Broker implements EffectPublisher {
     }
   }
 
+  private synchronized void tickWhileBusy() {
+    tickScheduled = false;
+    step(now -> core.tick(List.of(), now));
+  }
+
   private synchronized void flush() {
     flushScheduled = false;
     core.flush(System.nanoTime());
+    if (!tickScheduled && !core.isIdle() && !loop.isShutdown()) {
+      tickScheduled = true;
+      loop.schedule(this::tickWhileBusy, PubSub.TICK.toNanos(), TimeUnit.NANOSECONDS);
+    }
     if (core.hasUndelivered() && !loop.isShutdown()) {
       flushScheduled = true;
       loop.schedule(this::flush, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
