@@ -55,6 +55,9 @@ import org.jspecify.annotations.Nullable;
 public final class Controller {
   private static final Duration MEASURE_INTERVAL = Duration.ofSeconds(1);
 
+  /** A round visits every segment, and a join of many segments also lasts many rounds. */
+  private static final int FREQUENT_ROUNDS_SEGMENTS_MAX = 1024;
+
   private final ControllerSettings settings;
   private final ControllerInput input;
   private final ControllerOutput output;
@@ -141,6 +144,9 @@ public final class Controller {
       publish();
     }
     List<SegmentSnapshot> segments = input.segments();
+    if (!due && segments.size() > FREQUENT_ROUNDS_SEGMENTS_MAX && !placement.own().isLeaving()) {
+      return;
+    }
     boolean changed = place(segments);
     SortedMap<Integer, MigrationRequest> before = decided;
     decided = balance(structural, due);

@@ -360,6 +360,10 @@ final class Handover {
     return !awaitsNewcomer(wanted) && concerned(wanted).stream().allMatch(this::isInSync);
   }
 
+  boolean awaitsNewcomer() {
+    return target != null && !sealed && awaitsNewcomer(target);
+  }
+
   /** So it is with most moves, for most of their time, at each tick. */
   private boolean awaitsNewcomer(Placement<NodeId> wanted) {
     for (NodeId node : wanted.members()) {

@@ -39,7 +39,6 @@ import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
-import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -318,7 +317,8 @@ final class Leader implements Role {
     follower.hear();
     switch (message) {
       case Appended appended -> {
-        appended(follower, appended);
+        stream.appended(follower, appended);
+        lagging.distrustIf(!appended.counts(), follower);
         handover.goOn();
       }
       case AppendRefused refused -> follower.refused(refused.shortage());
@@ -370,15 +370,6 @@ final class Leader implements Role {
     if (!holdsLease()) {
       context.wantLeases(replica);
     }
-  }
-
-  private void appended(FollowerProgress follower, Appended appended) {
-    PendingWrite taken = pending.find(appended.sequence());
-    follower.took(taken != null && taken.write() instanceof Write.Put put && put.setsValue());
-    follower.acknowledged(appended.sequence(), context.nanos());
-    boolean counts = appended.counts() && !follower.isLearner();
-    stream.held(appended.sequence(), follower.slot(), counts);
-    lagging.distrustIf(!appended.counts(), follower);
   }
 
   private void openIfReady() {
@@ -469,18 +460,18 @@ final class Leader implements Role {
 
   @Override
   public boolean hasWork() {
-    return stream.hasWork() || sync.hasWork() || hasOtherWork();
+    return stream.hasWork() || sync.hasWork() || handover.hasWork() || hasOtherWork();
   }
 
   @Override
   public boolean isSteady() {
-    return !stream.isLingering() && followers.allInSync() && !hasOtherWork();
+    boolean moves = handover.hasWork() && !handover.awaitsNewcomer();
+    return !moves && !stream.isLingering() && followers.allMembersInSync() && !hasOtherWork();
   }
 
   private boolean hasOtherWork() {
     boolean requests = locks.hasWork() || execution.observers().hasWork();
-    boolean changes = handover.hasWork() || levelSwitch.hasWork();
-    return requests || changes || refusalToServe() != null || expiryAndGc.hasWork();
+    return requests || levelSwitch.hasWork() || refusalToServe() != null || expiryAndGc.hasWork();
   }
 
   long nextTimerNanos() {

@@ -243,8 +243,10 @@ public final class Replica {
   public void aimAt(TargetConfiguration aim) {
     if (aim.epoch() == configuration().epoch()) {
       role.aimAt(aim);
-      if (hasWork() && !role.isSteady()) {
+      if (!role.isSteady()) {
         wake();
+      } else if (hasWork()) {
+        context.schedule().used(segment);
       }
     }
   }

@@ -25,7 +25,7 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
     return true;
   }
 
-  /** Whether it has no work but for reads and writes with recipients that are in sync. */
+  /** Whether it has no work but to read, write and wait for a copy to arrive. */
   default boolean isSteady() {
     return !hasWork();
   }

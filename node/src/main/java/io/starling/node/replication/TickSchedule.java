@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * quiescent -> active:    an input, its next timer, or the end of the lease that it granted
  * </pre>
  *
- * An active replica that only reads and writes is steady, and takes every fifth tick. Any other
- * input, its timer and the end of its lease give it the next one.
+ * An active replica that only reads, writes or waits for a copy is steady, and takes every fifth
+ * tick. Any other input, its timer and the end of its lease give it the next one.
  *
  * <p>Deadlines are kept in arrays, so that a tick does not touch the memory of quiescent replicas.
  */
@@ -109,7 +109,8 @@ public final class TickSchedule {
       }
     }
     swept = known.nextSetBit(swept + 1);
-    if (swept >= 0) {
+    if (swept >= 0 && !active.get(swept)) {
+      steady.clear(swept);
       active.set(swept);
     }
     changed.or(active);

@@ -9,6 +9,7 @@ import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.keyspace.Maintenance;
 import io.starling.node.replication.WriteGroup.Writer;
+import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
@@ -441,12 +442,20 @@ final class WriteStream {
     }
   }
 
+  /** A recipient has acknowledged a write. */
+  void appended(FollowerProgress follower, ReplicaMessage.Appended appended) {
+    PendingWrite taken = pending.find(appended.sequence());
+    follower.took(taken != null && taken.write() instanceof Write.Put put && put.setsValue());
+    follower.acknowledged(appended.sequence(), context.nanos());
+    held(appended.sequence(), follower.slot(), appended.counts() && !follower.isLearner());
+  }
+
   /**
    * Somebody holds a write.
    *
    * @param counts whether that counts in the majority
    */
-  void held(long sequence, int slot, boolean counts) {
+  private void held(long sequence, int slot, boolean counts) {
     PendingWrite before = pending.find(sequence);
     boolean waited = before != null && !before.isCommitted();
     PendingWrite write = pending.held(sequence, slot, counts);

@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.lease.GrantedLeases;
+import io.starling.node.lease.LeaseSettings;
 import io.starling.node.shard.SegmentSnapshot;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +49,7 @@ class QuiescenceTest {
     primary.call(0, "SET", "key", "value");
     assertTrue(woken.get());
     assertEquals(3, activeReplicas());
-    group.ticks(3);
+    group.ticks(10);
     assertEquals(0, activeReplicas());
     assertEquals(1, primary.shard.snapshots().getFirst().keys());
   }
@@ -84,5 +88,27 @@ class QuiescenceTest {
     assertTrue(IntStream.range(0, SEGMENTS).allMatch(primary.shard::isQuiescent));
     group.reconnect(absent);
     group.await("the missed write", () -> absent.copy(0).keyCount() == 1);
+  }
+
+  @Test
+  void aSteadyReplicaTakesEveryFifthTickUntilAnotherInputComes() {
+    Replica replica = primary.shard.replica(0);
+    TickSchedule schedule = new TickSchedule(new GrantedLeases(LeaseSettings.DEFAULT, false, 0));
+    schedule.add(0);
+    schedule.ticked(replica);
+
+    assertEquals(2, ticksOfTen(schedule, replica, schedule::used));
+    assertEquals(10, ticksOfTen(schedule, replica, schedule::wake));
+  }
+
+  private static int ticksOfTen(TickSchedule schedule, Replica replica, IntConsumer input) {
+    int ticks = 0;
+    for (int round = 0; round < 10; round++) {
+      input.accept(0);
+      assertEquals(List.of(replica), schedule.due(segment -> replica, replica.adoptedAtNanos()));
+      ticks += schedule.skips(0) ? 0 : 1;
+      schedule.ticked(replica);
+    }
+    return ticks;
   }
 }
