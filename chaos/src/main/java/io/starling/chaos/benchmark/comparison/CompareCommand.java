@@ -58,9 +58,9 @@ public final class CompareCommand implements Callable<Integer> {
   private static final int KILLS_MAX = 100;
   private static final String QUICK_NOTE =
       """
-      Quick form. The join beside Hazelcast has a fifth of the entries (see --many-entries). \
+      Quick form. Joins have 100,000 entries (see --entries and --many-entries). \
       The run leaves out the contestants and tasks that have no target, \
-      and shortens: rounds (1 s for 2), warm-ups (4 s for 20), joins (one round for five), failover \
+      and shortens: rounds (1 s for 2; 8 for 12 in replication), warm-ups (4 s for 20), joins (one round for five), failover \
       (3 kills for 20, Jedis only), idle CPU (10 s after 20, for 30 after 60), and the load before \
       a join (25 s for 53, on the nodes of the replication part). Explicit options take precedence.
       """;
@@ -84,14 +84,15 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Option(
       names = "--quick",
-      description =
-          "Measure fewer contestants for less time, and moves-of-many with fewer entries.")
+      description = "Measure fewer contestants for less time, and joins with fewer entries.")
   private boolean quick;
 
   @Option(
       names = "--rounds",
       paramLabel = "N",
-      description = "Number of rounds. Default: 5; 12 for replication; with --quick, 1 for joins.")
+      description =
+          "Number of rounds. Default: 5, and 12 for replication; with --quick, 8 for replication"
+              + " and 1 for joins.")
   private @Nullable Integer rounds;
 
   @Option(
@@ -123,9 +124,8 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--entries",
       paramLabel = "N",
-      defaultValue = "1000000",
-      description = "Entries stored before a node joins.")
-  private int entries;
+      description = "Entries stored before a node joins. Default: 1000000, or 100000 with --quick.")
+  private @Nullable Integer givenEntries;
 
   @Option(
       names = "--many-entries",
@@ -240,7 +240,8 @@ public final class CompareCommand implements Callable<Integer> {
         hazelcast == null || Files.isRegularFile(hazelcast),
         "--hazelcast: no such file: " + hazelcast);
     require(
-        entries >= JoinSpeed.ENTRIES_MIN, "--entries must be at least " + JoinSpeed.ENTRIES_MIN);
+        givenEntries == null || givenEntries >= JoinSpeed.ENTRIES_MIN,
+        "--entries must be at least " + JoinSpeed.ENTRIES_MIN);
     require(
         manyEntries == null || manyEntries >= JoinSpeed.ENTRIES_MIN,
         "--many-entries must be at least " + JoinSpeed.ENTRIES_MIN);
@@ -275,9 +276,10 @@ public final class CompareCommand implements Callable<Integer> {
             orDefault(rounds, 5, 5),
             Duration.ofSeconds(orDefault(seconds, 2, 1)),
             Duration.ofSeconds(orDefault(warmUpSeconds, 20, 4)));
+    int entries = orDefault(givenEntries, SpeedTarget.ENTRIES, SpeedTarget.ENTRIES / 10);
     JoinSpeed joins = new JoinSpeed(comparison, orDefault(rounds, 5, 1), entries);
     return switch (name) {
-      case "replication" -> new PipelinedReplication(comparison, orDefault(rounds, 12, 12));
+      case "replication" -> new PipelinedReplication(comparison, orDefault(rounds, 12, 8));
       case "one-node" -> new OneNode(comparison, new Contest(pace, progress));
       case "three-nodes" -> new ThreeNodes(comparison, new Contest(pace, progress));
       case "failover" -> new FailoverTime(comparison, orDefault(kills, 20, 3));

@@ -76,7 +76,7 @@ record JoinSpeed(Comparison comparison, int rounds, int entries) {
       if (many == MANY_FACTOR * SpeedTarget.ENTRIES) {
         targets.put(SpeedTarget.LARGE_JOIN, starling / hazelcast, sample);
       } else {
-        targets.putUnjudged(SpeedTarget.LARGE_JOIN, starling / hazelcast, sample);
+        targets.putUnjudged(SpeedTarget.LARGE_JOIN, fixed(starling / hazelcast, 2), sample);
       }
     }
     return summary(many, rows);

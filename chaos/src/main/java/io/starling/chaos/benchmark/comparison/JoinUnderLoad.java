@@ -4,7 +4,6 @@ import static io.starling.chaos.report.Decimals.fixed;
 
 import io.starling.chaos.benchmark.growth.GrowingCluster;
 import io.starling.chaos.benchmark.growth.Growth;
-import io.starling.chaos.benchmark.growth.JoinTimer;
 import io.starling.chaos.benchmark.growth.LoadedJoin;
 import io.starling.chaos.benchmark.stage.Stage;
 import io.starling.chaos.benchmark.targets.SpeedTarget;
@@ -69,8 +68,7 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     Duration before = Duration.ofSeconds(quick ? 8 : 15);
 
     try (RunningLoad load = clients.start(rate, LOAD_MAX)) {
-      LoadedJoin phases =
-          LoadedJoin.measure(cluster, entries, load, before, JoinTimer.TRANSFER_TIMEOUT);
+      LoadedJoin phases = LoadedJoin.measure(cluster, entries, load, before);
       String text =
           """
           %d cluster clients send %.0f %% of their closed-loop peak of %,.0f requests/s, half of them \
@@ -84,10 +82,6 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
 
   private void recordTarget(double slowdown, LoadedJoin phases) {
     SpeedTarget target = SpeedTarget.LOADED_JOIN;
-    if (entries != SpeedTarget.ENTRIES || loadShare != 0.5) {
-      comparison.targets().skip(target, "the default --entries and --load");
-      return;
-    }
     double p99Ratio = phases.during().millis(99) / phases.before().millis(99);
     long errors = phases.starting().errorCount() + phases.during().errorCount();
     String figure =
@@ -96,6 +90,12 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
             + fixed(p99Ratio, 2)
             + " times before"
             + (errors == 0 ? "" : ", " + errors + " errors");
+    if (entries != SpeedTarget.ENTRIES || loadShare != 0.5) {
+      comparison
+          .targets()
+          .putUnjudged(target, figure, fixed(entries, 0) + " entries, load " + loadShare);
+      return;
+    }
     boolean met = target.isMetBy(slowdown) && p99Ratio <= SpeedTarget.P99_RATIO_MAX && errors == 0;
     comparison.targets().put(target, figure, met, "one join each");
   }

@@ -79,8 +79,7 @@ public final class LoadedGrowth {
     Seals earlier = cluster.seals();
     try (RunningLoad load = clients.start(rate, JOIN_LOAD)) {
       long begin = System.nanoTime();
-      LoadedJoin phases =
-          LoadedJoin.measure(cluster, clients.keyCount(), load, BEFORE, JoinTimer.TRANSFER_TIMEOUT);
+      LoadedJoin phases = LoadedJoin.measure(cluster, clients.keyCount(), load, BEFORE);
       JoinTimer.Result join = phases.join();
       BenchResult result = load.await();
       report(

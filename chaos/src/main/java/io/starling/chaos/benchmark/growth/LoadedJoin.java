@@ -13,12 +13,12 @@ public record LoadedJoin(
 
   /** Watches a load that has just started for the time {@code before}, then adds the node. */
   public static LoadedJoin measure(
-      GrowingCluster cluster, int entries, RunningLoad load, Duration before, Duration timeout)
+      GrowingCluster cluster, int entries, RunningLoad load, Duration before)
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
     Thread.sleep(before);
     long started = System.nanoTime();
-    JoinTimer.Result join = cluster.timeJoin(entries, POLL_INTERVAL, timeout);
+    JoinTimer.Result join = cluster.timeJoin(entries, POLL_INTERVAL, JoinTimer.TRANSFER_TIMEOUT);
     return new LoadedJoin(
         join,
         load.within(begin, started),

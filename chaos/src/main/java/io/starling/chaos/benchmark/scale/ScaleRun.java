@@ -46,8 +46,9 @@ final class ScaleRun {
   void run(Duration warmUp, Duration duration) throws IOException, InterruptedException {
     GrowingCluster unused = GrowingCluster.settled(nodes);
     BenchLoad load = fill();
-    throughput("SET", load.withClients(load.clients(), 0), warmUp, duration);
+    // Reads come first: they bring back the pages that the kernel reclaimed during a long load.
     throughput("GET", load.withClients(load.clients(), 1), warmUp, duration);
+    throughput("SET", load.withClients(load.clients(), 0), warmUp, duration);
     ServerProcess victim = nodes.members().getLast();
     failOver(victim);
     long begin = System.nanoTime();

@@ -25,8 +25,8 @@ public final class TargetTable {
   }
 
   /** Records a ratio that was measured at another size than the target's, without a verdict. */
-  public void putUnjudged(SpeedTarget target, double ratio, String sample) {
-    rows.put(target, new Row(fixed(ratio, 2), "not judged", sample));
+  public void putUnjudged(SpeedTarget target, String figure, String sample) {
+    rows.put(target, new Row(figure, "not judged", sample));
   }
 
   /** Records that the run lacked something that the target refers to. */
