@@ -291,4 +291,14 @@ class SegmentCopyTest {
     assertEquals(-1, copy.nextExpiredRank(0, 1999));
     assertEquals(rank, copy.nextExpiredRank(rank + 1, 2000));
   }
+
+  @Test
+  void holdsOnlySmallValuesAgainWhenTheLargeOneIsReplaced() {
+    copy.apply(put(key(1), value(at(1, 1), "x".repeat(16 << 10))));
+    assertTrue(copy.holdsOnlySmallValues());
+    copy.apply(put(key(1), value(at(1, 2), "x".repeat((16 << 10) + 1))));
+    assertFalse(copy.holdsOnlySmallValues());
+    copy.apply(put(key(1), value(at(1, 3), "x")));
+    assertTrue(copy.holdsOnlySmallValues());
+  }
 }
