@@ -60,8 +60,8 @@ public final class CompareCommand implements Callable<Integer> {
       """
       Quick form. Joins have 100,000 entries (see --entries and --many-entries). \
       The run leaves out the contestants and tasks that have no target, \
-      and shortens: rounds (1 s for 2; 8 for 12 in replication), warm-ups (4 s for 20), joins (one round for five), failover \
-      (3 kills for 20, Jedis only), idle CPU (10 s after 20, for 30 after 60), and the load before \
+      and shortens: rounds (1 s for 2; 6 for 12 in replication), warm-ups (4 s for 20), joins (one round for five), failover \
+      (3 kills for 20, Jedis only), idle CPU (5 s after 10, for 30 after 60), and the load before \
       a join (25 s for 53, on the nodes of the replication part). Explicit options take precedence.
       """;
 
@@ -91,7 +91,7 @@ public final class CompareCommand implements Callable<Integer> {
       names = "--rounds",
       paramLabel = "N",
       description =
-          "Number of rounds. Default: 5, and 12 for replication; with --quick, 8 for replication"
+          "Number of rounds. Default: 5, and 12 for replication; with --quick, 6 for replication"
               + " and 1 for joins.")
   private @Nullable Integer rounds;
 
@@ -279,7 +279,7 @@ public final class CompareCommand implements Callable<Integer> {
     int entries = orDefault(givenEntries, SpeedTarget.ENTRIES, SpeedTarget.ENTRIES / 10);
     JoinSpeed joins = new JoinSpeed(comparison, orDefault(rounds, 5, 1), entries);
     return switch (name) {
-      case "replication" -> new PipelinedReplication(comparison, orDefault(rounds, 12, 8));
+      case "replication" -> new PipelinedReplication(comparison, orDefault(rounds, 12, 6));
       case "one-node" -> new OneNode(comparison, new Contest(pace, progress));
       case "three-nodes" -> new ThreeNodes(comparison, new Contest(pace, progress));
       case "failover" -> new FailoverTime(comparison, orDefault(kills, 20, 3));

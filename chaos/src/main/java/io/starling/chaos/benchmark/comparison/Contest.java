@@ -2,6 +2,8 @@ package io.starling.chaos.benchmark.comparison;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +57,7 @@ final class Contest {
       throws IOException, InterruptedException {
     List<Standing> standings = new ArrayList<>();
     for (Contestant contestant : contestants) {
-      contestant.measure(task, pace.warmUp());
+      warmUp(contestant, task);
       standings.add(new Standing(contestant.name(), contestant.tool().name(), new ArrayList<>()));
     }
     for (int round = 1; round <= pace.rounds(); round++) {
@@ -81,5 +83,15 @@ final class Contest {
         measured.p50Millis(),
         measured.p99Millis(),
         measured.cpuMicros());
+  }
+
+  /** A tool that takes a request count ends early while its server is still getting faster. */
+  private void warmUp(Contestant contestant, Task task) throws IOException, InterruptedException {
+    long end = System.nanoTime() + pace.warmUp().toNanos();
+    Duration left = pace.warmUp();
+    do {
+      contestant.measure(task, left);
+      left = Duration.ofNanos(end - System.nanoTime()).truncatedTo(ChronoUnit.SECONDS);
+    } while (left.isPositive());
   }
 }

@@ -53,11 +53,13 @@ record Footprint(RedisProducts products) implements Part {
     long emptyDiskBytes = diskBytes(process);
     BenchLoad.of(Endpoints.first(servers, 0), ENTRIES, Task.VALUE_BYTES).fill(0);
     long residentBytes = process.usage().residentBytes();
+    // The kill comes first, while the journal holds writes to replay.
+    process.kill();
+    double afterKill = secondsToServe(servers);
     process.terminate(STOP_TIMEOUT);
     long diskBytes = diskBytes(process);
     double afterStop = secondsToServe(servers);
-    process.kill();
-    double afterKill = secondsToServe(servers);
+
     table.row(
         name,
         fixed(residentBytes / MEBI, 0) + " MiB",

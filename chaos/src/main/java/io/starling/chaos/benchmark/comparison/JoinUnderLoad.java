@@ -9,11 +9,16 @@ import io.starling.chaos.benchmark.stage.Stage;
 import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.harness.load.BenchLoad;
 import io.starling.chaos.harness.load.RunningLoad;
+import io.starling.chaos.harness.process.Address;
+import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
 
 /**
  * The same join with and without clients. The former uses the warm nodes that {@link
@@ -25,6 +30,14 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     implements Part {
   /** Longer than any join; the load is stopped when the join has ended. */
   private static final Duration LOAD_MAX = Duration.ofMinutes(10);
+
+  private static final int FLUSH_TIMEOUT_MILLIS = 30_000;
+
+  /**
+   * A lower rate during the join means that requests were unanswered or unsent, which no latency
+   * shows.
+   */
+  private static final double ANSWERED_SHARE_MIN = 0.98;
 
   private record Loaded(LoadedJoin phases, String text) {}
 
@@ -54,6 +67,9 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
 
   private Loaded underLoad(ClusterUnderTest nodes, boolean warm)
       throws IOException, InterruptedException {
+    if (warm) {
+      flush(nodes);
+    }
     BenchLoad clients = Growth.fill(nodes, entries);
     GrowingCluster cluster = GrowingCluster.settled(nodes);
     boolean quick = comparison.quick();
@@ -80,6 +96,18 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     }
   }
 
+  private static void flush(ClusterUnderTest nodes) {
+    Address address = nodes.addresses(ClientPort.ANY_KEY).getFirst();
+    JedisClientConfig config =
+        DefaultJedisClientConfig.builder()
+            .password(nodes.password())
+            .socketTimeoutMillis(FLUSH_TIMEOUT_MILLIS)
+            .build();
+    try (Jedis client = new Jedis(address.host(), address.port(), config)) {
+      client.flushAll();
+    }
+  }
+
   private void recordTarget(double slowdown, LoadedJoin phases) {
     SpeedTarget target = SpeedTarget.LOADED_JOIN;
     double p99Ratio = phases.during().millis(99) / phases.before().millis(99);
@@ -96,7 +124,11 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
           .putUnjudged(target, figure, fixed(entries, 0) + " entries, load " + loadShare);
       return;
     }
-    boolean met = target.isMetBy(slowdown) && p99Ratio <= SpeedTarget.P99_RATIO_MAX && errors == 0;
+    boolean met =
+        target.isMetBy(slowdown)
+            && p99Ratio <= SpeedTarget.P99_RATIO_MAX
+            && errors == 0
+            && phases.during().perSecond() >= ANSWERED_SHARE_MIN * phases.before().perSecond();
     comparison.targets().put(target, figure, met, "one join each");
   }
 }

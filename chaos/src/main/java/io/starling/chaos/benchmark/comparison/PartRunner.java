@@ -39,6 +39,7 @@ final class PartRunner {
       out.println(figures);
       out.flush();
       write(name, figures);
+      writeTargets();
     } catch (IOException | RuntimeException e) {
       fail(name, e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());
     }
@@ -57,11 +58,15 @@ final class PartRunner {
     if (!targets.isEmpty()) {
       out.print(targets.markdown(""));
       out.flush();
-      if (page != null) {
-        write("targets", targets.markdown(Files.readString(page)));
-      }
+      writeTargets();
     }
     return failed ? 1 : 0;
+  }
+
+  private void writeTargets() throws IOException {
+    if (page != null && !targets.isEmpty()) {
+      write("targets", targets.markdown(Files.readString(page)));
+    }
   }
 
   private void write(String name, String figures) throws IOException {

@@ -97,7 +97,7 @@ record PipelinedReplication(Comparison comparison, int rounds) implements Part {
   }
 
   private void measureIdle(ClusterUnderTest starling) throws IOException, InterruptedException {
-    Duration rest = Duration.ofSeconds(comparison.quick() ? 20 : 60);
+    Duration rest = Duration.ofSeconds(comparison.quick() ? 10 : 60);
     Duration window = rest.dividedBy(2);
     String sample = "%d s after %d s of rest".formatted(window.toSeconds(), rest.toSeconds());
     comparison.progress().println("measuring idle CPU for " + sample);

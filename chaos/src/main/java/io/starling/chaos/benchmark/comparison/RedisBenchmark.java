@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisBenchmark implements LoadTool {
   private static final int PROBE_OPERATIONS = 50_000;
-  private static final int SECONDS_MAX = 8;
+
   private static final String SEPARATOR = "\",\"";
 
   /** Servers that have just started may take several times as long as they will. */
@@ -64,8 +64,11 @@ final class RedisBenchmark implements LoadTool {
   public Outcome run(Task task, Duration duration) throws IOException {
     Double known = perSecond.get(task);
     double rate = known == null ? send(task, PROBE_OPERATIONS).perSecond() : known;
-    long seconds = Math.min(duration.toSeconds(), SECONDS_MAX);
-    Outcome outcome = send(task, Math.max((long) (rate * seconds), PROBE_OPERATIONS));
+    long operations = Math.max((long) (rate * duration.toSeconds()), PROBE_OPERATIONS);
+    Outcome outcome =
+        parse(
+            HostCommand.run(TIMEOUT.plus(duration.multipliedBy(2)), command(task, operations)),
+            operations);
     perSecond.put(task, outcome.perSecond());
     return outcome;
   }
