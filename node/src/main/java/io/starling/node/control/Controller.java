@@ -131,7 +131,8 @@ public final class Controller {
 
   /**
    * Runs one round. Call it several times a second: load is measured once a second, while repairs
-   * and migrations advance on every call that finds a change or a move.
+   * and migrations advance on every call that finds a change or a move. With many segments they too
+   * are planned once a second, and {@link #startQueued} continues them in between.
    */
   public void tick(Now now) {
     this.now = now;

@@ -137,7 +137,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
             new Checkpoint(journal, stores, context.loops(), buffers::appliedPosition),
             storeThread,
             new SplittableRandom(directory.nodeId().low()),
-            sinceLast -> settings.checkpointBytesFor(quota.usedBytes(), sinceLast));
+            sinceLast ->
+                settings.checkpointBytesFor(quota.usedBytes(), buffers.spareBytes(), sinceLast));
   }
 
   private boolean hasRoomForJournal(long bytes) {

@@ -30,6 +30,9 @@ public record DiskSettings(
   /** Under sustained writes, a small node would otherwise sync all its files every few seconds. */
   private static final int BUSY_FACTOR = 3;
 
+  /** With less, a long journal would take the space that stores need to grow. */
+  private static final long AMPLE_FREE_BYTES = 1L << 30;
+
   /** Linux writes dirty pages back after this time, so rarer checkpoints would save nothing. */
   private static final Duration WRITEBACK_AGE = Duration.ofSeconds(30);
 
@@ -64,8 +67,8 @@ public record DiskSettings(
    * <p>A fixed limit would make a bulk load quadratic, so it applies only once the last checkpoint
    * is old.
    */
-  long checkpointBytesFor(long storedBytes, Duration sinceLast) {
-    boolean recent = sinceLast.compareTo(WRITEBACK_AGE) < 0;
+  long checkpointBytesFor(long storedBytes, long freeBytes, Duration sinceLast) {
+    boolean recent = sinceLast.compareTo(WRITEBACK_AGE) < 0 && freeBytes >= AMPLE_FREE_BYTES;
     return Math.clamp(
         storedBytes / STORED_TO_JOURNALLED,
         recent ? BUSY_FACTOR * checkpointBytes : checkpointBytes,

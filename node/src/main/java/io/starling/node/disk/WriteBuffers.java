@@ -104,6 +104,11 @@ final class WriteBuffers implements DiskSpace {
     spareBytes = FileErrors.usableBytes(settings.directory()) - settings.reserveBytes();
   }
 
+  /** The free space above the reserve, as last measured. */
+  long spareBytes() {
+    return spareBytes;
+  }
+
   /** Accepted writes may take half of the reserve. */
   @Override
   public boolean hasRoomFor(long bytes) {

@@ -88,7 +88,7 @@ public final class ReplicaContext {
     this.eviction = new Eviction(self, quota, output, random);
     this.scrub = new Scrub(settings.audit(), start.monotonicNanos());
     this.granted = granted;
-    this.schedule = new TickSchedule(granted);
+    this.schedule = new TickSchedule(granted, settings.lease());
     this.now = start;
     this.nextId = random.nextLong();
     this.startedAtNanos = start.monotonicNanos();

@@ -2,6 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.lease.GrantedLeases;
+import io.starling.node.lease.LeaseSettings;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,9 +25,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Deadlines are kept in arrays, so that a tick does not touch the memory of quiescent replicas.
  */
 public final class TickSchedule {
-  private static final int STEADY_ROUNDS = 5;
+  private static final int STEADY_ROUNDS_MAX = 5;
+
+  /** With a short lease, a lost write must be resent before the primary gives up on it. */
+  private static final int LEASE_MILLIS_PER_ROUND = 100;
 
   private final GrantedLeases granted;
+  private final int steadyRounds;
   private final BitSet known = new BitSet();
   private final BitSet active = new BitSet();
   private final BitSet hadInput = new BitSet();
@@ -39,7 +44,9 @@ public final class TickSchedule {
   private int round;
   private @Nullable Runnable onWake;
 
-  TickSchedule(GrantedLeases granted) {
+  TickSchedule(GrantedLeases granted, LeaseSettings lease) {
+    this.steadyRounds =
+        Math.clamp(lease.length().toMillis() / LEASE_MILLIS_PER_ROUND, 1, STEADY_ROUNDS_MAX);
     this.granted = granted;
   }
 
@@ -99,7 +106,7 @@ public final class TickSchedule {
    */
   List<Replica> due(IntFunction<@Nullable Replica> replicas, long nowNanos) {
     onWake = null;
-    round = (round + 1) % STEADY_ROUNDS;
+    round = (round + 1) % steadyRounds;
     for (int segment = known.nextSetBit(0); segment >= 0; segment = known.nextSetBit(segment + 1)) {
       if (backups.get(segment)
           ? !granted.isLent(segment, nowNanos)
@@ -119,7 +126,7 @@ public final class TickSchedule {
 
   /** Whether an active replica sits out this tick. */
   boolean skips(int segment) {
-    return steady.get(segment) && segment % STEADY_ROUNDS != round;
+    return steady.get(segment) && segment % steadyRounds != round;
   }
 
   /** Makes a replica steady or quiescent after its tick, if it may be. */

@@ -95,10 +95,12 @@ final class CheckpointsTest {
   @Test
   void onlyFastWritesLetTheJournalGrowWithTheData() {
     DiskSettings settings = DiskSettings.of(directory, false, 0);
-    assertEquals(288L << 20, settings.checkpointBytesFor(0, Duration.ZERO));
-    assertEquals(96L << 20, settings.checkpointBytesFor(0, Duration.ofSeconds(30)));
-    assertEquals(2L << 30, settings.checkpointBytesFor(4L << 30, Duration.ofSeconds(29)));
-    assertEquals(192L << 20, settings.checkpointBytesFor(4L << 30, Duration.ofSeconds(30)));
+    assertEquals(96L << 20, settings.checkpointBytesFor(0, 500 << 20, Duration.ZERO));
+    assertEquals(288L << 20, settings.checkpointBytesFor(0, 1L << 40, Duration.ZERO));
+    assertEquals(96L << 20, settings.checkpointBytesFor(0, 1L << 40, Duration.ofSeconds(30)));
+    assertEquals(2L << 30, settings.checkpointBytesFor(4L << 30, 1L << 40, Duration.ofSeconds(29)));
+    assertEquals(
+        192L << 20, settings.checkpointBytesFor(4L << 30, 1L << 40, Duration.ofSeconds(30)));
   }
 
   private long grownUntilTheStoresAreSynced(int node) throws InterruptedException {

@@ -93,7 +93,8 @@ class QuiescenceTest {
   @Test
   void aSteadyReplicaTakesEveryFifthTickUntilAnotherInputComes() {
     Replica replica = primary.shard.replica(0);
-    TickSchedule schedule = new TickSchedule(new GrantedLeases(LeaseSettings.DEFAULT, false, 0));
+    TickSchedule schedule =
+        new TickSchedule(new GrantedLeases(LeaseSettings.DEFAULT, false, 0), LeaseSettings.DEFAULT);
     schedule.add(0);
     schedule.ticked(replica);
 

@@ -303,7 +303,10 @@ final class BufferedStore implements SegmentStore {
     return open.bytes() + sealed.bytes();
   }
 
-  /** Seals the open changes; false if there is nothing to drain. An idle store frees its arrays. */
+  /**
+   * Seals the open changes; false if there is nothing to drain. An idle store soon frees its
+   * arrays.
+   */
   boolean seal() {
     if (failure != null) {
       return false;

@@ -238,9 +238,8 @@ final class EntryBuffer {
    * old generation with garbage.
    */
   void reset() {
-    recentBytes =
-        Math.max(
-            end, records.length > SMALL_BYTES_MAX ? 0 : recentBytes - recentBytes / DECAY_DIVISOR);
+    int decayed = end == 0 ? recentBytes / 2 : recentBytes - recentBytes / DECAY_DIVISOR;
+    recentBytes = Math.max(end, records.length > SMALL_BYTES_MAX ? 0 : decayed);
     if (records.length > BYTES_MIN && records.length / OVERSIZE_FACTOR > recentBytes) {
       records = new byte[BYTES_MIN];
       slots = new long[SLOTS_MIN];

@@ -26,6 +26,12 @@ class EntryBufferTest {
     assertTrue(allocatedInRound(64) > 64_000);
   }
 
+  @Test
+  void freesItsArrayAfterThreeEmptyRounds() {
+    IntStream.of(64, 0, 0, 0).forEach(this::allocatedInRound);
+    assertTrue(allocatedInRound(64) > 64_000);
+  }
+
   private long allocatedInRound(int entries) {
     var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();

@@ -79,7 +79,12 @@ public final class Broker implements EffectPublisher {
         });
     loop.scheduleWithFixedDelay(
         () -> tick(self, membership), 0, PubSub.IDLE_TICK.toNanos(), TimeUnit.NANOSECONDS);
-    level.watch(() -> loop.execute(() -> tick(self, membership)));
+    level.watch(
+        () -> {
+          if (!loop.isShutdown()) {
+            loop.execute(() -> tick(self, membership));
+          }
+        });
   }
 
   private void tick(NodeId self, Membership membership) {
