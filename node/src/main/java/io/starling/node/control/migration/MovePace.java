@@ -23,9 +23,8 @@ import java.time.Duration;
  * <p>What is {@linkplain Haste#LOW not pressing} begins gently. It goes to a process that has just
  * begun, and has the others do what they have not done before: until that is compiled, a byte costs
  * several times as much. So start, increase and floor are a tenth at first, and double each minute
- * until they are whole; the increase, which applies only while clients are unharmed, every 12
- * seconds. Until then the measure is the median of what was felt before: the start of that process
- * is part of it.
+ * until they are whole. Until then the measure is the median of what was felt before: the start of
+ * that process is part of it.
  */
 public final class MovePace {
   /** Commands a second below which nobody is disturbed. */
@@ -43,7 +42,6 @@ public final class MovePace {
   private static final double DECREASE = 0.6;
   private static final double GENTLE = 0.1;
   private static final Duration GENTLE_DOUBLES = Duration.ofMinutes(1);
-  private static final Duration INCREASE_DOUBLES = Duration.ofSeconds(12);
   private static final double WORSE = 1.3;
   private static final double WORSE_MILLIS = 0.25;
   private static final double LAG_WORSE_MILLIS = 10;
@@ -148,13 +146,12 @@ public final class MovePace {
       begun = true;
       begunAtNanos = nowNanos;
       aboveFloorAtNanos = nowNanos;
-      rate = scale(sample.priority(), GENTLE_DOUBLES, nowNanos) * START;
+      rate = scale(sample.priority(), nowNanos) * START;
     }
-    double scale = scale(sample.priority(), GENTLE_DOUBLES, nowNanos);
+    double scale = scale(sample.priority(), nowNanos);
     boolean worse = isWorse(sample, /* gently= */ scale < 1);
     if (!worse) {
-      double increase = scale(sample.priority(), INCREASE_DOUBLES, nowNanos) * INCREASE_PER_SECOND;
-      rate += (wasWorse ? increase : rate) * seconds;
+      rate += (wasWorse ? scale * INCREASE_PER_SECOND : rate) * seconds;
     } else if (nowNanos - decreasedAtNanos >= EFFECT.toNanos()) {
       wasWorse = true;
       decreasedAtNanos = nowNanos;
@@ -169,8 +166,8 @@ public final class MovePace {
   }
 
   /** Of start, increase and floor. */
-  private double scale(MigrationPriority priority, Duration doubling, long nowNanos) {
-    double doublings = (double) (nowNanos - begunAtNanos) / doubling.toNanos();
+  private double scale(MigrationPriority priority, long nowNanos) {
+    double doublings = (double) (nowNanos - begunAtNanos) / GENTLE_DOUBLES.toNanos();
     return priority == MigrationPriority.LOW
         ? Math.min(1, GENTLE * StrictMath.pow(2, doublings))
         : 1;

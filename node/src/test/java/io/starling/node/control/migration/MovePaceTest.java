@@ -88,17 +88,7 @@ class MovePaceTest {
     assertTrue(steps(1, 1, true) < 3e5);
     assertTrue(steps(20, 1, true) > 5e6);
     assertTrue(steps(30, 2, true) < 1.2e5);
-    assertTrue(steps(4, 1, true) < 6e5);
-  }
-
-  @Test
-  void aJoinRecoversQuicklyAfterItsFirstMinuteButKeepsItsLowFloor() {
-    priority = MigrationPriority.LOW;
-    steps(20, 1, false);
-    steps(160, 1, true);
-    double floor = steps(80, 2, true);
-    assertEquals(2e5, floor, 1e4);
-    assertEquals(floor + 2e6, steps(4, 1, true), 1);
+    assertTrue(steps(4, 1, true) < 4e5);
   }
 
   @Test
