@@ -184,7 +184,10 @@ public final class ClusterPicture implements StatusSource, Readiness {
   }
 
   private boolean isServed(SegmentSnapshot segment, NavigableSet<NodeId> present) {
-    NodeId primary = segment.configuration().primary();
+    return isServed(segment, segment.configuration().primary(), present);
+  }
+
+  private boolean isServed(SegmentSnapshot segment, NodeId primary, NavigableSet<NodeId> present) {
     return primary.equals(self)
         ? segment.serving()
         : present.contains(primary) && !lost.get().contains(segment.configuration().segment());
@@ -344,14 +347,19 @@ public final class ClusterPicture implements StatusSource, Readiness {
         ReportedLoad.of(told, id.equals(self) ? Optional.of(moves.get()) : Optional.empty()));
   }
 
+  /**
+   * Reports the configuration that clients are routed by. The snapshot may be older, and operators'
+   * commands would then go to a former primary.
+   */
   private SegmentReport segment(SegmentSnapshot snapshot, NavigableSet<NodeId> present) {
+    int index = snapshot.configuration().segment();
+    Configuration latest = configurations.of(index);
     Configuration configuration = snapshot.configuration();
-    int index = configuration.segment();
-    boolean opening = configuration.primary().equals(self) && !snapshot.open() && !snapshot.lost();
-    SegmentState state =
-        isServed(snapshot, present)
-            ? SegmentState.OPEN
-            : opening ? SegmentState.OPENING : SegmentState.CLOSED;
+    List<NodeId> learners = snapshot.learners();
+    if (latest != null && latest.epoch() > configuration.epoch()) {
+      configuration = latest;
+      learners = List.of();
+    }
     return new SegmentReport(
         index,
         facts.layout().firstSlot(index),
@@ -359,8 +367,17 @@ public final class ClusterPicture implements StatusSource, Readiness {
         configuration.epoch(),
         configuration.primary().toHex(),
         configuration.members().stream().map(NodeId::toHex).toList(),
-        snapshot.learners().stream().map(NodeId::toHex).toList(),
-        state);
+        learners.stream().map(NodeId::toHex).toList(),
+        state(snapshot, configuration.primary(), present));
+  }
+
+  private SegmentState state(
+      SegmentSnapshot snapshot, NodeId primary, NavigableSet<NodeId> present) {
+    if (isServed(snapshot, primary, present)) {
+      return SegmentState.OPEN;
+    }
+    boolean opening = primary.equals(self) && !snapshot.open() && !snapshot.lost();
+    return opening ? SegmentState.OPENING : SegmentState.CLOSED;
   }
 
   /** The version of the software; "development" if it was not packaged. */

@@ -1,6 +1,9 @@
 package io.starling.node.server;
 
 import io.starling.node.admin.AdminClient;
+import io.starling.node.admin.NodeReport;
+import io.starling.node.admin.SegmentReport;
+import io.starling.node.admin.SegmentState;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.settings.HostAndPort;
 import io.starling.node.settings.NodeSettings;
@@ -148,19 +151,32 @@ public final class RealNode implements AutoCloseable {
     return await(action, () -> client.act(action, parameters, null), wanted);
   }
 
-  /** Makes this node the primary of a segment, if it is not yet. */
+  /** Makes this node the primary of a segment, and waits until all nodes report that. */
   public void takeOver(int segment) throws InterruptedException {
     AdminClient client = new AdminClient(admin());
     await(
         "the move",
         () -> {
           StatusReport status = client.status(true);
-          return status.segments().get(segment).primary().equals(status.nodeId())
-              ? "moved"
-              : client.act(
-                  "cluster/move", Map.of("segment", "" + segment, "to", status.nodeId()), null);
+          if (status.segments().get(segment).primary().equals(status.nodeId())) {
+            return disagreement(status, segment);
+          }
+          return client.act(
+              "cluster/move", Map.of("segment", "" + segment, "to", status.nodeId()), null);
         },
-        "moved"::equals);
+        String::isEmpty);
+  }
+
+  /** Empty if every node reports that the given one serves the segment. */
+  private static String disagreement(StatusReport primary, int segment) throws IOException {
+    for (NodeReport node : primary.nodes()) {
+      AdminClient client = new AdminClient(new HostAndPort(node.host(), node.adminPort()));
+      SegmentReport seen = client.status(true).segments().get(segment);
+      if (!seen.primary().equals(primary.nodeId()) || seen.state() != SegmentState.OPEN) {
+        return node.id() + " reports " + seen;
+      }
+    }
+    return "";
   }
 
   public interface Look<T> {
