@@ -1,4 +1,4 @@
-# The build context is the unpacked archive. See docs/install.md, also for how far this file is tested.
+# The build context is the unpacked archive. See docs/operate/install.md, also for how far this file is tested.
 #   docker build -f node/deploy/docker/Dockerfile -t localhost/starling:dev .
 
 # A JRE is not enough: the storage engine needs the module jdk.compiler.

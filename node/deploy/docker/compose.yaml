@@ -1,4 +1,4 @@
-# Three nodes on one machine. Create the two secret files and build the image first: see docs/install.md.
+# Three nodes on one machine. Create the two secret files and build the image first: see docs/operate/install.md.
 name: starling
 
 x-node: &node

@@ -1,4 +1,4 @@
-# Scales ../kubernetes/starling.yaml by /api/scale. Apply drain-patch.yaml first: see docs/autoscaling.md.
+# Scales ../kubernetes/starling.yaml by /api/scale. Apply drain-patch.yaml first: see docs/balance/autoscaling.md.
 apiVersion: v1
 kind: Service
 metadata:

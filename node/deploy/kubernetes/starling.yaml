@@ -1,4 +1,4 @@
-# A three-node cluster. Set the image and create the Secret "starling" first: see docs/install.md.
+# A three-node cluster. Set the image and create the Secret "starling" first: see docs/operate/install.md.
 apiVersion: v1
 kind: Service
 metadata:

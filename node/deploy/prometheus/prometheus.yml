@@ -1,4 +1,4 @@
-# Scrapes a Starling cluster. See docs/monitoring.md.
+# Scrapes a Starling cluster. See docs/operate/monitoring.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

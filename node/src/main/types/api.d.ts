@@ -1,4 +1,4 @@
-/** The parts of the admin API's responses that the console reads. See docs/admin-api.md. */
+/** The parts of the admin API's responses that the console reads. See docs/reference/admin-api.md. */
 declare namespace Api {
   interface Envelope<T> {
     ageMillis: number;

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Records the fixtures of the release whose jar is on the class path; see docs/upgrades.md. */
+/**
+ * Records the fixtures of the release whose jar is on the class path; see docs/operate/upgrades.md.
+ */
 public final class RecordRelease {
   static final String ADVERTISE = "--advertise=recorded.invalid";
 

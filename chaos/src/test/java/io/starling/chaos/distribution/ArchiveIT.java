@@ -181,7 +181,7 @@ final class ArchiveIT {
             .forEach(link -> targets.add(page.resolveSibling(link.group(1))));
       }
     }
-    assertTrue(targets.contains(home.resolve("docs/configuration.md")));
+    assertTrue(targets.contains(home.resolve("docs/reference/configuration.md")));
     assertEquals(List.of(), targets.stream().filter(Files::notExists).toList());
   }
 

@@ -204,7 +204,8 @@ final class DeploymentIT {
 
   /** Creates the Secret of the TLS patch with the names that the manual gives. */
   private void createCertificate(Path directory) throws Exception {
-    Matcher names = Pattern.compile("subjectAltName=[^'\"]+").matcher(read("docs/install.md"));
+    Matcher names =
+        Pattern.compile("subjectAltName=[^'\"]+").matcher(read("docs/operate/install.md"));
     assertTrue(names.find());
     String request =
         "openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=starling -keyout tls.key -out tls.crt -addext ";

@@ -21,7 +21,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The rules of docs/containers.md#kubernetes that running the pods as processes cannot check. */
+/**
+ * The rules of docs/operate/containers.md#kubernetes that running the pods as processes cannot
+ * check.
+ */
 final class ManifestTest {
   private final String text;
   private final Manifest manifest;

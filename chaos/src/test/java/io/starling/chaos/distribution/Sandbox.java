@@ -75,7 +75,9 @@ final class Sandbox implements AutoCloseable {
     return call(List.of(words)).result();
   }
 
-  /** Creates a volume with the two files that docs/install.md tells the operator to create. */
+  /**
+   * Creates a volume with the two files that docs/operate/install.md tells the operator to create.
+   */
   void createSecrets(String volume) throws Exception {
     run("volume", volume, "0:0", "755");
     run("write", "volumes/" + volume + "/secret", "secret-shared-by-all-nodes");

@@ -21,8 +21,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One loop's part in keeping a node within its memory limit (docs/cache.md). Only primaries evict,
- * by tombstones like any removal.
+ * One loop's part in keeping a node within its memory limit (docs/use/cache.md). Only primaries
+ * evict, by tombstones like any removal.
  *
  * <p>At each tick the excess is divided among all copies of the node by their number of keys. The
  * loop evicts the share of its primaries, and requests that of its backups from their primaries.

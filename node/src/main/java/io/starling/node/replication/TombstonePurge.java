@@ -6,8 +6,8 @@ import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
 import io.starling.storage.entry.Version;
 
 /**
- * Decides when a primary may purge tombstones (docs/cache.md). Normally that is when every copy has
- * answered a barrier, and so has them on disk.
+ * Decides when a primary may purge tombstones (docs/use/cache.md). Normally that is when every copy
+ * has answered a barrier, and so has them on disk.
  *
  * <p><b>Without a member.</b> Once a majority has this epoch as its base, every later merge ignores
  * the entries of older epochs in copies of a lower base

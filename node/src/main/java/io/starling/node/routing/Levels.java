@@ -1,7 +1,7 @@
 package io.starling.node.routing;
 
 /**
- * What a client asks of its writes and reads (docs/consistency.md#levels).
+ * What a client asks of its writes and reads (docs/use/consistency.md#levels).
  *
  * @param write copies that must hold a write before it is acknowledged
  * @param read which copy may answer

@@ -5,7 +5,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * How far a connection's commands keep their order (docs/consistency.md#order-within-a-connection).
+ * How far a connection's commands keep their order
+ * (docs/use/consistency.md#order-within-a-connection).
  */
 public enum Ordering {
   /** Pipelined commands run in parallel, as far as {@link ConnectionOrder} allows. */

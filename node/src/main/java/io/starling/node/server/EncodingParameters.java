@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rows of CONFIG about the encoding of values (docs/data-types.md#encoding-parameters). */
+/** The rows of CONFIG about the encoding of values (docs/use/data-types.md#encoding-parameters). */
 final class EncodingParameters {
   private EncodingParameters() {}
 

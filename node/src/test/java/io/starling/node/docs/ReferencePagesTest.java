@@ -21,22 +21,23 @@ class ReferencePagesTest {
     assertSameElements(
         Arrays.stream(Setting.values())
             .map(each -> each.settingName() + " = " + each.defaultText()),
-        rows("configuration.md", "Setting").map(row -> row.get(0) + " = " + row.get(1)));
+        rows("reference/configuration.md", "Setting").map(row -> row.get(0) + " = " + row.get(1)));
   }
 
   @Test
   void listsExactlyTheErrorCodes() throws IOException {
     assertSameElements(
         Arrays.stream(ErrorCode.values()).map(ErrorCode::name),
-        rows("consistency.md", "Code").flatMap(row -> Arrays.stream(row.get(0).split(", "))));
+        rows("use/consistency.md", "Code").flatMap(row -> Arrays.stream(row.get(0).split(", "))));
   }
 
   @Test
   void listsExactlyTheCommands() throws IOException {
     Stream<String> plain =
-        rows("commands.md", "Group").flatMap(row -> Arrays.stream(row.get(1).split(", ")));
+        rows("reference/commands.md", "Group")
+            .flatMap(row -> Arrays.stream(row.get(1).split(", ")));
     Stream<String> nested =
-        rows("commands.md", "Container")
+        rows("reference/commands.md", "Container")
             .flatMap(
                 row -> Arrays.stream(row.get(1).split(", ")).map(name -> row.get(0) + "|" + name));
     assertSameElements(
@@ -50,7 +51,7 @@ class ReferencePagesTest {
   void onlyOneCodeMeansThatTheOutcomeIsUnknown() throws IOException {
     assertEquals(
         List.of(ErrorCode.UNKNOWN.name()),
-        rows("consistency.md", "Code")
+        rows("use/consistency.md", "Code")
             .filter(row -> row.get(1).contains("outcome is unknown"))
             .map(List::getFirst)
             .toList());

@@ -153,7 +153,7 @@ class MetricsTest {
   @Test
   void theReferenceListsExactlyTheMetricsAndTheirTypes() throws Exception {
     List<String> documented =
-        Document.read(Path.of("docs/metrics.md")).rows("Metric").stream()
+        Document.read(Path.of("docs/reference/metrics.md")).rows("Metric").stream()
             .flatMap(
                 row ->
                     Arrays.stream(row.get(0).split(", "))

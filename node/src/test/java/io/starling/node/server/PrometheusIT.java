@@ -35,7 +35,8 @@ class PrometheusIT {
     RealPrometheus.promtool(data, "", "test", "rules", tests.toString());
     Set<String> alerts = matches(RULES, "alert: (\\w+)");
     assertEquals(alerts, matches(tests, "- alertname: (\\w+)"));
-    assertEquals(alerts, matches(Path.of("../docs/monitoring.md"), "\\| (Starling\\w+) \\|"));
+    assertEquals(
+        alerts, matches(Path.of("../docs/operate/monitoring.md"), "\\| (Starling\\w+) \\|"));
   }
 
   @Test

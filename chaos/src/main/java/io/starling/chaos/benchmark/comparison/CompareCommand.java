@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
       "    starling compare --quick --valkey /opt/valkey/bin",
       "    starling compare --part one-node --rounds 3",
       "    chaos/bench/compare                      includes Hazelcast; updates"
-          + " docs/benchmarks.md",
+          + " docs/results/benchmarks.md",
       "%nProgress goes to standard error, the tables to standard output.",
       "Exit codes: 0 measured (even if a target is missed), 1 a part failed, 2 invalid command line."
     })

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** All seeds that were run to be counted, kept beside the source so that it can be gone on with. */
 final class SeedRecord {
   /** Where the source is: the record and its table are part of it. */
-  static final Path PAGE = Path.of("docs", "simulation-results.md");
+  static final Path PAGE = Path.of("docs", "develop", "simulation-results.md");
 
   static final Path FILE = Path.of("docs", "data", "seeds.json");
   private static final String TABLE = "seeds";

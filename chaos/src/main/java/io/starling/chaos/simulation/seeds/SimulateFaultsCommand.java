@@ -80,7 +80,7 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
   @Option(
       names = "--record",
       description =
-          "Continue after the last recorded seed and update docs/simulation-results.md every 1,000"
+          "Continue after the last recorded seed and update docs/develop/simulation-results.md every 1,000"
               + " seeds. With --planted or --scenario all, update that table instead. Run from the"
               + " repository root.")
   private boolean record;

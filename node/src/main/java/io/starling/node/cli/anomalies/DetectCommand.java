@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
           + " learns online: it needs a few hundred samples to warm up, and one day to learn a"
           + " daily pattern.",
       "%nFILE is CSV, Prometheus or CloudWatch JSON, or MONITOR output, and may be gzipped:"
-          + " see docs/input-files.md. Without times, samples are a minute apart."
+          + " see docs/reference/input-files.md. Without times, samples are a minute apart."
     },
     footer = {
       "%nExamples:",

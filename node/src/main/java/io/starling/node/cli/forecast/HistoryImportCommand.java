@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "%nFILE is CSV with TIMESTAMP,KEY or TIMESTAMP,KEY,COUNT, the output of Redis MONITOR,"
-          + " or a series of total load; it may be gzipped. See docs/input-files.md.",
+          + " or a series of total load; it may be gzipped. See docs/reference/input-files.md.",
       "%nImports each segment's request counts per minute for the last two days, and per"
           + " hour for the last eight weeks. History that the cluster measured itself is kept."
           + " The total of the last 15 days also goes to the scaling advice."

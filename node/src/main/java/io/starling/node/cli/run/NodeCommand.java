@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
           + " cluster if it has no seed. A node with existing data rejoins its cluster.",
       "%nEvery setting can also be given in the configuration file (port = 6379) or the"
           + " environment (STARLING_PORT=6379). Flags override the environment, which overrides"
-          + " the file. See docs/configuration.md."
+          + " the file. See docs/reference/configuration.md."
     },
     footer = {
       "%nExamples:",

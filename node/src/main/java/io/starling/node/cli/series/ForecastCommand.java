@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
           + " week, are detected automatically.",
       "%nFILE is CSV, optionally gzipped, with one sample per row, usually with a"
           + " timestamp. If the header is V1,V2,..., each row is a series and starts with its"
-          + " name. Prometheus and CloudWatch JSON work too: see docs/input-files.md.",
+          + " name. Prometheus and CloudWatch JSON work too: see docs/reference/input-files.md.",
       "%n--segment uses a segment's history and events from a running cluster: hourly, or"
           + " finer with --every 1m or 1s. The segment's primary also trains a neural network;"
           + " the last line shows its weight in that node's own forecasts."

@@ -1,5 +1,5 @@
 /**
- * Runs blocking commands on real connections and timers (docs/blocking.md).
+ * Runs blocking commands on real connections and timers (docs/use/blocking.md).
  *
  * <p>Thread rule: a wait belongs to its connection's event loop; other threads post to that.
  */

@@ -1,6 +1,6 @@
 /**
  * What a node records about its clients' commands: counters, the slow log, latency spikes and the
- * MONITOR feed (docs/redis-tools.md). Each class states its thread rule.
+ * MONITOR feed (docs/reference/redis-tools.md). Each class states its thread rule.
  */
 @NullMarked
 package io.starling.node.client.stats;

@@ -1,6 +1,6 @@
 /**
- * Transactions at the client's node (docs/transactions.md): queueing, watching, and sending EXEC to
- * one segment.
+ * Transactions at the client's node (docs/use/transactions.md): queueing, watching, and sending
+ * EXEC to one segment.
  *
  * <p>Thread rule: all state belongs to a connection and its event loop.
  */

@@ -1,6 +1,6 @@
 /**
- * Transactions as a segment sees them (docs/transactions.md): the internal requests behind WATCH
- * and EXEC, and their evaluators.
+ * Transactions as a segment sees them (docs/use/transactions.md): the internal requests behind
+ * WATCH and EXEC, and their evaluators.
  *
  * <p>Thread rule: evaluated in the loop that owns the segment.
  */
