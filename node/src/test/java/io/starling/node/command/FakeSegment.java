@@ -36,6 +36,7 @@ public final class FakeSegment implements SegmentView {
   private final RandomGenerator random = new SplittableRandom(1);
   private long nowMillis;
   private int changeCount;
+  private long quietNanos = Long.MAX_VALUE;
 
   public FakeSegment(long nowMillis) {
     this.nowMillis = nowMillis;
@@ -48,10 +49,13 @@ public final class FakeSegment implements SegmentView {
     nowMillis = millis;
   }
 
-  /** No transaction across segments reaches it. */
+  public void setQuietNanos(long nanos) {
+    quietNanos = nanos;
+  }
+
   @Override
   public long quietNanos(List<byte[]> keys) {
-    return Long.MAX_VALUE;
+    return quietNanos;
   }
 
   int changeCount() {

@@ -33,7 +33,7 @@ public enum Invariant {
   I30("a transaction has one time for all expiries"),
   I31("blocking pops and moves lose and duplicate no element"),
   I32("after faults stop, no client stays blocked on a list that has elements"),
-  I33("a woken pop takes from the first of its keys that has elements"),
+  I33("a blocking pop takes from the first of its keys that has elements"),
   I34("SCAN returns every key that exists throughout, and none that never exists meanwhile"),
   I35("a script is atomic and applied at most once, within and across segments"),
   I36("a snapshot shows one instant of the cluster between its request and its end"),

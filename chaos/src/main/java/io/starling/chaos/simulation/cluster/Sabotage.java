@@ -132,6 +132,11 @@ public interface Sabotage {
     return asked;
   }
 
+  /** The feature level by which a node's blocking pops work. */
+  default int levelOfPops(int real) {
+    return real;
+  }
+
   /** A node has appended a write to its journal. */
   default void journalled(Write write) {}
 }

@@ -50,6 +50,11 @@ final class SimulatedWait implements BlockedCommand.Driver {
   }
 
   @Override
+  public int featureLevel() {
+    return node.cluster().sabotage().levelOfPops(node.cluster().level().current());
+  }
+
+  @Override
   public AttemptId nextAttempt() {
     return new AttemptId(connection.id(), connection.nextId());
   }

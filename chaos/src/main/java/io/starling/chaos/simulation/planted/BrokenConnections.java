@@ -16,6 +16,7 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.snapshot.proto.SnapshotProto.Read;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -73,6 +74,15 @@ final class BrokenConnections {
           real.submit(request, ignored -> {});
           reply.receive(Reply.flag(false));
         });
+  }
+
+  static Sabotage guardsNoAttempt() {
+    return new Sabotage() {
+      @Override
+      public int levelOfPops(int real) {
+        return Math.min(real, FeatureLevel.ELASTIC - 1);
+      }
+    };
   }
 
   static Sabotage scansPastErrors() {

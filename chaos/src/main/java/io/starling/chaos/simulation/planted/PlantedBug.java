@@ -284,6 +284,10 @@ public enum PlantedBug {
       List.of(I33),
       "a woken pop does not look at its earlier keys",
       BrokenConnections::skipsEarlierKeys),
+  UNGUARDED_FIRST_PASS(
+      List.of(I33),
+      "a pop overlooks a transaction between its first attempts",
+      BrokenConnections::guardsNoAttempt),
   SKIPPED_SEGMENT(
       List.of(I34),
       "SCAN skips a segment that answers with an error",

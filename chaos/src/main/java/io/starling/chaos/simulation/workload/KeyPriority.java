@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A client blocks on two lists, and then one transaction pushes to both. The client gets the
+ * A client blocks on two lists, and one transaction pushes to both, then or meanwhile. It gets the
  * element of the list that it named first (I33), unless that list's segment may have been
  * unavailable for too long.
  */
@@ -40,20 +40,26 @@ final class KeyPriority extends ConnectionWorkload {
               }
               producer.send("DEL " + high + " " + low, deleted -> done.run());
             });
-    connect(random)
-        .block(
-            pop,
-            () ->
-                producer.pipeline(
-                    SimulatedConnection.multi(
-                        List.of("LPUSH " + low + " 2", "LPUSH " + high + " 1")),
-                    race::written),
-            (response, blocked) -> {
-              if (blocked) {
-                race.read(List.of(response));
-              } else {
-                done.run();
-              }
-            });
+    Runnable fill =
+        () ->
+            producer.pipeline(
+                SimulatedConnection.multi(List.of("LPUSH " + low + " 2", "LPUSH " + high + " 1")),
+                race::written);
+    SimulatedConnection worker = connect(random);
+    if (random.nextBoolean()) {
+      fill.run();
+      worker.send(pop, response -> race.read(List.of(response)));
+      return;
+    }
+    worker.block(
+        pop,
+        fill,
+        (response, blocked) -> {
+          if (blocked) {
+            race.read(List.of(response));
+          } else {
+            done.run();
+          }
+        });
   }
 }

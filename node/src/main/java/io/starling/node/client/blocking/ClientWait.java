@@ -76,6 +76,11 @@ final class ClientWait implements BlockedCommand.Driver {
   }
 
   @Override
+  public int featureLevel() {
+    return across.level().current();
+  }
+
+  @Override
   public AttemptId nextAttempt() {
     return attempts.get();
   }

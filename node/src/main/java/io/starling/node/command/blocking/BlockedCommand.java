@@ -8,6 +8,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.reply.ReplySize;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.id.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * in the same segment. A first pass tries the parts in order; after that a part is tried when it is
  * woken, or when its renewal finds data. A pop first has the parts before that one renewed, and
  * goes to the first that has data: what one transaction pushed to several keys is taken in their
- * order.
+ * order. The first pass does the same for a part that a transaction has changed recently.
  *
  * <p>At most one attempt is in flight, and the command never ends while one is. So whatever an
  * attempt takes is in the reply, unless that reply is UNKNOWN. A pop that is answered UNKNOWN stays
@@ -51,6 +52,9 @@ public final class BlockedCommand {
     long elapsedNanos();
 
     AttemptId nextAttempt();
+
+    /** Of the client's node. */
+    int featureLevel();
 
     /** Sends a request to a primary; the one reply may come before this returns. */
     void submit(int segment, List<byte[]> arguments, Consumer<Reply> reply);
@@ -113,6 +117,10 @@ public final class BlockedCommand {
   private long deadlineNanos = NEVER;
   private @Nullable Reply ending;
   private @Nullable Doubt doubt;
+
+  /** The part at which the first pass stands while it looks at the earlier ones again. */
+  private @Nullable Part deferred;
+
   private long recallAtNanos = NEVER;
 
   /** Attempts in a row that were answered UNKNOWN. */
@@ -120,6 +128,7 @@ public final class BlockedCommand {
 
   private boolean attempting;
   private boolean blocked;
+  private boolean abandoned;
   private boolean finished;
   private boolean advancing;
 
@@ -180,6 +189,8 @@ public final class BlockedCommand {
   /** The client is gone: no further attempt is made. */
   public void abandon() {
     tried = parts.size();
+    deferred = null;
+    abandoned = true;
     interrupt(Reply.NIL_ARRAY);
   }
 
@@ -197,7 +208,7 @@ public final class BlockedCommand {
     } finally {
       advancing = false;
     }
-    if ((blocked || doubt != null) && !finished) {
+    if ((blocked || doubt != null || deferred != null) && !finished) {
       setTimer();
     }
   }
@@ -208,8 +219,15 @@ public final class BlockedCommand {
           Reply.failure(
               ErrorCode.ERR,
               "a blocking command takes at most " + PARTS_MAX + " keys of different segments"));
+    } else if (deferred != null) {
+      if (ending == null && driver.elapsedNanos() < deadlineNanos) {
+        return attemptFirstWoken();
+      }
+      attempt(deferred, /* guarded= */ false);
     } else if (tried < parts.size() && gatheredBytes < Limits.REPLY_BYTES_MAX) {
-      attempt(parts.get(tried++));
+      boolean guarded =
+          tried > 0 && !call.readsStreams() && driver.featureLevel() >= FeatureLevel.ELASTIC;
+      attempt(parts.get(tried++), guarded);
     } else if (!gathered.isEmpty()) {
       finish(new Reply.Aggregate(Reply.Aggregate.Kind.NESTED_MAP, gathered));
     } else if (!call.mayBlock() || driver.elapsedNanos() >= deadlineNanos) {
@@ -239,15 +257,16 @@ public final class BlockedCommand {
       }
     }
     if (isFirst) {
-      attempt(woken);
+      attempt(woken, /* guarded= */ false);
     }
     return isFirst;
   }
 
-  private void attempt(Part part) {
+  private void attempt(Part part, boolean guarded) {
     attempting = true;
+    deferred = part == deferred ? null : deferred;
     part.woken = false;
-    part.request = part.request.withAttempt(driver.nextAttempt());
+    part.request = part.request.withAttempt(driver.nextAttempt(), guarded);
     long sentNanos = driver.elapsedNanos();
     part.renewAtNanos = sentNanos + RENEWAL.toNanos();
     driver.submit(
@@ -324,11 +343,16 @@ public final class BlockedCommand {
   }
 
   private void tryAgain(Part part) {
-    if (blocked) {
+    if (part.registered) {
       markWoken(part);
     } else if (ending == null) {
-      tried--;
+      defer(part);
     }
+  }
+
+  private void defer(Part part) {
+    deferred = part;
+    markWoken(part);
   }
 
   private void attempted(Part part, Reply reply) {
@@ -340,6 +364,10 @@ public final class BlockedCommand {
       part.askedAt = 0;
       if (nothing.timeoutMillis() > 0) {
         deadlineNanos = TimeUnit.MILLISECONDS.toNanos(nothing.timeoutMillis());
+      }
+    } else if (reply.equals(WaitRequest.LOOK_BACK)) {
+      if (!abandoned) {
+        defer(part);
       }
     } else if (reply instanceof Reply.Failure failure) {
       failed(part, failure);
@@ -356,7 +384,7 @@ public final class BlockedCommand {
   private void failed(Part part, Reply.Failure failure) {
     // Entries that a group has already delivered must reach the client.
     boolean delivered = call.readsAsGroup() && !gathered.isEmpty();
-    if (blocked && isTransient(failure)) {
+    if (part.registered && isTransient(failure)) {
       retrySoon(part);
     } else if (!delivered || failure.code() == ErrorCode.UNKNOWN) {
       finish(failure);

@@ -16,6 +16,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ public final class BlockingAttempts {
   private static final Reply GROUP_GONE =
       Reply.failure(
           ErrorCode.NOGROUP, "the consumer group this client was blocked on no longer exists");
+
+  /** A guarded attempt that arrives within this time of its command's start is in key order. */
+  private static final Duration GUARD_WINDOW = Duration.ofSeconds(5);
 
   private final NestedEvaluator nested;
 
@@ -55,9 +59,7 @@ public final class BlockingAttempts {
       return Reply.failure(ErrorCode.TRYAGAIN, "the attempt was given up before it arrived");
     }
     Reply reply =
-        request.ticket() == 0
-            ? firstAttempt(view, request, call)
-            : laterAttempt(view, request, call);
+        request.hasTicket() ? laterAttempt(view, request, call) : firstAttempt(view, request, call);
     if (call.leavesReceipt() && (reply instanceof Reply.Array || reply instanceof Reply.Bulk)) {
       Receipts.store(view, request, reply);
     }
@@ -81,9 +83,15 @@ public final class BlockingAttempts {
   }
 
   private Reply firstAttempt(SegmentView view, WaitRequest request, BlockingCall call) {
+    int savepoint = view.savepoint();
     Reply reply = nested.evaluate(view, call.command(), call.arguments());
     Effect.Block block = blockOf(view);
     if (block == null) {
+      if (request.ticket() == WaitRequest.GUARDED
+          && view.quietNanos(call.keys()) < GUARD_WINDOW.toNanos()) {
+        view.rollBackTo(savepoint);
+        return WaitRequest.LOOK_BACK;
+      }
       return reply;
     }
     WaitQueues waits = view.primary().waits();
@@ -143,7 +151,7 @@ public final class BlockingAttempts {
 
   private static Reply recall(SegmentView view, List<byte[]> arguments) {
     WaitRequest request = WaitRequest.decode(arguments);
-    if (request.ticket() == 0) {
+    if (!request.hasTicket()) {
       // A first attempt may have registered, with a ticket that its node never got.
       view.primary().waits().remove(request.waiter());
     }

@@ -17,6 +17,7 @@ import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Consumers and a producer on the real evaluators, wait queues and {@link BlockedCommand}, over a
- * seeded network. Odd seeds lose wake-ups and replies, refuse requests, deliver attempts late,
- * change epochs and kill clients.
+ * seeded network. Odd seeds lose wake-ups and replies, refuse requests, deliver attempts late, send
+ * guarded attempts back, change epochs and kill clients.
  */
 final class BlockingSimulation {
   private static final long MILLI = 1_000_000;
@@ -167,6 +168,7 @@ final class BlockingSimulation {
     Reply evaluate(List<byte[]> arguments) {
       view.leadAs(this);
       view.setNow(1_000 + now / MILLI);
+      view.setQuietNanos(fault(30) ? 0 : Long.MAX_VALUE);
       view.effects().clear();
       Reply reply = CommandTable.evaluate(view, arguments);
       for (Effect effect : view.effects()) {
@@ -271,6 +273,11 @@ final class BlockingSimulation {
     @Override
     public long elapsedNanos() {
       return now - startedNanos;
+    }
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.ELASTIC;
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,6 +28,8 @@ class KeyPriorityTest {
   private Runnable afterRequest = () -> {};
   private long now;
   private long sequence;
+  private int level = FeatureLevel.ELASTIC;
+  private int requests;
 
   private final class Segment implements PrimaryState {
     private final FakeSegment view = new FakeSegment(1_000);
@@ -93,12 +96,18 @@ class KeyPriorityTest {
     }
 
     @Override
+    public int featureLevel() {
+      return level;
+    }
+
+    @Override
     public AttemptId nextAttempt() {
       return new AttemptId(number, ++sequence);
     }
 
     @Override
     public void submit(int segment, List<byte[]> arguments, Consumer<Reply> receiver) {
+      requests++;
       Reply reply = segments.get(segment).evaluate(arguments);
       Runnable next = afterRequest;
       afterRequest = () -> {};
@@ -128,6 +137,40 @@ class KeyPriorityTest {
     for (int key : keys) {
       segments.get(key).evaluate(Words.of("lpush", String.valueOf(key), "job"));
     }
+  }
+
+  private void pushInTransaction(int... keys) {
+    push(keys);
+    for (int key : keys) {
+      segments.get(key).view.setQuietNanos(0);
+    }
+  }
+
+  @Test
+  void aTransactionDuringTheFirstPassIsTakenInKeyOrder() {
+    afterRequest = () -> pushInTransaction(0, 1, 2);
+    assertEquals("0", new Worker("0 1 2").poppedKey);
+  }
+
+  @Test
+  void theFirstPassTakesFromAKeyThatATransactionFilledAlone() {
+    pushInTransaction(1);
+    assertEquals("1", new Worker("0 1 2").poppedKey);
+  }
+
+  @Test
+  void theFirstPassDoesNotLookBackWithoutATransaction() {
+    push(1);
+    assertEquals("1", new Worker("0 1").poppedKey);
+    assertEquals(3, requests, "two attempts and a cancellation");
+  }
+
+  @Test
+  void noAttemptIsGuardedWhileAnOlderPrimaryIsPossible() {
+    level = FeatureLevel.ELASTIC - 1;
+    pushInTransaction(1);
+    assertEquals("1", new Worker("0 1").poppedKey);
+    assertEquals(3, requests, "two attempts and a cancellation");
   }
 
   @Test
