@@ -1,44 +1,43 @@
 package io.starling.node.bench;
 
+import io.starling.node.remote.Endpoint;
+import io.starling.node.remote.RespClient;
 import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
 import java.time.Duration;
 
-/**
- * The first connection to a target, before there is any load: is anyone there, is the password
- * right, who serves what? Blocks for a few seconds at most.
- */
+/** Before any load, checks the target's addresses and password, and reads its slot map. */
 final class FirstContact {
-  private static final Duration TIME_MAX = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private FirstContact() {}
 
   /**
-   * Asks every address of a target.
+   * Connects to every address of a target.
    *
-   * @throws IOException if one does not answer as it should; the message says which and why
+   * @throws IOException if one fails; the message says which and why
    */
   static SlotOwners with(Target target) throws IOException {
     SlotOwners owners = new SlotOwners();
     for (HostAndPort address : target.addresses()) {
       try {
-        meet(address, target, owners);
+        check(address, target, owners);
       } catch (IOException e) {
-        throw new IOException(address + ": " + e.getMessage(), e);
+        // A timeout does not name its address.
+        boolean named = String.valueOf(e.getMessage()).contains(address.toString());
+        throw named ? e : new IOException(address + ": " + e.getMessage(), e);
       }
     }
     return owners;
   }
 
-  private static void meet(HostAndPort address, Target target, SlotOwners owners)
+  private static void check(HostAndPort address, Target target, SlotOwners owners)
       throws IOException {
-    try (RespConnection connection = new RespConnection(address, TIME_MAX)) {
-      if (target.password() != null) {
-        connection.ask("AUTH", target.password());
-      }
-      connection.ask("PING");
+    try (RespClient client =
+        RespClient.connect(Endpoint.plain(address, target.password()), TIMEOUT)) {
+      client.call("PING");
       if (target.cluster()) {
-        owners.learn(connection.ask("CLUSTER", "SLOTS"));
+        owners.learn(client.call("CLUSTER", "SLOTS"));
       }
     }
   }

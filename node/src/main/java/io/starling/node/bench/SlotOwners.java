@@ -1,5 +1,7 @@
 package io.starling.node.bench;
 
+import io.starling.node.command.reply.Reply;
+import io.starling.node.remote.RespClient;
 import io.starling.node.settings.HostAndPort;
 import io.starling.storage.id.HashSlot;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -11,22 +13,22 @@ final class SlotOwners {
       new AtomicReferenceArray<>(HashSlot.COUNT);
 
   /** Learns from the answer to CLUSTER SLOTS; what is not understood is left out. */
-  void learn(Answer slots) {
-    if (slots instanceof Answer.Many ranges) {
+  void learn(Reply slots) {
+    if (slots instanceof Reply.Array ranges) {
       ranges.items().forEach(this::learnRange);
     }
   }
 
-  private void learnRange(Answer range) {
-    if (range instanceof Answer.Many(var parts)
+  private void learnRange(Reply range) {
+    if (range instanceof Reply.Array(var parts)
         && parts.size() >= 3
-        && parts.get(0) instanceof Answer.Number(long first)
-        && parts.get(1) instanceof Answer.Number(long last)
-        && parts.get(2) instanceof Answer.Many(var node)
+        && parts.get(0) instanceof Reply.Number(long first)
+        && parts.get(1) instanceof Reply.Number(long last)
+        && parts.get(2) instanceof Reply.Array(var node)
         && node.size() >= 2
-        && node.get(0) instanceof Answer.Text(String host)
-        && node.get(1) instanceof Answer.Number(long port)) {
-      HostAndPort owner = new HostAndPort(host, Math.toIntExact(port));
+        && node.get(0) instanceof Reply.Bulk host
+        && node.get(1) instanceof Reply.Number(long port)) {
+      HostAndPort owner = new HostAndPort(RespClient.text(host), Math.toIntExact(port));
       for (int slot = Math.toIntExact(first); slot <= last; slot++) {
         owners.set(slot, owner);
       }

@@ -5,12 +5,16 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.importing.LoadRequest.Batch;
 import io.starling.node.importing.LoadRequest.Piece;
 import io.starling.node.importing.LoadRequest.Staging;
+import io.starling.node.remote.ReconnectingClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -21,6 +25,7 @@ import java.util.regex.Pattern;
 final class LoadPipeline {
   private static final int REQUESTS_MAX = 128;
   private static final long COST_MAX = 16 * LoadRequest.COST_MAX;
+  private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
 
   /** A request that cannot be cut may still have been refused only because the node was slow. */
   private static final int ATTEMPTS_MAX = 5;
@@ -30,9 +35,12 @@ final class LoadPipeline {
       Pattern.compile(
           "Bad data format|an element needs|batch exceeds|the command has|the request exceeds the work limit");
 
+  /** A reply, and whether an earlier attempt may have been applied. */
+  record Answer(Reply reply, boolean repeated) {}
+
   private record Failed(LoadRequest request, boolean maybeApplied) {}
 
-  private final LoadConnection connection;
+  private final ReconnectingClient connection;
   private final ExistingKeys existing;
   private final Consumer<LoadTotals> confirmed;
   private final Consumer<Omission> omissions;
@@ -52,7 +60,7 @@ final class LoadPipeline {
   private long cost;
 
   LoadPipeline(
-      LoadConnection connection,
+      ReconnectingClient connection,
       ExistingKeys existing,
       Consumer<LoadTotals> confirmed,
       Consumer<Omission> omissions) {
@@ -84,6 +92,37 @@ final class LoadPipeline {
       connection.read();
     }
     staged.clear();
+  }
+
+  /**
+   * Repeats a command until it succeeds or is refused for good. No request may be in flight.
+   *
+   * @param subject completes "cannot load ..."
+   */
+  Answer callWithRetries(String subject, long database, List<byte[]> command) throws IOException {
+    AtomicBoolean maybeApplied = new AtomicBoolean();
+    return Retry.until(
+        "load " + subject,
+        RETRY_TIMEOUT,
+        () -> {
+          connection.select(database);
+          connection.send(command);
+          Reply reply = connection.read();
+          if (reply instanceof Reply.Failure failure && isTemporary(failure)) {
+            if (failure.code() == ErrorCode.UNKNOWN) {
+              maybeApplied.set(true);
+            }
+            throw new IOException(failure.line());
+          }
+          return new Answer(reply, maybeApplied.get());
+        });
+  }
+
+  private static boolean isTemporary(Reply.Failure failure) {
+    return switch (failure.code()) {
+      case UNKNOWN, TRYAGAIN, CLUSTERDOWN, NOREPLICAS, BUSY -> true;
+      default -> false;
+    };
   }
 
   private void freeCompleted() throws IOException {
@@ -137,8 +176,9 @@ final class LoadPipeline {
     if (dropsIfRefused(request)) {
       return;
     }
-    LoadConnection.Answer answer =
-        connection.insist(request.key().database(), request.command(existing));
+    Answer answer =
+        callWithRetries(
+            request.key().toString(), request.key().database(), request.command(existing));
     boolean repeated = maybeApplied || answer.repeated();
     if (!(answer.reply() instanceof Reply.Failure failure)) {
       confirm(request, answer.reply(), repeated);

@@ -9,6 +9,7 @@ import io.starling.node.rdb.RdbKey;
 import io.starling.node.rdb.RdbVisitor;
 import io.starling.node.rdb.ValuePart;
 import io.starling.node.remote.Endpoint;
+import io.starling.node.remote.ReconnectingClient;
 import io.starling.node.remote.RespClient;
 import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Loader implements RdbVisitor, AutoCloseable {
   private final ExistingKeys existing;
   private final Consumer<Omission> omissions;
-  private final LoadConnection connection;
+  private final ReconnectingClient connection;
   private final LoadPipeline pipeline;
   private final SegmentBatches batches;
   private final AtomicReference<LoadTotals> totals = new AtomicReference<>(LoadTotals.NONE);
@@ -36,7 +37,7 @@ public final class Loader implements RdbVisitor, AutoCloseable {
   private @Nullable ValueCutter value;
 
   private Loader(
-      LoadConnection connection,
+      ReconnectingClient connection,
       SegmentLayout layout,
       ExistingKeys existing,
       Consumer<Omission> omissions) {
@@ -60,7 +61,10 @@ public final class Loader implements RdbVisitor, AutoCloseable {
       List<List<byte[]>> greeting)
       throws IOException {
     return new Loader(
-        new LoadConnection(target, greeting), TargetCluster.layout(target), existing, omissions);
+        new ReconnectingClient(List.of(target), TargetCluster.TIMEOUT, greeting),
+        TargetCluster.layout(target),
+        existing,
+        omissions);
   }
 
   public void onAux(BiConsumer<String, byte[]> listener) {
@@ -146,13 +150,13 @@ public final class Loader implements RdbVisitor, AutoCloseable {
             ? RespClient.words("FUNCTION", "LOAD", "REPLACE")
             : RespClient.words("FUNCTION", "LOAD");
     command.add(code);
-    if (connection.insist(0, command).reply() instanceof Reply.Failure failure) {
-      String library = "function library \"" + new String(code, UTF_8).split("[^ -~]", 2)[0] + '"';
+    String library = "function library \"" + new String(code, UTF_8).split("[^ -~]", 2)[0] + '"';
+    if (pipeline.callWithRetries(library, 0, command).reply() instanceof Reply.Failure failure) {
       if (failure.code() != ErrorCode.ERR) {
         throw new IOException("cannot load " + library + ": " + failure.line());
       }
-      if (!contains(
-          connection.insist(0, RespClient.words("FUNCTION", "LIST", "WITHCODE")).reply(), code)) {
+      List<byte[]> list = RespClient.words("FUNCTION", "LIST", "WITHCODE");
+      if (!contains(pipeline.callWithRetries(library, 0, list).reply(), code)) {
         omit(new Omission(library, failure.text(), /* byCluster= */ true));
         return;
       }

@@ -15,6 +15,11 @@ public record Endpoint(
     @Nullable String user,
     @Nullable String password,
     @Nullable SSLSocketFactory tls) {
+  /** Plain TCP, as the default user. */
+  public static Endpoint plain(HostAndPort address, @Nullable String password) {
+    return new Endpoint(address, null, password, null);
+  }
+
   /** Leaves out the credentials. */
   @Override
   public String toString() {

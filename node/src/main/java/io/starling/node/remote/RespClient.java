@@ -13,8 +13,10 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLParameters;
@@ -26,7 +28,7 @@ import javax.net.ssl.SSLSocketFactory;
  * unusable after any exception but {@link ErrorReplyException}.
  */
 public final class RespClient implements AutoCloseable {
-  private static final int CONNECT_MILLIS = 10_000;
+  private static final int CONNECT_MILLIS_MAX = 10_000;
   private static final int LINE_BYTES_MAX = 64 << 10;
   private static final int DEPTH_MAX = 16;
   private static final byte[] LINE_END = {'\r', '\n'};
@@ -49,7 +51,7 @@ public final class RespClient implements AutoCloseable {
   /**
    * Connects to the first address of the host that answers, and logs in.
    *
-   * @param timeout of each read and write; positive
+   * @param timeout of each read and write, and up to 10 seconds of connecting; positive
    */
   public static RespClient connect(Endpoint endpoint, Duration timeout) throws IOException {
     RespClient client = open(endpoint, timeout);
@@ -67,12 +69,15 @@ public final class RespClient implements AutoCloseable {
   }
 
   private static RespClient open(Endpoint endpoint, Duration timeout) throws IOException {
+    int timeoutMillis = Math.toIntExact(timeout.toMillis());
     String problem = "no address";
     for (InetAddress address : InetAddress.getAllByName(endpoint.address().host())) {
       Socket socket = new Socket();
       try {
-        socket.connect(new InetSocketAddress(address, endpoint.address().port()), CONNECT_MILLIS);
-        socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
+        socket.connect(
+            new InetSocketAddress(address, endpoint.address().port()),
+            Math.min(timeoutMillis, CONNECT_MILLIS_MAX));
+        socket.setSoTimeout(timeoutMillis);
         socket.setTcpNoDelay(true);
         return new RespClient(endpoint, socket, timeout);
       } catch (IOException e) {
@@ -140,12 +145,31 @@ public final class RespClient implements AutoCloseable {
 
   /** Buffers a command until {@link #flush}. */
   public void send(List<byte[]> command) throws IOException {
-    out.write(("*" + command.size() + "\r\n").getBytes(UTF_8));
-    for (byte[] argument : command) {
-      out.write(("$" + argument.length + "\r\n").getBytes(UTF_8));
+    writeHeader('*', command.size());
+    writeArguments(command);
+  }
+
+  /** Like {@link #send}, with one more argument that is given in parts and never copied whole. */
+  public void sendInParts(List<byte[]> command, ByteBuffer... lastArgument) throws IOException {
+    writeHeader('*', command.size() + 1);
+    writeArguments(command);
+    writeHeader('$', Arrays.stream(lastArgument).mapToInt(ByteBuffer::remaining).sum());
+    for (ByteBuffer part : lastArgument) {
+      out.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
+    }
+    out.write(LINE_END);
+  }
+
+  private void writeArguments(List<byte[]> arguments) throws IOException {
+    for (byte[] argument : arguments) {
+      writeHeader('$', argument.length);
       out.write(argument);
       out.write(LINE_END);
     }
+  }
+
+  private void writeHeader(char type, int length) throws IOException {
+    out.write((type + Integer.toString(length) + "\r\n").getBytes(UTF_8));
   }
 
   public void flush() throws IOException {

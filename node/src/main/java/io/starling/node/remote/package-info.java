@@ -1,4 +1,4 @@
-/** The blocking RESP client of the commands that move data into or out of a cluster. */
+/** The blocking RESP client of the command-line tools, and its reconnecting form. */
 @NullMarked
 package io.starling.node.remote;
 

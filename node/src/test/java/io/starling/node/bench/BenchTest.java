@@ -80,7 +80,7 @@ class BenchTest {
     HostAndPort address = new HostAndPort("127.0.0.1", nobody.getLocalPort());
     Target target = new Target(List.of(address), false, null, 0);
     IOException refusal = assertThrows(IOException.class, () -> Bench.of(load(1), target));
-    assertTrue(String.valueOf(refusal.getMessage()).startsWith("127.0.0.1:"));
+    assertTrue(String.valueOf(refusal.getMessage()).startsWith("cannot connect to " + address));
   }
 
   private static Load load(int rate) {

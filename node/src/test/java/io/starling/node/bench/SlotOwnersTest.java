@@ -3,6 +3,7 @@ package io.starling.node.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.starling.node.command.reply.Reply;
 import io.starling.node.settings.HostAndPort;
 import io.starling.storage.id.HashSlot;
 import java.nio.charset.StandardCharsets;
@@ -16,12 +17,12 @@ class SlotOwnersTest {
 
   @Test
   void ownersComeFromClusterSlots() {
-    Answer node = new Answer.Many(List.of(new Answer.Text("h"), new Answer.Number(7379)));
+    Reply node = new Reply.Array(List.of(Reply.Bulk.of("h"), new Reply.Number(7379)));
     owners.learn(
-        new Answer.Many(
+        new Reply.Array(
             List.of(
-                new Answer.Many(
-                    List.of(new Answer.Number(0), new Answer.Number(HashSlot.COUNT - 1), node)))));
+                new Reply.Array(
+                    List.of(new Reply.Number(0), new Reply.Number(HashSlot.COUNT - 1), node)))));
     assertEquals(new HostAndPort("h", 7379), owners.ownerOf(KEY));
   }
 

@@ -69,8 +69,10 @@ final class RedisJoin {
   }
 
   private static Future<String> startReshard(Address target, int pipeline) throws IOException {
-    String reply = RedisProbe.ask(target, "CLUSTER MYID");
-    String id = reply.lines().skip(1).findFirst().orElseThrow(() -> new IOException(reply));
+    String id = RedisProbe.ask(target, "CLUSTER MYID");
+    if (!id.matches("\\p{XDigit}+")) {
+      throw new IOException(target + " did not return its node id: " + id);
+    }
     String command =
         ("redis-cli --cluster reshard %s --cluster-from all --cluster-to %s --cluster-slots"
                 + " 4096 --cluster-pipeline %s --cluster-yes")
@@ -82,8 +84,8 @@ final class RedisJoin {
   }
 
   private static JoinTimer.State poll(Address node, Future<String> reshard) {
-    String size = RedisProbe.ask(node, "DBSIZE").strip();
-    long copies = size.startsWith(":") ? Long.parseLong(size.substring(1)) : 0;
+    String size = RedisProbe.ask(node, "DBSIZE");
+    long copies = size.matches("\\d+") ? Long.parseLong(size) : 0;
     return new JoinTimer.State(true, copies, reshard.isDone() ? 1 : 0, reshard.isDone());
   }
 }

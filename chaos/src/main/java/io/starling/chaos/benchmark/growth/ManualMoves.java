@@ -5,6 +5,9 @@ import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.remote.Endpoint;
+import io.starling.node.remote.RespClient;
 import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Requests moves of primary copies, based on one status snapshot, and detects their completion. */
 record ManualMoves(StatusReport status, @Nullable String secret) {
   private static final int STRIDE = 37;
-  private static final int SOCKET_TIMEOUT_MILLIS = 10_000;
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(25);
 
   /** The n-th segment to move. Neighbours often share a primary, so they are not taken in order. */
@@ -67,13 +70,13 @@ record ManualMoves(StatusReport status, @Nullable String secret) {
       throws IOException, InterruptedException {
     List<Long> arrivals = new ArrayList<>();
     List<String> pending = new ArrayList<>(keys);
-    try (InlineConnection connection =
-        InlineConnection.open(node.host(), node.clusterPort(), secret)) {
-      connection.socket().setSoTimeout(SOCKET_TIMEOUT_MILLIS);
+    Endpoint port = Endpoint.plain(new HostAndPort(node.host(), node.clusterPort()), secret);
+    try (RespClient client = RespClient.connect(port, REPLY_TIMEOUT)) {
       while (!pending.isEmpty() && System.nanoTime() - deadlineNanos < 0) {
         for (String key : List.copyOf(pending)) {
-          connection.send("PERSIST " + key);
-          if (String.valueOf(connection.replies().readLine()).startsWith(":")) {
+          client.send("PERSIST", key);
+          client.flush();
+          if (client.read() instanceof Reply.Number) {
             arrivals.add(System.nanoTime());
             pending.remove(key);
           }

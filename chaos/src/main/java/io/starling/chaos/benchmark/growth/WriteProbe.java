@@ -2,8 +2,12 @@ package io.starling.chaos.benchmark.growth;
 
 import io.starling.chaos.harness.load.PacedLoad;
 import io.starling.node.admin.NodeReport;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.remote.Endpoint;
+import io.starling.node.remote.RespClient;
+import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,23 +21,28 @@ import org.jspecify.annotations.Nullable;
 final class WriteProbe implements AutoCloseable {
   private static final long INTERVAL_NANOS = 2_000_000;
 
-  private final InlineConnection connection;
+  /** Far above any gap worth measuring. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  private final RespClient connection;
   private final PacedLoad writer = new PacedLoad();
   private final List<Long> acknowledged = new ArrayList<>();
   private final Map<String, Long> failures = new TreeMap<>();
 
-  private WriteProbe(InlineConnection connection) {
+  private WriteProbe(RespClient connection) {
     this.connection = connection;
   }
 
   static WriteProbe start(NodeReport node, String key, @Nullable String password)
       throws IOException {
-    WriteProbe probe = new WriteProbe(InlineConnection.open(node.host(), node.port(), password));
-    String command = "SET " + key + " " + "x".repeat(Growth.VALUE_BYTES);
+    Endpoint port = Endpoint.plain(new HostAndPort(node.host(), node.port()), password);
+    WriteProbe probe = new WriteProbe(RespClient.connect(port, TIMEOUT));
+    List<byte[]> command = RespClient.words("SET", key, "x".repeat(Growth.VALUE_BYTES));
     probe.writer.start(
         0,
         dueNanos -> {
           probe.connection.send(command);
+          probe.connection.flush();
           return dueNanos + INTERVAL_NANOS;
         });
     Thread.ofPlatform().daemon().start(probe::read);
@@ -42,17 +51,19 @@ final class WriteProbe implements AutoCloseable {
 
   private void read() {
     try {
-      connection.replies().lines().forEach(this::record);
-    } catch (UncheckedIOException closed) {
+      while (true) {
+        record(connection.read());
+      }
+    } catch (IOException closed) {
       writer.close();
     }
   }
 
-  private synchronized void record(String reply) {
-    if (reply.startsWith("+")) {
-      acknowledged.add(System.nanoTime());
+  private synchronized void record(Reply reply) {
+    if (reply instanceof Reply.Failure failure) {
+      failures.merge(failure.line().split(" ", 2)[0], 1L, Long::sum);
     } else {
-      failures.merge(reply.substring(1).split(" ", 2)[0], 1L, Long::sum);
+      acknowledged.add(System.nanoTime());
     }
   }
 

@@ -1,26 +1,30 @@
 package io.starling.chaos.harness.process;
 
+import io.starling.node.remote.Endpoint;
+import io.starling.node.remote.RespClient;
+import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
-/** Asks a Redis server one question in its inline form, for at most a second each way. */
+/** Queries a Redis server that may be down, waiting at most a second for each step. */
 public final class RedisProbe {
-  private static final int MILLIS_MAX = 1_000;
-  private static final int REPLY_BYTES_MAX = 4_096;
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private RedisProbe() {}
 
-  /** The beginning of the reply as it came over the line; empty if there was none. */
-  public static String ask(Address address, String question) {
-    try (Socket socket = new Socket()) {
-      socket.setSoTimeout(MILLIS_MAX);
-      socket.connect(new InetSocketAddress(address.host(), address.port()), MILLIS_MAX);
-      socket.getOutputStream().write((question + "\r\n").getBytes(StandardCharsets.US_ASCII));
-      byte[] reply = new byte[REPLY_BYTES_MAX];
-      int length = socket.getInputStream().read(reply);
-      return new String(reply, 0, Math.max(0, length), StandardCharsets.US_ASCII);
+  /**
+   * Sends the commands together, and returns the text of the first reply; empty if there was none.
+   *
+   * @param commands one a line, with spaces between the words
+   */
+  public static String ask(Address address, String commands) {
+    Endpoint server = Endpoint.plain(new HostAndPort(address.host(), address.port()), null);
+    try (RespClient client = RespClient.connect(server, TIMEOUT)) {
+      for (String command : commands.lines().toList()) {
+        client.send(command.split(" ", -1));
+      }
+      client.flush();
+      return RespClient.text(client.read());
     } catch (IOException noAnswer) {
       return "";
     }

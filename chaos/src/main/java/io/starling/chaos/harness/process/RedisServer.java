@@ -58,10 +58,10 @@ public abstract class RedisServer implements ServerUnderTest {
 
   @Override
   public final boolean isUp() {
-    return ask("PING").startsWith("+PONG");
+    return ask("PING").equals("PONG");
   }
 
-  /** The beginning of its reply; empty if there was none. */
+  /** The text of its reply; empty if there was none. */
   protected final String ask(String question) {
     return RedisProbe.ask(address, question);
   }

@@ -144,7 +144,7 @@ final class FullDiskTest {
 
     @Override
     public boolean isUp() {
-      return RedisProbe.ask(address(ClientPort.ANY_KEY), "PING").startsWith("+PONG");
+      return RedisProbe.ask(address(ClientPort.ANY_KEY), "PING").equals("PONG");
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.starling.node.cli.demo;
 
 import io.starling.node.bench.Bench;
 import io.starling.node.bench.Load;
-import io.starling.node.bench.RespConnection;
 import io.starling.node.bench.Target;
 import java.io.IOException;
 import java.time.Duration;
@@ -167,9 +166,9 @@ public final class Demo implements AutoCloseable {
             .formatted(cluster.segmentsLedBy(node)));
   }
 
-  private void readBack(DemoNode node) throws IOException {
-    try (RespConnection connection = new RespConnection(node.plainAddress(), OrderWriter.TIMEOUT)) {
-      Check check = ledger.readBack(connection::call);
+  private void readBack(DemoNode node) {
+    try (OrderStore store = new OrderStore(node.plainAddress())) {
+      Check check = ledger.readBack(store);
       narrator.report(new Check(check.passed(), "through " + name(node) + ", " + check.text()));
     }
   }

@@ -1,26 +1,22 @@
 package io.starling.node.cli.demo;
 
-import io.starling.node.bench.RespConnection;
 import io.starling.node.settings.HostAndPort;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Writes orders in the background, one at a time, until it is closed. */
 final class OrderWriter implements AutoCloseable {
-  static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final long PAUSE_MILLIS = 25;
 
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-  private final RespConnection connection;
+  private final OrderStore store;
   private final OrderLedger ledger;
   private int failures;
   private long slowestNanos;
 
   OrderWriter(HostAndPort address, OrderLedger ledger) {
-    this.connection = new RespConnection(address, TIMEOUT);
+    this.store = new OrderStore(address);
     this.ledger = ledger;
   }
 
@@ -30,7 +26,7 @@ final class OrderWriter implements AutoCloseable {
 
   private void write() {
     long start = System.nanoTime();
-    boolean acknowledged = ledger.write(connection::call);
+    boolean acknowledged = ledger.write(store);
     count(acknowledged, System.nanoTime() - start);
   }
 
@@ -45,8 +41,8 @@ final class OrderWriter implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
+  public void close() {
     thread.close();
-    connection.close();
+    store.close();
   }
 }

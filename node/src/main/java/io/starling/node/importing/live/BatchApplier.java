@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.importing.ImportStoppedException;
+import io.starling.node.importing.Retry;
+import io.starling.node.remote.Pipeline;
 import io.starling.node.remote.RespClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,7 +69,7 @@ final class BatchApplier {
             "change the target's functions",
             () -> {
               Reply answer = target.exchange(write.commands()).getFirst();
-              if (answer instanceof Reply.Failure failure && Pipeline.mayPass(failure)) {
+              if (answer instanceof Reply.Failure failure && TargetCommands.isTemporary(failure)) {
                 throw new IOException(failure.line());
               }
               return answer;
@@ -109,7 +112,7 @@ final class BatchApplier {
                 RespClient.words("GET", offsetKey),
                 RespClient.words("MULTI")));
     for (Reply reply : replies) {
-      Pipeline.requireSuccess(reply);
+      TargetCommands.requireSuccess(reply);
     }
     String found =
         replies.get(1) instanceof Reply.Bulk(byte[] bytes) ? new String(bytes, US_ASCII) : "0";
@@ -149,11 +152,11 @@ final class BatchApplier {
     }
     for (Reply reply : replies) {
       if (reply instanceof Reply.Failure failure
-          && !Pipeline.mayPass(failure)
+          && !TargetCommands.isTemporary(failure)
           && failure.line().matches("(ERR|EXECABORT) .*")) {
         return refused(writes, failure);
       }
-      Pipeline.requireSuccess(reply);
+      TargetCommands.requireSuccess(reply);
     }
     throw new IOException("the watch on " + offsetKey + " was lost");
   }

@@ -1,6 +1,7 @@
 package io.starling.node.importing.live;
 
 import io.starling.node.command.argument.Limits;
+import io.starling.node.importing.ImportStoppedException;
 import io.starling.node.remote.FastInput;
 import java.io.IOException;
 import java.io.InputStream;

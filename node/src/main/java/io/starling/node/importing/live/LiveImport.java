@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.command.reply.Reply;
 import io.starling.node.importing.ExistingKeys;
+import io.starling.node.importing.ImportStoppedException;
 import io.starling.node.importing.Loader;
 import io.starling.node.importing.RdbSurvey;
+import io.starling.node.importing.Retry;
 import io.starling.node.importing.TargetCluster;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbFileReader;
+import io.starling.node.remote.ReconnectingClient;
 import io.starling.node.remote.RespClient;
 import io.starling.node.text.Quantity;
 import io.starling.storage.entry.EntryHeader;
@@ -48,7 +51,7 @@ public final class LiveImport implements AutoCloseable {
   private final Consumer<String> notices;
   private final String owner = "starling-import-" + UUID.randomUUID();
   private final Source source;
-  private final TargetConnection target;
+  private final ReconnectingClient target;
   private final TargetHold hold;
 
   /** A thread each for acknowledgements, renewals and progress, since all can block. */
@@ -68,7 +71,7 @@ public final class LiveImport implements AutoCloseable {
     this.cutover = cutover;
     this.notices = notices;
     this.source = new Source(settings.source());
-    this.target = new TargetConnection(settings.targets(), owner);
+    this.target = TargetCommands.client(settings.targets(), owner);
     this.hold = new TargetHold(settings.targets(), owner);
   }
 
@@ -136,7 +139,7 @@ public final class LiveImport implements AutoCloseable {
     List<Integer> all = IntStream.range(0, CommandStream.DATABASES).boxed().toList();
     boolean empty =
         TargetCluster.occupiedDatabases(target.endpoint(), all).isEmpty()
-            && target.call("FUNCTION", "LIST").equals(Reply.EMPTY_ARRAY);
+            && TargetCommands.call(target, "FUNCTION", "LIST").equals(Reply.EMPTY_ARRAY);
     if (!empty && !settings.flushTarget()) {
       throw new ImportStoppedException(
           "a live import needs a target without keys and functions; --flush-target deletes them all");
@@ -167,8 +170,8 @@ public final class LiveImport implements AutoCloseable {
       targetChanged = true;
       // Not repeated: a flush whose outcome is unknown could still take effect during the load.
       target.close();
-      target.call("FLUSHALL");
-      target.call("FUNCTION", "FLUSH");
+      TargetCommands.call(target, "FLUSHALL");
+      TargetCommands.call(target, "FUNCTION", "FLUSH");
     } else {
       Retry.until(
           "begin",
@@ -186,7 +189,7 @@ public final class LiveImport implements AutoCloseable {
             target.endpoint(),
             ExistingKeys.REPLACE,
             omission -> name(omission.toString()),
-            target.greeting())) {
+            TargetCommands.greeting(owner))) {
       progress =
           () -> "Loading: " + loader.totals().loaded() + " of " + keys + " keys, " + lag.get();
       RdbFileReader.read(snapshot.read(), loader);
@@ -262,7 +265,7 @@ public final class LiveImport implements AutoCloseable {
       Retry.until(
           "take a snapshot of the target",
           () -> {
-            target.snapshot(found.overwrite());
+            TargetCommands.snapshot(target, found.overwrite());
             return found;
           });
       progress = () -> "Comparing the snapshots";

@@ -2,6 +2,7 @@ package io.starling.node.importing.live;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.starling.node.importing.ImportStoppedException;
 import io.starling.node.rdb.RdbInput;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,6 +2,7 @@ package io.starling.node.importing.live;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.starling.node.importing.ImportStoppedException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

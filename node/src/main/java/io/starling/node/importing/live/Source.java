@@ -1,6 +1,7 @@
 package io.starling.node.importing.live;
 
 import io.starling.node.command.reply.Reply;
+import io.starling.node.importing.ImportStoppedException;
 import io.starling.node.remote.Endpoint;
 import io.starling.node.remote.RespClient;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package io.starling.node.importing.live;
 
+import io.starling.node.importing.ImportStoppedException;
+import io.starling.node.importing.Retry;
 import io.starling.node.remote.RespClient;
 import java.io.EOFException;
 import java.io.IOException;

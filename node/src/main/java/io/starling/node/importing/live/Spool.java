@@ -1,5 +1,7 @@
 package io.starling.node.importing.live;
 
+import io.starling.node.importing.ImportStoppedException;
+import io.starling.node.importing.Retry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

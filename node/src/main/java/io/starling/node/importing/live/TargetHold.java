@@ -1,7 +1,10 @@
 package io.starling.node.importing.live;
 
 import io.starling.node.command.reply.Reply;
+import io.starling.node.importing.ImportStoppedException;
+import io.starling.node.importing.Retry;
 import io.starling.node.remote.Endpoint;
+import io.starling.node.remote.ReconnectingClient;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +17,14 @@ final class TargetHold implements AutoCloseable {
   /** A source that is itself a replica receives the extension of a key late. */
   private static final long MARGIN_MILLIS = 60_000;
 
-  private final TargetConnection connection;
+  private final ReconnectingClient connection;
   private final String owner;
   private long heldAtMillis;
   private boolean held;
   private volatile @Nullable String failure;
 
   TargetHold(List<Endpoint> nodes, String owner) {
-    this.connection = new TargetConnection(nodes, owner);
+    this.connection = TargetCommands.client(nodes, owner);
     this.owner = owner;
   }
 
@@ -56,13 +59,14 @@ final class TargetHold implements AutoCloseable {
   synchronized void end() throws IOException {
     renew();
     requireHeld();
-    Retry.until("remove the key " + owner, () -> connection.call("DEL", owner));
+    Retry.until("remove the key " + owner, () -> TargetCommands.call(connection, "DEL", owner));
     Retry.until("resume expiry at the target", () -> send("end"));
     held = false;
   }
 
   private Reply send(String verb) throws IOException {
-    return connection.call("CONFIG", "SET", "import-hold", verb + " " + owner + " " + heldAtMillis);
+    return TargetCommands.call(
+        connection, "CONFIG", "SET", "import-hold", verb + " " + owner + " " + heldAtMillis);
   }
 
   @Override
@@ -72,7 +76,7 @@ final class TargetHold implements AutoCloseable {
         held = false;
         failure = "the import was stopped";
         send("end");
-        connection.call("DEL", owner);
+        TargetCommands.call(connection, "DEL", owner);
       }
     } catch (IOException e) {
       // The lease runs out by itself.

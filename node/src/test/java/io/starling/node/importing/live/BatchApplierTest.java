@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.importing.ImportStoppedException;
+import io.starling.node.remote.Pipeline;
 import io.starling.node.remote.RespClient;
 import java.io.EOFException;
 import java.io.IOException;

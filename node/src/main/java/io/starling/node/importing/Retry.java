@@ -1,23 +1,31 @@
-package io.starling.node.importing.live;
+package io.starling.node.importing;
 
 import java.io.IOException;
 import java.time.Duration;
 
-/** Repeats a step for a minute from its first failure. */
-final class Retry {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+/**
+ * Repeats a step with growing pauses, until it succeeds or throws {@link ImportStoppedException}.
+ */
+public final class Retry {
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
   private static final long PAUSE_MILLIS_MAX = 500;
 
-  interface Step<T> {
+  public interface Step<T> {
     T run() throws IOException;
   }
 
   private Retry() {}
 
+  /** Gives up a minute after the first failure. */
+  public static <T> T until(String goal, Step<T> step) throws IOException {
+    return until(goal, DEFAULT_TIMEOUT, step);
+  }
+
   /**
    * @param goal completes "cannot ..."
+   * @param timeout counted from the first failure
    */
-  static <T> T until(String goal, Step<T> step) throws IOException {
+  static <T> T until(String goal, Duration timeout, Step<T> step) throws IOException {
     long firstFailureNanos = 0;
     for (long pauseMillis = 0; ; pauseMillis = Math.min(PAUSE_MILLIS_MAX, 2 * pauseMillis + 5)) {
       try {
@@ -27,7 +35,7 @@ final class Retry {
           firstFailureNanos = System.nanoTime();
         }
         if (e instanceof ImportStoppedException
-            || System.nanoTime() - firstFailureNanos > PATIENCE.toNanos()) {
+            || System.nanoTime() - firstFailureNanos > timeout.toNanos()) {
           throw new ImportStoppedException("cannot " + goal + ": " + e.getMessage());
         }
       }
@@ -39,7 +47,7 @@ final class Retry {
     }
   }
 
-  static ImportStoppedException interrupted() {
+  public static ImportStoppedException interrupted() {
     Thread.currentThread().interrupt();
     return new ImportStoppedException("interrupted");
   }

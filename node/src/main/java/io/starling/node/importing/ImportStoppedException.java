@@ -1,12 +1,12 @@
-package io.starling.node.importing.live;
+package io.starling.node.importing;
 
 import java.io.IOException;
 
 /** A failure that trying again does not cure. */
-final class ImportStoppedException extends IOException {
+public final class ImportStoppedException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  ImportStoppedException(String message) {
+  public ImportStoppedException(String message) {
     super(message);
   }
 }
