@@ -7,9 +7,9 @@ import java.util.BitSet;
 import java.util.function.Predicate;
 
 /**
- * A pattern of bytes, as Redis' stringmatchlen understands it: {@code *}, {@code ?}, classes such
- * as {@code [a-c]} and {@code [^x]}, and {@code \} before a byte to take it as it is. Unlike there,
- * a run of stars matches the empty text too.
+ * A pattern of bytes, as in KEYS and SCAN: {@code *}, {@code ?}, classes such as {@code [a-c]} and
+ * {@code [^x]}, and {@code \} before a byte to take it as it is. Unlike in Redis, a run of stars
+ * matches the empty text too.
  *
  * <p>Matching goes back to the last {@code *} only, so it takes at most {@code text x pattern}
  * steps and no stack, where Redis' recursion was exponential (CVE-2022-36021) or too deep

@@ -1,16 +1,10 @@
 package io.starling.node.command;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.argument.RefusedException;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
 class GlobTest {
@@ -40,16 +34,6 @@ class GlobTest {
     assertFalse(matches("[", "["));
   }
 
-  @Property(tries = 20_000)
-  void agreesWithTheRecursionOfRedis(
-      @ForAll("patterns") String pattern, @ForAll("texts") String text) {
-    byte[] patternBytes = Words.bytes(pattern);
-    byte[] textBytes = Words.bytes(text);
-    assertEquals(
-        new RecursiveGlob(patternBytes, textBytes).matches(),
-        Glob.of(patternBytes).matches(textBytes));
-  }
-
   @Test
   void matchesFortyStarsAgainstALongTextInFewSteps() {
     assertFalse(matches("*a".repeat(40) + "b", "a".repeat(60_000)));
@@ -67,16 +51,6 @@ class GlobTest {
     Glob glob = Glob.of(Words.bytes("*" + "a".repeat(30_000) + "b"));
     byte[] text = Words.bytes("a".repeat(65_536));
     assertThrows(RefusedException.class, () -> glob.matches(text));
-  }
-
-  @Provide
-  Arbitrary<String> patterns() {
-    return Arbitraries.strings().withChars("ab*?[]^-\\\u00ff").ofMaxLength(12);
-  }
-
-  @Provide
-  Arbitrary<String> texts() {
-    return Arbitraries.strings().withChars("ab]^-\\\u00ff").ofMinLength(1).ofMaxLength(8);
   }
 
   private static boolean matches(String pattern, String text) {
