@@ -83,6 +83,25 @@ class LuaAgainstRedisTest {
   }
 
   @Test
+  void randomSetsAndNestedRepetitionsMatchAlike() throws IOException {
+    Random random = new Random(3);
+    String items = "a b .- a- a* .+ b? [ab]* (a-) (.*) ((.)b?) () %1 %2 %baa %bab %f[b] $";
+    try (Differential redis = new Differential(0)) {
+      for (int i = 0; i < 1500; i++) {
+        compare(
+            redis,
+            "return {{ARGV[1]:find(ARGV[2])}, {ARGV[1]:gsub(ARGV[2], '<%0>')}}",
+            draw(random, "a a b", 12),
+            draw(random, items, 6));
+        compare(
+            redis,
+            "return {('abcz1 %-]^['):gsub(ARGV[1], '')}",
+            "[" + draw(random, "a c z - - ^ ] % %a %D", 5) + "]");
+      }
+    }
+  }
+
+  @Test
   void randomChangesLeaveTheSameTable() throws IOException {
     try (Differential redis = new Differential(0)) {
       for (int seed = 0; seed < 30; seed++) {

@@ -1,40 +1,64 @@
 package io.starling.node.lua.library;
 
 import io.starling.node.lua.vm.Machine;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
 import org.luaj.vm2.Varargs;
 
 /**
- * Matches a Lua pattern (reference manual, section 5.4.1) by backtracking, and pays for each try.
+ * Finds the matches of a {@link LuaPattern} in a subject, and charges the budget for every step.
+ *
+ * <p>A repetition that could also have another length leaves a {@link Choice}. When an item fails,
+ * the newest choice takes its next length, and matching continues after it. There is at most one
+ * choice for each item, and no recursion.
  */
 final class PatternMatcher {
-  private static final int CAPTURES_MAX = 32;
+  /** The most memory that a byte of a pattern needs when parsed. */
+  static final int BYTES_PER_PATTERN_BYTE = 48;
+
+  /** The memory of a shorter pattern is not charged, since it is garbage after the call. */
+  private static final int CHARGED_LENGTH_MIN = 256;
+
   private static final int FAILED = -1;
-
-  /** The end of a capture that is not closed yet, and of one that captures a position. */
-  private static final int OPEN = -1;
-
-  private static final int POSITION = -2;
 
   private final Machine machine;
   private final LuaString subject;
-  private final PatternText pattern;
-  private final boolean anchored;
-  private final int[] starts = new int[CAPTURES_MAX];
-  private final int[] ends = new int[CAPTURES_MAX];
-  private int captured;
+  private final LuaPattern pattern;
+  private final int[] marks;
+  private final ArrayDeque<Choice> choices = new ArrayDeque<>(0);
   private int start;
   private int end;
   private int resume;
 
+  /** The index of the next item to match. */
+  private int item;
+
+  /** A repetition that now ends at {@code end}, and may not end before {@code endMin}. */
+  private static final class Choice {
+    final int item;
+    final int endMin;
+    int end;
+
+    Choice(int item, int endMin, int end) {
+      this.item = item;
+      this.endMin = endMin;
+      this.end = end;
+    }
+  }
+
   PatternMatcher(Machine machine, LuaString subject, LuaString text, boolean mayAnchor) {
     this.machine = machine;
     this.subject = subject;
-    pattern = new PatternText(machine, text);
-    anchored = mayAnchor && pattern.at(0) == '^';
-    machine.budget().step(4);
+    machine.budget().step(4 + text.length() / 2);
+    if (text.length() >= CHARGED_LENGTH_MIN) {
+      machine.budget().allocate((long) BYTES_PER_PATTERN_BYTE * text.length());
+    }
+    pattern = new LuaPattern(text, mayAnchor);
+    marks = new int[2 * pattern.captureCount()];
   }
 
   boolean find(int from) {
@@ -44,10 +68,9 @@ final class PatternMatcher {
 
   boolean findNext() {
     while (resume <= subject.length()) {
-      captured = 0;
       start = resume;
-      end = attempt(start, anchored ? 1 : 0);
-      resume = anchored ? Integer.MAX_VALUE : Math.max(end, start + 1);
+      end = matchAt(start);
+      resume = pattern.isAnchored() ? Integer.MAX_VALUE : Math.max(end, start + 1);
       if (end != FAILED) {
         return true;
       }
@@ -69,161 +92,116 @@ final class PatternMatcher {
 
   /** Counted from 0. The whole match stands in for the first capture of a pattern without any. */
   LuaValue capture(int index) {
-    if (index == 0 && captured == 0) {
+    if (index == 0 && pattern.captureCount() == 0) {
       return whole();
     }
-    if (index >= captured) {
+    if (index >= pattern.captureCount()) {
       throw machine.error("invalid capture index");
     }
-    return switch (ends[index]) {
-      case OPEN -> throw machine.error("unfinished capture");
-      case POSITION -> LuaValue.valueOf(starts[index] + 1);
-      default -> machine.substring(subject, starts[index], ends[index]);
-    };
+    if (pattern.isUnclosed(index)) {
+      throw machine.error("unfinished capture");
+    }
+    return pattern.isPosition(index)
+        ? LuaValue.valueOf(marks[2 * index] + 1)
+        : machine.substring(subject, marks[2 * index], marks[2 * index + 1]);
   }
 
   Varargs captures(int countMin) {
-    LuaValue[] values = new LuaValue[Math.max(captured, countMin)];
+    LuaValue[] values = new LuaValue[Math.max(pattern.captureCount(), countMin)];
     Arrays.setAll(values, this::capture);
     return LuaValue.varargsOf(values);
   }
 
-  /** Matches the pattern from an item on, and returns the end in the subject. */
-  private int attempt(int from, int item) {
-    machine.budget().descend(3);
-    int result = sequence(from, item);
-    machine.budget().ascend(3);
-    return result;
-  }
-
-  private int sequence(int from, int firstItem) {
+  /** The end of the match that starts at a position, or {@link #FAILED}. */
+  private int matchAt(int from) {
+    List<PatternItem> items = pattern.items();
+    choices.clear();
+    item = 0;
     int at = from;
-    int item = firstItem;
-    while (at != FAILED && pattern.at(item) != PatternText.END) {
+    while (at != FAILED && item < items.size()) {
       machine.budget().step(1);
-      int c = pattern.at(item);
-      int following = pattern.at(item + 1);
-      if (c == '(') {
-        return following == ')' ? open(at, item + 2, POSITION) : open(at, item + 1, OPEN);
-      } else if (c == ')') {
-        return close(at, item + 1);
-      } else if (c == '$' && following == PatternText.END) {
-        return at == subject.length() ? at : FAILED;
-      } else if (c == '%' && following == 'b') {
-        at = balanced(at, pattern.at(item + 2), pattern.at(item + 3));
-        item += 4;
-      } else if (c == '%' && following == 'f') {
-        at = frontier(at, item + 2);
-        item = pattern.classEnd(item + 2);
-      } else if (c == '%' && Character.isDigit(following)) {
-        at = backReference(at, following - '1');
-        item += 2;
-      } else {
-        int after = pattern.classEnd(item);
-        int suffix = pattern.at(after);
-        if (suffix == '*' || suffix == '+' || suffix == '?' || suffix == '-') {
-          return suffix == '-' ? shortest(at, item, after) : longest(at, item, after);
-        }
-        at = accepts(at, item, after) ? at + 1 : FAILED;
-        item = after;
+      at = advance(items.get(item), at);
+      item++;
+      while (at == FAILED && !choices.isEmpty()) {
+        at = retry(choices.getLast());
       }
     }
     return at;
   }
 
-  private int longest(int from, int item, int suffix) {
-    int least = pattern.at(suffix) == '+' ? 1 : 0;
-    int most = pattern.at(suffix) == '?' ? 1 : Integer.MAX_VALUE;
+  /** The position after the first way in which an item matches, or {@link #FAILED}. */
+  private int advance(PatternItem next, int at) {
+    return switch (next) {
+      case PatternItem.Greedy greedy -> takeAll(greedy, at);
+      case PatternItem.Lazy unused -> {
+        choices.addLast(new Choice(item, at, at));
+        yield at;
+      }
+      case PatternItem.Mark mark -> {
+        marks[mark.slot()] = at;
+        yield at;
+      }
+      case PatternItem.BackReference reference -> repeatCapture(reference.capture(), at);
+      case PatternItem.Balanced pair -> skipBalanced(pair, at);
+      case PatternItem.Frontier(BitSet bytes) ->
+          !bytes.get(byteOrZero(at - 1)) && bytes.get(byteOrZero(at)) ? at : FAILED;
+      case PatternItem.SubjectEnd unused -> at == subject.length() ? at : FAILED;
+      case PatternItem.Malformed malformed -> throw machine.error(malformed.message());
+    };
+  }
+
+  /** Gives a repetition its next length, or drops the choice if it has none left. */
+  private int retry(Choice choice) {
+    item = choice.item + 1;
+    if (pattern.items().get(choice.item) instanceof PatternItem.Lazy lazy) {
+      if (isIn(lazy.bytes(), choice.end)) {
+        return ++choice.end;
+      }
+    } else if (choice.end > choice.endMin) {
+      return --choice.end;
+    }
+    choices.removeLast();
+    return FAILED;
+  }
+
+  private int takeAll(PatternItem.Greedy greedy, int from) {
     int count = 0;
-    while (count < most && accepts(from + count, item, suffix)) {
-      machine.budget().step(1);
+    while (count < greedy.max() && isIn(greedy.bytes(), from + count)) {
       count++;
     }
-    int result = FAILED;
-    for (; count >= least && result == FAILED; count--) {
-      result = attempt(from + count, suffix + 1);
+    if (count > greedy.min()) {
+      machine.budget().step(count);
+      choices.addLast(new Choice(item, from + greedy.min(), from + count));
     }
-    return result;
+    return count < greedy.min() ? FAILED : from + count;
   }
 
-  private int shortest(int from, int item, int suffix) {
-    int at = from;
-    int result = attempt(at, suffix + 1);
-    while (result == FAILED && accepts(at, item, suffix)) {
-      result = attempt(++at, suffix + 1);
+  private int repeatCapture(int capture, int at) {
+    int from = marks[2 * capture];
+    int length = marks[2 * capture + 1] - from;
+    if (pattern.isPosition(capture) || length > subject.length() - at) {
+      return FAILED;
     }
-    return result;
+    machine.budget().scan(length);
+    return LuaString.equals(subject, from, subject, at, length) ? at + length : FAILED;
   }
 
-  private boolean accepts(int at, int item, int after) {
-    return at < subject.length() && pattern.contains(item, after, subject.luaByte(at));
-  }
-
-  private int open(int at, int item, int kind) {
-    if (captured == CAPTURES_MAX) {
-      throw machine.error("too many captures");
-    }
-    starts[captured] = at;
-    ends[captured++] = kind;
-    int result = attempt(at, item);
-    if (result == FAILED) {
-      captured--;
-    }
-    return result;
-  }
-
-  private int close(int at, int item) {
-    for (int index = captured - 1; index >= 0; index--) {
-      if (ends[index] == OPEN) {
-        ends[index] = at;
-        int result = attempt(at, item);
-        if (result == FAILED) {
-          ends[index] = OPEN;
-        }
-        return result;
-      }
-    }
-    throw machine.error("invalid pattern capture");
-  }
-
-  private int balanced(int from, int opening, int closing) {
-    if (opening == PatternText.END || closing == PatternText.END) {
-      throw machine.error("unbalanced pattern");
-    }
-    if (byteOrZero(from) != opening) {
+  private int skipBalanced(PatternItem.Balanced pair, int from) {
+    if (byteOrZero(from) != pair.opening()) {
       return FAILED;
     }
     int depth = 1;
     int at = from + 1;
     while (depth > 0 && at < subject.length()) {
-      int c = subject.luaByte(at++);
-      depth += c == closing ? -1 : c == opening ? 1 : 0;
+      int b = subject.luaByte(at++);
+      depth += b == pair.closing() ? -1 : b == pair.opening() ? 1 : 0;
     }
     machine.budget().scan(at - from);
     return depth == 0 ? at : FAILED;
   }
 
-  private int frontier(int at, int set) {
-    if (pattern.at(set) != '[') {
-      throw machine.error("missing '[' after '%f' in pattern");
-    }
-    int after = pattern.classEnd(set);
-    return !pattern.contains(set, after, byteOrZero(at - 1))
-            && pattern.contains(set, after, byteOrZero(at))
-        ? at
-        : FAILED;
-  }
-
-  private int backReference(int at, int index) {
-    if (index < 0 || index >= captured || ends[index] == OPEN) {
-      throw machine.error("invalid capture index");
-    }
-    int length = ends[index] - starts[index];
-    if (length < 0 || at + length > subject.length()) {
-      return FAILED;
-    }
-    machine.budget().scan(length);
-    return LuaString.equals(subject, starts[index], subject, at, length) ? at + length : FAILED;
+  private boolean isIn(BitSet bytes, int at) {
+    return at < subject.length() && bytes.get(subject.luaByte(at));
   }
 
   private int byteOrZero(int at) {

@@ -11,7 +11,7 @@ import org.luaj.vm2.Varargs;
 
 /** The functions find, match, gmatch and gsub. */
 final class StringSearch {
-  private static final int ITERATOR_BYTES = 384;
+  private static final int ITERATOR_BYTES_MIN = 384;
 
   private final Machine machine;
 
@@ -40,8 +40,11 @@ final class StringSearch {
   }
 
   Varargs matches(Parameters in) {
-    machine.budget().allocate(ITERATOR_BYTES);
-    PatternMatcher matcher = new PatternMatcher(machine, in.string(1), in.string(2), false);
+    LuaString subject = in.string(1);
+    LuaString pattern = in.string(2);
+    long patternBytes = (long) PatternMatcher.BYTES_PER_PATTERN_BYTE * pattern.length();
+    machine.budget().allocate(Math.max(ITERATOR_BYTES_MIN, patternBytes));
+    PatternMatcher matcher = new PatternMatcher(machine, subject, pattern, false);
     return new Builtin(machine, unused -> matcher.findNext() ? matcher.captures(1) : LuaValue.NONE);
   }
 
