@@ -25,15 +25,13 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
   private static final String TOO_MANY = "-ERR max number of clients reached\r\n";
 
-  /** The first sentences are those of Redis; what to do about it is said as it is here. */
+  /** Clients recognize the error by its first words, which are those of Redis. */
   private static final String DENIED =
-      "-DENIED Redis is running in protected mode because protected mode is enabled and no password"
-          + " is set for the default user. In this mode connections are only accepted from the"
-          + " loopback interface. If you want to connect from external computers you may adopt one"
-          + " of the following solutions: 1) Set a password for clients and restart the node."
-          + " 2) Disable protected mode by sending the command 'CONFIG SET protected-mode no' from"
-          + " the loopback interface, however MAKE SURE the node is not publicly accessible from"
-          + " internet if you do so.\r\n";
+      "-DENIED Redis is running in protected mode: the default user has no password, so this node"
+          + " serves loopback connections only. To admit other hosts, set a password for clients"
+          + " and restart the node. On a trusted network you can instead send"
+          + " 'CONFIG SET protected-mode no' over a loopback connection; anyone who reaches the port"
+          + " then has full access.\r\n";
 
   private final ClientPort port;
   private @Nullable ClientConnection connection;

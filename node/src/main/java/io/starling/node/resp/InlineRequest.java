@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One line typed by a person, split into arguments as Redis does ({@code sds.c}: sdssplitargs): at
- * blanks, with {@code "..."} (escapes {@code \xHH \n \r \t \b \a}, else the character itself) and
- * {@code '...'} (escape {@code \'}) keeping blanks. A closing quote must be followed by a blank.
+ * One line typed by a person, split into arguments as Redis does: at blanks, with {@code "..."}
+ * (escapes {@code \xHH \n \r \t \b \a}, else the character itself) and {@code '...'} (escape {@code
+ * \'}) keeping blanks. A closing quote must be followed by a blank.
  */
 final class InlineRequest {
   private final byte[] line;

@@ -7,6 +7,8 @@ package io.starling.chaos.evaluation.anomalies;
 final class WindowedGaussian {
   private static final int WINDOW = 1000;
   private static final double LEAST_DEVIATION = 1e-6;
+  private static final double SERIES_LIMIT = 3;
+  private static final int TERMS = 60;
 
   private final double[] values = new double[WINDOW];
   private int count;
@@ -39,21 +41,25 @@ final class WindowedGaussian {
   }
 
   /**
-   * The probability that a normal variable is larger than so many deviations, 0 or more: half the
-   * complementary error function, by the approximation of Numerical Recipes (section 6.2), which is
-   * right to seven digits.
+   * The probability that a standard normal variable exceeds {@code z}, which is 0 or more. Near the
+   * mean it sums the Taylor series of the integral. Further out that would cancel to noise, so it
+   * evaluates Laplace's continued fraction.
    */
-  private static double tail(double deviations) {
-    double z = deviations / Math.sqrt(2);
-    double t = 1 / (1 + z / 2);
-    double[] coefficients = {
-      0.17087277, -0.82215223, 1.48851587, -1.13520398, 0.27886807,
-      -0.18628806, 0.09678418, 0.37409196, 1.00002368, -1.26551223
-    };
-    double polynomial = 0;
-    for (double coefficient : coefficients) {
-      polynomial = polynomial * t + coefficient;
+  static double tail(double z) {
+    double density = Math.exp(-z * z / 2) / Math.sqrt(2 * Math.PI);
+    if (z < SERIES_LIMIT) {
+      double sum = 0;
+      double term = z;
+      for (int n = 1; n <= TERMS; n++) {
+        sum += term;
+        term *= z * z / (2 * n + 1);
+      }
+      return 0.5 - density * sum;
     }
-    return t * Math.exp(polynomial - z * z) / 2;
+    double fraction = z;
+    for (int n = TERMS; n >= 1; n--) {
+      fraction = z + n / fraction;
+    }
+    return density / fraction;
   }
 }
