@@ -7,7 +7,6 @@ import io.starling.chaos.benchmark.scale.ScaleCase;
 import io.starling.chaos.benchmark.stage.BenchmarkEnvironment;
 import io.starling.chaos.benchmark.stage.RedisProducts;
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.harness.process.Hazelcast;
 import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.process.StarlingNode;
@@ -42,8 +41,7 @@ import picocli.CommandLine.Spec;
       "%nStarts the servers, runs the same load on each in turn, and prints Markdown"
           + " tables of throughput, latency and server CPU time per operation (the most stable"
           + " figure). Each figure is the median of all rounds. Nodes inherit this command's"
-          + " JVM options and have a secret. The last table compares the figures with their"
-          + " targets. Requires redis-server 7, redis-benchmark and redis-cli."
+          + " JVM options and have a secret. Requires redis-server 7, redis-benchmark and redis-cli."
     },
     footer = {
       "%nExamples:",
@@ -52,14 +50,16 @@ import picocli.CommandLine.Spec;
       "    chaos/bench/compare                      includes Hazelcast; updates"
           + " docs/results/benchmarks.md",
       "%nProgress goes to standard error, the tables to standard output.",
-      "Exit codes: 0 measured (even if a target is missed), 1 a part failed, 2 invalid command line."
+      "Exit codes: 0 measured, 1 a part failed, 2 invalid command line."
     })
 public final class CompareCommand implements Callable<Integer> {
   private static final int KILLS_MAX = 100;
+  private static final List<String> MAIN_PARTS =
+      List.of("replication", "one-node", "failover", "moves-of-many", "join-under-load");
   private static final String QUICK_NOTE =
       """
       Quick form. Joins have 100,000 entries (see --entries and --many-entries). \
-      The run leaves out the contestants and tasks that have no target, \
+      The run compares with fewer servers on fewer tasks, \
       and shortens: rounds (1 s for 2; 6 for 12 in replication), warm-ups (4 s for 20), joins (one round for five), failover \
       (3 kills for 20, Jedis only), idle CPU (5 s after 10, for 30 after 60), and the load before \
       a join (25 s for 53, on the nodes of the replication part). Explicit options take precedence.
@@ -72,13 +72,13 @@ public final class CompareCommand implements Callable<Integer> {
       paramLabel = "NAME",
       split = ",",
       description = {
-        "Benchmarks to run. With targets: replication (pipelined writes to three new nodes,"
+        "Benchmarks to run. Main parts: replication (pipelined writes to three new nodes,"
             + " idle CPU), one-node, failover, moves-of-many (a join with five times the entries),"
             + " join-under-load.",
         "Others: three-nodes, footprint, scale, moves (a fourth node joins three),"
             + " moves-under-load (client latency during moves), moves-of-written (moving the"
             + " segments that receive all writes).",
-        "Default: those with targets and, without --quick, three-nodes and footprint."
+        "Default: the main parts and, without --quick, three-nodes and footprint."
       })
   private @Nullable List<String> parts;
 
@@ -190,8 +190,7 @@ public final class CompareCommand implements Callable<Integer> {
     RedisProducts products = RedisProducts.find(valkey);
     PartRunner runner = new PartRunner(out, progress, readme);
     Comparison comparison =
-        new Comparison(
-            quick, products, hazelcast(), runner.targets(), new LinkedHashMap<>(), progress);
+        new Comparison(quick, products, hazelcast(), new LinkedHashMap<>(), progress);
     Map<String, Part> wanted = new LinkedHashMap<>();
     for (String name : parts == null ? defaultParts() : parts) {
       wanted.put(name, part(name, comparison, runner));
@@ -220,7 +219,7 @@ public final class CompareCommand implements Callable<Integer> {
       out.println(QUICK_NOTE);
       out.flush();
     }
-    return runner.finish();
+    return runner.exitCode();
   }
 
   /** Each part has its own stage, except that the quick form saves one start and warm-up. */
@@ -258,7 +257,7 @@ public final class CompareCommand implements Callable<Integer> {
   }
 
   private List<String> defaultParts() {
-    List<String> names = new ArrayList<>(SpeedTarget.parts());
+    List<String> names = new ArrayList<>(MAIN_PARTS);
     if (!quick) {
       names.addAll(List.of("three-nodes", "footprint"));
     }
@@ -276,7 +275,7 @@ public final class CompareCommand implements Callable<Integer> {
             orDefault(rounds, 5, 5),
             Duration.ofSeconds(orDefault(seconds, 2, 1)),
             Duration.ofSeconds(orDefault(warmUpSeconds, 20, 4)));
-    int entries = orDefault(givenEntries, SpeedTarget.ENTRIES, SpeedTarget.ENTRIES / 10);
+    int entries = orDefault(givenEntries, 1_000_000, 100_000);
     JoinSpeed joins = new JoinSpeed(comparison, orDefault(rounds, 5, 1), entries);
     return switch (name) {
       case "replication" -> new PipelinedReplication(comparison, orDefault(rounds, 12, 6));

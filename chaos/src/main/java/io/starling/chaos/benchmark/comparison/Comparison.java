@@ -2,7 +2,6 @@ package io.starling.chaos.benchmark.comparison;
 
 import io.starling.chaos.benchmark.growth.Growth;
 import io.starling.chaos.benchmark.stage.RedisProducts;
-import io.starling.chaos.benchmark.targets.TargetTable;
 import io.starling.chaos.harness.process.Hazelcast;
 import java.io.PrintWriter;
 import java.util.Map;
@@ -19,6 +18,5 @@ record Comparison(
     boolean quick,
     RedisProducts products,
     @Nullable Hazelcast hazelcast,
-    TargetTable targets,
     Map<Integer, Growth> idleJoins,
     PrintWriter progress) {}

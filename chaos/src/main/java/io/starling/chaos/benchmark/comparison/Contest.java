@@ -39,10 +39,6 @@ final class Contest {
         pace.warmUp().toSeconds());
   }
 
-  int rounds() {
-    return pace.rounds();
-  }
-
   /** Measures every operation and adds the results to the table. */
   void compare(List<Contestant> contestants, int clients, int pipeline, StandingsTable table)
       throws IOException, InterruptedException {
@@ -53,7 +49,7 @@ final class Contest {
   }
 
   /** Measures one task. The standings are in the order of the contestants. */
-  List<Standing> run(Task task, List<Contestant> contestants)
+  private List<Standing> run(Task task, List<Contestant> contestants)
       throws IOException, InterruptedException {
     List<Standing> standings = new ArrayList<>();
     for (Contestant contestant : contestants) {

@@ -1,9 +1,6 @@
 package io.starling.chaos.benchmark.comparison;
 
-import static io.starling.chaos.report.Decimals.fixed;
-
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.report.Table;
 import io.starling.chaos.scenario.survival.KillOutages;
 import java.io.IOException;
@@ -22,7 +19,6 @@ record FailoverTime(Comparison comparison, int kills) implements Part {
             ">slowest hash slot, median ms",
             ">acknowledged writes");
     List<String> clients = comparison.quick() ? List.of("Jedis") : List.of("Jedis", "Lettuce");
-    double seconds = 0;
     for (String client : clients) {
       KillOutages outages =
           KillOutages.measure(
@@ -33,11 +29,7 @@ record FailoverTime(Comparison comparison, int kills) implements Part {
           outages.maxMillis(),
           outages.slotMedianMillis(),
           outages.acknowledgedWrites());
-      seconds = Math.max(seconds, outages.medianMillis() / 1e3);
     }
-    String sample = "kills: " + kills + (comparison.quick() ? ", Jedis" : ", the slower client");
-    SpeedTarget target = SpeedTarget.FAILOVER;
-    comparison.targets().put(target, fixed(seconds, 2) + " s", target.isMetBy(seconds), sample);
     return """
     **Failover**, as in `starling survive --mode port1 --with-secret --count %d`. No acknowledged \
     write was lost, and the history is linearizable.

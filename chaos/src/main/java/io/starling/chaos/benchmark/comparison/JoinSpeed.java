@@ -4,8 +4,6 @@ import static io.starling.chaos.report.Decimals.fixed;
 
 import io.starling.chaos.benchmark.growth.Growth;
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.SpeedTarget;
-import io.starling.chaos.benchmark.targets.TargetTable;
 import io.starling.chaos.harness.process.Hazelcast;
 import io.starling.chaos.report.Table;
 import java.io.IOException;
@@ -63,23 +61,8 @@ record JoinSpeed(Comparison comparison, int rounds, int entries) {
 
   /** Like {@link #run}, with more entries and without the products that keep fewer copies. */
   String runWithMany(Stage stage, int many) throws IOException, InterruptedException {
-
     List<Join> joins = Stream.concat(withThreeCopies().stream(), baselines().stream()).toList();
-    List<Row> rows = measure(stage, joins, many);
-    TargetTable targets = comparison.targets();
-    if (comparison.hazelcast() == null) {
-      targets.skip(SpeedTarget.LARGE_JOIN, "--hazelcast");
-    } else {
-      double starling = Growth.median(rows.get(0).rounds()).perSecondFromJoin();
-      double hazelcast = Growth.median(rows.get(1).rounds()).perSecondFromJoin();
-      String sample = fixed(many, 0) + " entries, rounds: " + rounds;
-      if (many == MANY_FACTOR * SpeedTarget.ENTRIES) {
-        targets.put(SpeedTarget.LARGE_JOIN, starling / hazelcast, sample);
-      } else {
-        targets.putUnjudged(SpeedTarget.LARGE_JOIN, fixed(starling / hazelcast, 2), sample);
-      }
-    }
-    return summary(many, rows);
+    return summary(many, measure(stage, joins, many));
   }
 
   private String summary(int count, List<Row> rows) {

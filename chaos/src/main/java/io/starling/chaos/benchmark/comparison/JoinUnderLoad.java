@@ -6,7 +6,6 @@ import io.starling.chaos.benchmark.growth.GrowingCluster;
 import io.starling.chaos.benchmark.growth.Growth;
 import io.starling.chaos.benchmark.growth.LoadedJoin;
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.harness.load.BenchLoad;
 import io.starling.chaos.harness.load.RunningLoad;
 import io.starling.chaos.harness.process.Address;
@@ -33,12 +32,6 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
 
   private static final int FLUSH_TIMEOUT_MILLIS = 30_000;
 
-  /**
-   * A lower rate during the join means that requests were unanswered or unsent, which no latency
-   * shows.
-   */
-  private static final double ANSWERED_SHARE_MIN = 0.98;
-
   private record Loaded(LoadedJoin phases, String text) {}
 
   @Override
@@ -54,7 +47,6 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     Growth idle = Join.starling().procedure().run(stage, entries);
     comparison.idleJoins().put(entries, idle);
     double idleSeconds = idle.secondsFromJoin();
-    recordTarget(seconds / idleSeconds, loaded.phases());
     return String.format(
         Locale.ROOT,
         "**A join with %,d entries** of %d B takes %.1f s without load and %.1f s under load. %s",
@@ -106,29 +98,5 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     try (Jedis client = new Jedis(address.host(), address.port(), config)) {
       client.flushAll();
     }
-  }
-
-  private void recordTarget(double slowdown, LoadedJoin phases) {
-    SpeedTarget target = SpeedTarget.LOADED_JOIN;
-    double p99Ratio = phases.during().millis(99) / phases.before().millis(99);
-    long errors = phases.starting().errorCount() + phases.during().errorCount();
-    String figure =
-        fixed(slowdown, 1)
-            + ", p99 "
-            + fixed(p99Ratio, 2)
-            + " times before"
-            + (errors == 0 ? "" : ", " + errors + " errors");
-    if (entries != SpeedTarget.ENTRIES || loadShare != 0.5) {
-      comparison
-          .targets()
-          .putUnjudged(target, figure, fixed(entries, 0) + " entries, load " + loadShare);
-      return;
-    }
-    boolean met =
-        target.isMetBy(slowdown)
-            && p99Ratio <= SpeedTarget.P99_RATIO_MAX
-            && errors == 0
-            && phases.during().perSecond() >= ANSWERED_SHARE_MIN * phases.before().perSecond();
-    comparison.targets().put(target, figure, met, "one join each");
   }
 }

@@ -1,11 +1,8 @@
 package io.starling.chaos.benchmark.comparison;
 
-import static io.starling.chaos.report.Decimals.fixed;
-
 import io.starling.chaos.benchmark.stage.RedisProduct;
 import io.starling.chaos.benchmark.stage.RedisProducts;
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.harness.load.Endpoints;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import java.io.IOException;
@@ -22,20 +19,7 @@ record OneNode(Comparison comparison, Contest contest) implements Part {
     List<Contestant> byOwnTool = start(stage);
     List<Contestant> byRedisTool = byOwnTool.stream().map(OneNode::withRedisBenchmark).toList();
     StandingsTable table = new StandingsTable();
-    double get = pipelined(Operation.GET, byRedisTool, table);
-    double set = pipelined(Operation.SET, byRedisTool, table);
-    SpeedTarget target = SpeedTarget.ONE_NODE;
-    if (comparison.products().preferred().isReference()) {
-      comparison
-          .targets()
-          .put(
-              target,
-              fixed(get, 2) + ", " + fixed(set, 2),
-              target.isMetBy(Math.min(get, set)),
-              "rounds: " + contest.rounds());
-    } else {
-      comparison.targets().skip(target, "Valkey 9");
-    }
+    contest.compare(byRedisTool, CLIENTS, DEEP_PIPELINE, table);
     if (!comparison.quick()) {
       contest.compare(byRedisTool, CLIENTS, 1, table);
       contest.compare(byOwnTool, CLIENTS, DEEP_PIPELINE, table);
@@ -43,15 +27,6 @@ record OneNode(Comparison comparison, Contest contest) implements Part {
     }
     return "**One node**, %d clients, %,d keys, values of %d B. %s%n%n%s"
         .formatted(CLIENTS, Task.KEYS, Task.VALUE_BYTES, contest.terms(), table);
-  }
-
-  /** Returns Starling's throughput relative to the second contestant. */
-  private double pipelined(Operation operation, List<Contestant> contestants, StandingsTable table)
-      throws IOException, InterruptedException {
-    Task task = new Task(operation, CLIENTS, DEEP_PIPELINE);
-    List<Contest.Standing> standings = contest.run(task, contestants);
-    table.add(task, standings);
-    return StandingsTable.speedup(standings.get(0).rounds(), standings.get(1).rounds());
   }
 
   private List<Contestant> start(Stage stage) throws IOException, InterruptedException {

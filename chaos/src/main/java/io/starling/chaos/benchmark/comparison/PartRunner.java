@@ -1,11 +1,9 @@
 package io.starling.chaos.benchmark.comparison;
 
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.TargetTable;
 import io.starling.chaos.report.Readme;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +13,6 @@ final class PartRunner {
   private final PrintWriter out;
   private final PrintWriter progress;
   private final @Nullable Path page;
-  private final TargetTable targets = new TargetTable();
   private boolean failed;
 
   /**
@@ -27,10 +24,6 @@ final class PartRunner {
     this.page = page;
   }
 
-  TargetTable targets() {
-    return targets;
-  }
-
   void run(String name, Part part, Stage stage, String environment) throws InterruptedException {
     progress.println("== " + name);
     long begin = System.nanoTime();
@@ -39,7 +32,6 @@ final class PartRunner {
       out.println(figures);
       out.flush();
       write(name, figures);
-      writeTargets();
     } catch (IOException | RuntimeException e) {
       fail(name, e instanceof IOException ? String.valueOf(e.getMessage()) : e.toString());
     }
@@ -49,24 +41,11 @@ final class PartRunner {
 
   void fail(String name, String reason) {
     failed = true;
-    targets.fail(name);
     progress.println(name + " failed: " + reason);
   }
 
-  /** Publishes the table of targets, and returns the exit code. */
-  int finish() throws IOException {
-    if (!targets.isEmpty()) {
-      out.print(targets.markdown(""));
-      out.flush();
-      writeTargets();
-    }
+  int exitCode() {
     return failed ? 1 : 0;
-  }
-
-  private void writeTargets() throws IOException {
-    if (page != null && !targets.isEmpty()) {
-      write("targets", targets.markdown(Files.readString(page)));
-    }
   }
 
   private void write(String name, String figures) throws IOException {

@@ -4,8 +4,6 @@ import static io.starling.chaos.report.Decimals.fixed;
 
 import io.starling.chaos.benchmark.stage.RedisProduct;
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.SpeedTarget;
-import io.starling.chaos.benchmark.targets.TargetTable;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.report.Table;
 import java.io.IOException;
@@ -52,8 +50,6 @@ record PipelinedReplication(Comparison comparison, int rounds) implements Part {
               product.name(),
               theirs.getLast().perSecond());
     }
-    recordRatios(ours, theirs);
-    measureIdle(starling);
     Table table =
         new Table(
             "<server", ">first round, SET/s", ">warm, SET/s", ">p50 ms", ">p99 ms", ">CPU us/op");
@@ -64,7 +60,8 @@ record PipelinedReplication(Comparison comparison, int rounds) implements Part {
     plain port: %d clients, pipeline %d, %,d keys, values of %d B. Warm figures are medians of \
     the last %d rounds.
 
-    %s"""
+    %s
+    Warm, Starling has %s times the throughput of %s (median of the rounds' ratios). %s"""
         .formatted(
             rounds,
             REQUESTS,
@@ -73,7 +70,10 @@ record PipelinedReplication(Comparison comparison, int rounds) implements Part {
             KEYS,
             VALUE_BYTES,
             warmRounds(),
-            table.markdown());
+            table.markdown(),
+            fixed(StandingsTable.speedup(warm(ours), warm(theirs)), 2),
+            product.name(),
+            measureIdle(starling));
   }
 
   private static Measurement round(ClusterUnderTest servers) throws IOException {
@@ -82,21 +82,7 @@ record PipelinedReplication(Comparison comparison, int rounds) implements Part {
     return Measurement.of(outcome, servers.cpuMillis() - before);
   }
 
-  private void recordRatios(List<Measurement> ours, List<Measurement> theirs) {
-    TargetTable targets = comparison.targets();
-    if (comparison.products().preferred().isReference()) {
-      targets.put(
-          SpeedTarget.REPLICATED_SET,
-          StandingsTable.speedup(warm(ours), warm(theirs)),
-          "last %d of %d rounds".formatted(warmRounds(), rounds));
-    } else {
-      targets.skip(SpeedTarget.REPLICATED_SET, "Valkey 9");
-    }
-    double warm = Measurement.median(warm(ours)).perSecond();
-    targets.put(SpeedTarget.FIRST_ROUND, ours.getFirst().perSecond() / warm, "one start");
-  }
-
-  private void measureIdle(ClusterUnderTest starling) throws IOException, InterruptedException {
+  private String measureIdle(ClusterUnderTest starling) throws IOException, InterruptedException {
     Duration rest = Duration.ofSeconds(comparison.quick() ? 10 : 60);
     Duration window = rest.dividedBy(2);
     String sample = "%d s after %d s of rest".formatted(window.toSeconds(), rest.toSeconds());
@@ -105,8 +91,8 @@ record PipelinedReplication(Comparison comparison, int rounds) implements Part {
     long before = starling.cpuMillis();
     Thread.sleep(window);
     double percent = 100.0 * (starling.cpuMillis() - before) / window.toMillis() / NODES;
-    SpeedTarget target = SpeedTarget.IDLE_CPU;
-    comparison.targets().put(target, fixed(percent, 1) + " %", target.isMetBy(percent), sample);
+    return "An idle node then uses %s %% of a core (measured for %s)."
+        .formatted(fixed(percent, 1), sample);
   }
 
   private int warmRounds() {

@@ -30,7 +30,7 @@ public record RedisProduct(String name, String version, String executable) {
     return Integer.parseInt(version.substring(0, version.indexOf('.')));
   }
 
-  /** Whether this is Valkey 9 or later, which the targets refer to. */
+  /** Whether this is Valkey 9 or later, which the published results compare with. */
   public boolean isReference() {
     return name.equals("Valkey") && majorVersion() >= 9;
   }

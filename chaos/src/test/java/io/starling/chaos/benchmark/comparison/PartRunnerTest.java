@@ -1,10 +1,10 @@
 package io.starling.chaos.benchmark.comparison;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.benchmark.stage.Stage;
-import io.starling.chaos.benchmark.targets.SpeedTarget;
 import io.starling.chaos.harness.process.StarlingNode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,49 +21,42 @@ final class PartRunnerTest {
   private final StringWriter progress = new StringWriter();
 
   @Test
-  void aFailingPartKeepsItsEarlierFiguresAndThoseOfOtherParts() throws Exception {
+  void aFailingPartKeepsTheFiguresOfOtherParts() throws Exception {
     PartRunner runner = runner(null);
+    run(runner, "one-node", stage -> "earlier figures");
     run(
         runner,
         "replication",
         stage -> {
-          runner.targets().put(SpeedTarget.REPLICATED_SET, 0.79, "");
-          runner.targets().put(SpeedTarget.FIRST_ROUND, 0.6, "");
           throw new IOException("node2 died");
         });
     run(runner, "footprint", stage -> "later figures");
 
-    assertEquals(1, runner.finish());
+    assertEquals(1, runner.exitCode());
     assertContains(progress.toString(), "replication failed: node2 died");
-    assertContains(
-        out.toString(),
-        "later figures",
-        "| 0.79 | at least 0.8 | no |",
-        "| 0.60 | at least 0.6 | yes |",
-        "| failed | at most 1.5 % of a core | no |",
-        "| not measured | at least 1.1 |");
+    assertContains(out.toString(), "earlier figures", "later figures");
   }
 
   @Test
-  void repeatingOnePartKeepsTheOtherRowsOfThePage() throws Exception {
+  void repeatingOnePartKeepsTheOtherTablesOfThePage() throws Exception {
     Path page =
         Files.writeString(
             directory.resolve("page.md"),
-            "<!-- targets-table: begin -->\n<!-- targets-table: end -->\n");
-    PartRunner first = runner(page);
-    first.targets().put(SpeedTarget.LARGE_JOIN, 2, "kept");
-    first.targets().put(SpeedTarget.FAILOVER, 0.4, "old");
-    assertEquals(0, first.finish());
+            """
+            <!-- scale-table: begin -->
+            kept figures
+            <!-- scale-table: end -->
+            <!-- failover-table: begin -->
+            old figures
+            <!-- failover-table: end -->
+            """);
+    PartRunner runner = runner(page);
+    run(runner, "failover", stage -> "new figures");
+    run(runner, "moves", stage -> "a table without markers");
 
-    PartRunner second = runner(page);
-    second.targets().put(SpeedTarget.FAILOVER, 0.6, "new");
-    run(second, "moves", stage -> "a table without markers");
-
-    assertEquals(0, second.finish());
-    assertContains(
-        Files.readString(page),
-        "| 2.00 | at least 1.5 | yes | kept |",
-        "| 0.60 | at most 0.5 s | no | new |");
+    assertEquals(0, runner.exitCode());
+    assertContains(Files.readString(page), "kept figures", "new figures");
+    assertFalse(Files.readString(page).contains("old figures"));
     assertContains(progress.toString(), "no markers for moves-table");
   }
 

@@ -19,7 +19,7 @@ final class RedisProductTest {
   }
 
   @Test
-  void otherServersAreNoReferenceForTheTargets() throws IOException {
+  void otherServersAreNotTheReference() throws IOException {
     assertFalse(RedisProduct.parse("x", "Redis server v=9.0.0 sha=0:0").isReference());
     assertFalse(RedisProduct.parse("x", "Valkey server v=8.1.0 sha=0:0").isReference());
     assertThrows(IOException.class, () -> RedisProduct.parse("x", "valkey-cli 9.1.0"));
