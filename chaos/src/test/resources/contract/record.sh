@@ -1,5 +1,5 @@
 #!/bin/sh
-# Records the contract fixtures of a release: record.sh RELEASE.jar NAME. See docs/operate/upgrades.md.
+# Records the contract fixtures of a release: record.sh RELEASE.jar NAME. See docs/develop/releasing.md.
 set -eu
 fixtures=$(dirname "$0")
 scratch=$(mktemp -d)

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Records the fixtures of the release whose jar is on the class path; see docs/operate/upgrades.md.
+ * Records the fixtures of the release whose jar is on the class path; see
+ * docs/develop/releasing.md.
  */
 public final class RecordRelease {
   static final String ADVERTISE = "--advertise=recorded.invalid";

@@ -65,6 +65,11 @@ public record Document(Path path, String text) {
     return all(Code.class).map(Code::getLiteral).toList();
   }
 
+  /** The text and code spans, without code blocks and link destinations. */
+  String prose() {
+    return all(Node.class).map(Document::literal).collect(Collectors.joining(" "));
+  }
+
   /** The anchors that GitHub derives from the headings. */
   Set<String> anchors() {
     Set<String> anchors = new HashSet<>();

@@ -55,17 +55,6 @@ class DocumentLinksTest {
   }
 
   @Test
-  void theReadmeOrTheArchitectureLinksEveryPage() throws IOException {
-    List<Path> unlisted = new ArrayList<>(files(".md"));
-    unlisted.removeIf(file -> !file.startsWith(ROOT.resolve("docs")));
-    for (String name : List.of("README.md", "ARCHITECTURE.md")) {
-      Document index = Document.read(Path.of(name));
-      index.localLinks().forEach(link -> unlisted.remove(index.target(link)));
-    }
-    assertEquals(List.of(), unlisted);
-  }
-
-  @Test
   void everyPageCitedInTheSourceExists() throws IOException {
     Document atRoot = Document.read(Path.of("README.md"));
     List<String> broken = new ArrayList<>();

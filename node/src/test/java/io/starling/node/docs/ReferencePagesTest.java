@@ -40,11 +40,14 @@ class ReferencePagesTest {
         rows("reference/commands.md", "Container")
             .flatMap(
                 row -> Arrays.stream(row.get(1).split(", ")).map(name -> row.get(0) + "|" + name));
+    Stream<String> refused =
+        rows("reference/commands.md", "Refused command")
+            .map(row -> row.getFirst().replace(' ', '|'));
     assertSameElements(
         CommandTable.byId().stream()
             .filter(row -> !row.isContainer())
             .map(row -> row.name().toUpperCase(Locale.ROOT)),
-        Stream.concat(plain, nested));
+        Stream.concat(Stream.concat(plain, nested), refused));
   }
 
   @Test

@@ -56,7 +56,7 @@ public final class SurviveMovesCommand extends ScenarioCommand {
   static final String PROBATION = "8s";
 
   /** Where the source is: the table is part of it. */
-  private static final Path PAGE = Path.of("docs", "results", "faults.md");
+  private static final Path PAGE = Path.of("docs", "develop", "fault-matrix.md");
 
   private static final String TABLE = "moves";
 
@@ -123,7 +123,7 @@ public final class SurviveMovesCommand extends ScenarioCommand {
 
   @Option(
       names = "--record",
-      description = "Update the table in docs/results/faults.md. Run from the repository root.")
+      description = "Update docs/develop/fault-matrix.md. Run from the repository root.")
   private boolean record;
 
   @Mixin private ClusterOptions cluster = new ClusterOptions();

@@ -74,7 +74,7 @@ public final class ChaosCommand extends ScenarioCommand {
   @Option(
       names = "--matrix",
       description =
-          "Extend the fault matrix in docs/results/faults.md. Run from the repository root.")
+          "Extend the matrix in docs/develop/fault-matrix.md. Run from the repository root.")
   private boolean matrix;
 
   @Mixin private ReportFiles files = new ReportFiles();

@@ -25,7 +25,7 @@ import java.util.Set;
  */
 final class MatrixRun {
   /** Where the source is: matrix and table are part of it. */
-  private static final Path PAGE = Path.of("docs", "results", "faults.md");
+  private static final Path PAGE = Path.of("docs", "develop", "fault-matrix.md");
 
   private static final Path FILE = Path.of("docs", "data", "matrix.json");
   private static final String TABLE = "chaos-matrix";

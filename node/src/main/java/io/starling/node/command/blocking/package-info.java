@@ -1,5 +1,5 @@
 /**
- * The protocol of blocking commands (docs/use/blocking.md#how-it-works), without I/O. {@link
+ * The protocol of blocking commands (docs/design/blocking.md), without I/O. {@link
  * io.starling.node.command.blocking.BlockedCommand} runs at the client's node and {@link
  * io.starling.node.command.blocking.BlockingAttempts} at the primary.
  *

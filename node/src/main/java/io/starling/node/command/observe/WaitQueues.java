@@ -20,9 +20,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The blocked clients of one primary (docs/use/blocking.md#how-it-works). A change wakes the first
- * waiter of each queue of its key, and a waiter that leaves wakes the next. No data is reserved, so
- * a lost wake-up or waiter only costs time.
+ * The blocked clients of one primary (docs/design/blocking.md). A change wakes the first waiter of
+ * each queue of its key, and a waiter that leaves wakes the next. No data is reserved, so a lost
+ * wake-up or waiter only costs time.
  *
  * <p>Calls during an evaluation only take notes; {@link #settle} acts on them after its write.
  */
