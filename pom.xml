@@ -6,7 +6,7 @@
 
   <groupId>io.starling</groupId>
   <artifactId>starling-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <name>Starling</name>
@@ -23,6 +23,10 @@
     <module>antientropy</module>
     <module>gossip</module>
     <module>forecast</module>
+    <module>node/engine</module>
+    <module>node/data</module>
+    <module>node/control</module>
+    <module>node/server</module>
     <module>node</module>
     <module>chaos</module>
   </modules>
@@ -73,6 +77,7 @@
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-enforcer-plugin.version>3.6.2</maven-enforcer-plugin.version>
+    <maven-jar-plugin.version>3.5.0</maven-jar-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
     <maven-toolchains-plugin.version>3.2.0</maven-toolchains-plugin.version>
@@ -146,6 +151,26 @@
       <dependency>
         <groupId>io.starling</groupId>
         <artifactId>starling-forecast</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-engine</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-data</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-control</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.starling</groupId>
+        <artifactId>starling-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -416,6 +441,11 @@
               </configuration>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>${maven-jar-plugin.version}</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

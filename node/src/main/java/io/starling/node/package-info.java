@@ -1,4 +1,4 @@
-/** What a client or an operator sees. */
+/** A node, in five layers: engine, data, control, server and tools. */
 @NullMarked
 package io.starling.node;
 

@@ -10,7 +10,17 @@ import java.util.stream.Stream;
 /** The hand-written Java sources of all modules. */
 final class SourceTree {
   private static final List<String> MODULES =
-      List.of("storage", "antientropy", "gossip", "forecast", "node", "chaos");
+      List.of(
+          "storage",
+          "antientropy",
+          "gossip",
+          "forecast",
+          "node/engine",
+          "node/data",
+          "node/control",
+          "node/server",
+          "node",
+          "chaos");
 
   private SourceTree() {}
 

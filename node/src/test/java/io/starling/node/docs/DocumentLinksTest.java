@@ -19,7 +19,17 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks references between documents, from documents to code, and from code to documents. */
 class DocumentLinksTest {
   private static final List<String> MODULES =
-      List.of("storage", "antientropy", "gossip", "forecast", "node", "chaos");
+      List.of(
+          "storage",
+          "antientropy",
+          "gossip",
+          "forecast",
+          "node/engine",
+          "node/data",
+          "node/control",
+          "node/server",
+          "node",
+          "chaos");
 
   private static final Pattern DECLARATION =
       Pattern.compile("\\b(?:class|interface|enum|record) ([A-Z]\\w*)");
@@ -107,8 +117,9 @@ class DocumentLinksTest {
   private static boolean isUnknownPackage(String span) {
     Matcher name = PACKAGE.matcher(span);
     return name.matches()
-        && !Files.isDirectory(
-            ROOT.resolve(name.group(1) + "/src/main/java/io/starling/" + span.replace('.', '/')));
+        && MODULES.stream()
+            .map(module -> module + "/src/main/java/io/starling/" + span.replace('.', '/'))
+            .noneMatch(directory -> Files.isDirectory(ROOT.resolve(directory)));
   }
 
   /** For each simple type name, the text of all files that declare such a type. */

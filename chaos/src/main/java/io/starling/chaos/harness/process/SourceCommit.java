@@ -20,7 +20,7 @@ public final class SourceCommit {
   public static String of(Path program) throws IOException {
     long builtAt = Files.getLastModifiedTime(program).to(TimeUnit.SECONDS);
     return HostCommand.run(
-            "git", "log", "-1", "--format=%h", "--until=" + builtAt, "--", ":(glob)*/src/main/**")
+            "git", "log", "-1", "--format=%h", "--until=" + builtAt, "--", ":(glob)**/src/main/**")
         .strip();
   }
 }
