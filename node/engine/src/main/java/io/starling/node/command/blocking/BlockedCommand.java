@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * in the same segment. A first pass tries the parts in order; after that a part is tried when it is
  * woken, or when its renewal finds data. A pop first has the parts before that one renewed, and
  * goes to the first that has data: what one transaction pushed to several keys is taken in their
- * order. The first pass does the same for a part that a transaction has changed recently.
+ * order. The first pass does the same when a {@link Guard} stops an attempt.
  *
  * <p>At most one attempt is in flight, and the command never ends while one is. So whatever an
  * attempt takes is in the reply, unless that reply is UNKNOWN. A pop that is answered UNKNOWN stays
@@ -42,6 +42,9 @@ public final class BlockedCommand {
    * opposite orders would otherwise wait for each other.
    */
   private static final Duration TURN_WAIT_MAX = Duration.ofMillis(25);
+
+  /** How long the first pass looks back before it takes what it has found. */
+  private static final Duration LOOK_BACK_MAX = RENEWAL.multipliedBy(2);
 
   private static final int LOST_ATTEMPTS_MAX = 8;
   private static final long NEVER = Long.MAX_VALUE;
@@ -75,6 +78,7 @@ public final class BlockedCommand {
   private static final class Part {
     private final int segment;
     private WaitRequest request;
+    private Guard guard = Guard.NONE;
     private boolean registered;
     private boolean woken;
     private boolean renewing;
@@ -121,6 +125,7 @@ public final class BlockedCommand {
   /** The part at which the first pass stands while it looks at the earlier ones again. */
   private @Nullable Part deferred;
 
+  private long deferredUntilNanos;
   private long recallAtNanos = NEVER;
 
   /** Attempts in a row that were answered UNKNOWN. */
@@ -220,14 +225,15 @@ public final class BlockedCommand {
               ErrorCode.ERR,
               "a blocking command takes at most " + PARTS_MAX + " keys of different segments"));
     } else if (deferred != null) {
-      if (ending == null && driver.elapsedNanos() < deadlineNanos) {
+      if (ending == null && driver.elapsedNanos() < deferredUntilNanos) {
         return attemptFirstWoken();
       }
-      attempt(deferred, /* guarded= */ false);
+      deferred.guard = Guard.NONE;
+      attempt(deferred);
     } else if (tried < parts.size() && gatheredBytes < Limits.REPLY_BYTES_MAX) {
-      boolean guarded =
-          tried > 0 && !call.readsStreams() && driver.featureLevel() >= FeatureLevel.ELASTIC;
-      attempt(parts.get(tried++), guarded);
+      Part next = parts.get(tried);
+      next.guard = guardAfter(parts.subList(0, tried++), next);
+      attempt(next);
     } else if (!gathered.isEmpty()) {
       finish(new Reply.Aggregate(Reply.Aggregate.Kind.NESTED_MAP, gathered));
     } else if (!call.mayBlock() || driver.elapsedNanos() >= deadlineNanos) {
@@ -241,6 +247,15 @@ public final class BlockedCommand {
       return attemptFirstWoken();
     }
     return true;
+  }
+
+  private Guard guardAfter(List<Part> earlier, Part next) {
+    if (earlier.isEmpty() || call.readsStreams() || driver.featureLevel() < FeatureLevel.ELASTIC) {
+      return Guard.NONE;
+    }
+    // A transaction within one segment does not show in the quiet time.
+    boolean sharesSegment = earlier.stream().anyMatch(part -> part.segment == next.segment);
+    return sharesSegment ? Guard.ALWAYS : Guard.RECENT_TRANSACTION;
   }
 
   /** Has the parts before it renewed, unless they were found empty since it was woken. */
@@ -257,16 +272,16 @@ public final class BlockedCommand {
       }
     }
     if (isFirst) {
-      attempt(woken, /* guarded= */ false);
+      attempt(woken);
     }
     return isFirst;
   }
 
-  private void attempt(Part part, boolean guarded) {
+  private void attempt(Part part) {
     attempting = true;
     deferred = part == deferred ? null : deferred;
     part.woken = false;
-    part.request = part.request.withAttempt(driver.nextAttempt(), guarded);
+    part.request = part.request.withAttempt(driver.nextAttempt(), part.guard);
     long sentNanos = driver.elapsedNanos();
     part.renewAtNanos = sentNanos + RENEWAL.toNanos();
     driver.submit(
@@ -352,6 +367,7 @@ public final class BlockedCommand {
 
   private void defer(Part part) {
     deferred = part;
+    deferredUntilNanos = driver.elapsedNanos() + LOOK_BACK_MAX.toNanos();
     markWoken(part);
   }
 
@@ -365,7 +381,8 @@ public final class BlockedCommand {
       if (nothing.timeoutMillis() > 0) {
         deadlineNanos = TimeUnit.MILLISECONDS.toNanos(nothing.timeoutMillis());
       }
-    } else if (reply.equals(WaitRequest.LOOK_BACK)) {
+    } else if (reply.equals(Guard.LOOK_BACK)) {
+      part.guard = Guard.NONE;
       if (!abandoned) {
         defer(part);
       }
@@ -442,7 +459,8 @@ public final class BlockedCommand {
   }
 
   private void setTimer() {
-    long next = attempting ? recallAtNanos : deadlineNanos;
+    long endNanos = deferred == null ? deadlineNanos : deferredUntilNanos;
+    long next = attempting ? recallAtNanos : endNanos;
     for (Part part : parts) {
       next = Math.min(next, part.renewing || !part.registered ? NEVER : part.renewAtNanos);
     }

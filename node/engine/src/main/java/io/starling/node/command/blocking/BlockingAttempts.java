@@ -16,7 +16,6 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +27,6 @@ public final class BlockingAttempts {
   private static final Reply GROUP_GONE =
       Reply.failure(
           ErrorCode.NOGROUP, "the consumer group this client was blocked on no longer exists");
-
-  /** A guarded attempt that arrives within this time of its command's start is in key order. */
-  private static final Duration GUARD_WINDOW = Duration.ofSeconds(5);
 
   private final NestedEvaluator nested;
 
@@ -87,10 +83,9 @@ public final class BlockingAttempts {
     Reply reply = nested.evaluate(view, call.command(), call.arguments());
     Effect.Block block = blockOf(view);
     if (block == null) {
-      if (request.ticket() == WaitRequest.GUARDED
-          && view.quietNanos(call.keys()) < GUARD_WINDOW.toNanos()) {
+      if (Guard.stops(request.ticket(), view.quietNanos(call.keys()))) {
         view.rollBackTo(savepoint);
-        return WaitRequest.LOOK_BACK;
+        return Guard.LOOK_BACK;
       }
       return reply;
     }

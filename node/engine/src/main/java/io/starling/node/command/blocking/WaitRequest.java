@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What a waiter tells a segment in every request, so that a new primary needs no earlier state.
  *
  * @param attempt its latest one
- * @param ticket its place in line; 0 or {@link #GUARDED} until its first attempt has blocked
+ * @param ticket its place in line; that of a {@link Guard} until its first attempt has blocked
  * @param type of the awaited values; meaningless without a ticket
  * @param command the client's command for the keys of this segment
  */
@@ -26,15 +26,6 @@ public record WaitRequest(
     WaiterId waiter, AttemptId attempt, long ticket, ValueType type, List<byte[]> command) {
   /** Evaluates the command. The reply is the command's, or a {@link Blocked}. */
   static final String ATTEMPT = "segment.attempt";
-
-  /**
-   * In place of a ticket, for a pop that has found its earlier keys empty. If a transaction across
-   * segments may have filled those and these keys since, the attempt takes nothing and is answered
-   * {@link #LOOK_BACK}. Needs feature level 3.
-   */
-  static final long GUARDED = -1;
-
-  static final Reply LOOK_BACK = Reply.number(1);
 
   /**
    * Renews the registration. Only reads; the reply is 1 if an attempt is due, {@link #AWAITS_TURN},
@@ -93,9 +84,8 @@ public record WaitRequest(
   }
 
   /** The next attempt. Only one without a ticket can be guarded. */
-  WaitRequest withAttempt(AttemptId next, boolean guarded) {
-    long noTicket = guarded ? GUARDED : 0;
-    return new WaitRequest(waiter, next, hasTicket() ? ticket : noTicket, type, command);
+  WaitRequest withAttempt(AttemptId next, Guard guard) {
+    return new WaitRequest(waiter, next, hasTicket() ? ticket : guard.ticket(), type, command);
   }
 
   List<byte[]> encode(String name) {

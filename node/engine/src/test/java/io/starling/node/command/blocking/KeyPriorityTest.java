@@ -18,9 +18,10 @@ import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Each key is a digit, and is alone in the segment of that number. Tests deliver the wake-ups. */
+/** Each key is a digit, in the segment of that number modulo 3. Tests deliver the wake-ups. */
 class KeyPriorityTest {
   private static final long MILLI = 1_000_000;
 
@@ -30,6 +31,8 @@ class KeyPriorityTest {
   private long sequence;
   private int level = FeatureLevel.ELASTIC;
   private int requests;
+  private int lostRequest;
+  private IntConsumer afterNumberedRequest = number -> {};
 
   private final class Segment implements PrimaryState {
     private final FakeSegment view = new FakeSegment(1_000);
@@ -76,12 +79,16 @@ class KeyPriorityTest {
     private String poppedKey;
 
     Worker(String keys) {
-      List<byte[]> arguments = Words.of(("brpop " + keys + " 0").split(" "));
+      this(keys, "0");
+    }
+
+    Worker(String keys, String timeout) {
+      List<byte[]> arguments = Words.of(("brpop " + keys + " " + timeout).split(" "));
       command =
           new BlockedCommand(
               BlockingCall.of(CommandTable.forSegment(arguments), arguments),
               new WaiterId(new NodeId(1, 1), number),
-              key -> key[0] - '0',
+              key -> (key[0] - '0') % segments.size(),
               this);
       command.advance();
     }
@@ -108,7 +115,11 @@ class KeyPriorityTest {
     @Override
     public void submit(int segment, List<byte[]> arguments, Consumer<Reply> receiver) {
       requests++;
-      Reply reply = segments.get(segment).evaluate(arguments);
+      Reply reply =
+          requests == lostRequest
+              ? Reply.failure(ErrorCode.UNKNOWN, "lost")
+              : segments.get(segment).evaluate(arguments);
+      afterNumberedRequest.accept(requests);
       Runnable next = afterRequest;
       afterRequest = () -> {};
       next.run();
@@ -135,7 +146,7 @@ class KeyPriorityTest {
 
   private void push(int... keys) {
     for (int key : keys) {
-      segments.get(key).evaluate(Words.of("lpush", String.valueOf(key), "job"));
+      segments.get(key % segments.size()).evaluate(Words.of("lpush", String.valueOf(key), "job"));
     }
   }
 
@@ -150,6 +161,37 @@ class KeyPriorityTest {
   void aTransactionDuringTheFirstPassIsTakenInKeyOrder() {
     afterRequest = () -> pushInTransaction(0, 1, 2);
     assertEquals("0", new Worker("0 1 2").poppedKey);
+  }
+
+  @Test
+  void aTransactionWithinOneSegmentIsTakenInKeyOrder() {
+    afterRequest = () -> push(0, 3);
+    assertEquals("0", new Worker("0 1 3").poppedKey);
+  }
+
+  @Test
+  void looksBackEvenAfterItsTimeout() {
+    afterNumberedRequest =
+        number -> {
+          if (number == 1) {
+            pushInTransaction(0, 1);
+            now += 50 * MILLI;
+          }
+        };
+    assertEquals("0", new Worker("0 1", "0.01").poppedKey);
+  }
+
+  @Test
+  void anAttemptThatWasLostIsRepeatedWithItsGuard() {
+    lostRequest = 2;
+    int renewalAfterRecall = 4;
+    afterNumberedRequest =
+        number -> {
+          if (number == renewalAfterRecall) {
+            pushInTransaction(0, 1);
+          }
+        };
+    assertEquals("0", new Worker("0 1").poppedKey);
   }
 
   @Test
