@@ -2,9 +2,7 @@ package io.starling.node.bench;
 
 import static java.util.Locale.ROOT;
 
-import com.fasterxml.jackson.jr.ob.JSON;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.starling.node.json.Json;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
@@ -110,11 +108,7 @@ public final class BenchText {
     json.put("redirects", result.totals().redirects());
     json.put("unsent", result.unsent());
     json.put("unanswered", result.unanswered());
-    try {
-      return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(json) + "\n";
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Json.pretty(json) + "\n";
   }
 
   private static Map<String, Object> load(Load load) {

@@ -3,8 +3,8 @@ package io.starling.node.table;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.input.InputException;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Path;
@@ -43,9 +43,9 @@ final class JsonRows implements RowSource {
   JsonRows(Path file, Reader text, Consumer<String> warnings) throws IOException {
     this.file = file;
     this.warnings = warnings;
-    try (JsonParser parser = JSON.std.createParser(bounded(text))) {
+    try (JsonParser parser = Json.parser(bounded(text))) {
       while (parser.nextToken() != null) {
-        page(JSON.std.anyFrom(parser));
+        page(Json.readAny(parser));
       }
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
@@ -92,7 +92,7 @@ final class JsonRows implements RowSource {
     return all.toString();
   }
 
-  private void page(Object root) throws InputException {
+  private void page(@Nullable Object root) throws InputException {
     if (field(root, "MetricDataResults") != null) {
       for (Object result : list(root, "MetricDataResults")) {
         metricData(result);

@@ -1,8 +1,9 @@
 package io.starling.chaos.evaluation.anomalies;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.TableOptions;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -51,14 +52,13 @@ public final class BacktestAnomaliesCommand implements Callable<Integer> {
 
   @Mixin private TableOptions input = new TableOptions();
 
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption("Print the result as JSON.");
 
   @Override
   public Integer call() throws IOException, CommandFailedException {
     if (NumentaFolder.isOne(folder)) {
       List<SeriesStanding> standings = SeriesStanding.of(NumentaFolder.read(folder, input.hints()));
-      print(json ? asJson(standings) : SeriesStanding.text(standings));
+      print(json.isSet() ? Json.pretty(standings) : SeriesStanding.text(standings));
       return 0;
     }
     List<ServerMetrics> servers = ServerMetrics.read(folder, input.hints());
@@ -68,12 +68,8 @@ public final class BacktestAnomaliesCommand implements Callable<Integer> {
               + " contains neither the Numenta Anomaly Benchmark nor server metrics; see --help");
     }
     List<ServersStanding> standings = ServersStanding.of(servers, rowSeconds);
-    print(json ? asJson(standings) : ServersStanding.text(standings));
+    print(json.isSet() ? Json.pretty(standings) : ServersStanding.text(standings));
     return 0;
-  }
-
-  private static String asJson(Object standings) throws IOException {
-    return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(standings);
   }
 
   private void print(String text) {

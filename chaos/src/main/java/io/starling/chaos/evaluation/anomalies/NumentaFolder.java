@@ -1,10 +1,10 @@
 package io.starling.chaos.evaluation.anomalies;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.chaos.evaluation.anomalies.LabelledSeries.Window;
 import io.starling.node.cli.anomalies.RecordedSeries;
 import io.starling.node.cli.anomalies.RecordedSeries.Sample;
 import io.starling.node.input.TextFile;
+import io.starling.node.json.Json;
 import io.starling.node.table.SeriesReader;
 import io.starling.node.table.Table;
 import io.starling.node.table.TableHints;
@@ -35,7 +35,7 @@ final class NumentaFolder {
   /** Every series that is there, in the order of their names; labels of others are passed over. */
   static List<LabelledSeries> read(Path folder, TableHints hints) throws IOException {
     Map<String, Object> windows =
-        JSON.std.mapFrom(TextFile.read(folder.resolve(WINDOWS), LABEL_BYTES_MAX));
+        Json.readMap(TextFile.read(folder.resolve(WINDOWS), LABEL_BYTES_MAX));
     Path root = folder.resolve(FILES);
     List<Path> files;
     try (Stream<Path> walk = Files.walk(root)) {

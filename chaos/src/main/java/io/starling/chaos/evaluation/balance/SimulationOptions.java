@@ -1,15 +1,17 @@
 package io.starling.chaos.evaluation.balance;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.node.chart.Picture;
 import io.starling.node.chart.SvgChart;
+import io.starling.node.cli.JsonOption;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -37,8 +39,7 @@ public final class SimulationOptions {
   @Option(names = "--svg", paramLabel = "FILE", description = "Also write a chart to this file.")
   private @Nullable Path svg;
 
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption("Print the result as JSON.");
 
   public Policy policy() {
     return Policy.of(strategy);
@@ -63,7 +64,7 @@ public final class SimulationOptions {
       Files.writeString(svg, SvgChart.of(chart));
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(report) : text);
+    out.println(json.isSet() ? Json.pretty(report) : text);
     out.flush();
   }
 

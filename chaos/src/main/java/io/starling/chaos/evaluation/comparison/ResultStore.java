@@ -1,6 +1,6 @@
 package io.starling.chaos.evaluation.comparison;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ final class ResultStore {
       List<String> lines =
           new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
       if (lines.size() > 1 && lines.equals(lines(parameters, lines.get(1)))) {
-        return Optional.of(JSON.std.beanFrom(type, lines.get(1)));
+        return Optional.of(Json.read(type, lines.get(1)));
       }
     }
     warnings.accept("warning: " + file + " is damaged; repeating its run");
@@ -49,7 +49,7 @@ final class ResultStore {
   void save(String parameters, Object result) throws IOException {
     Path partial = directory.resolve(UUID.randomUUID() + ".tmp");
     try {
-      Files.write(partial, lines(parameters, JSON.std.asString(result)));
+      Files.write(partial, lines(parameters, Json.write(result)));
       Files.move(partial, file(parameters), StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(partial);

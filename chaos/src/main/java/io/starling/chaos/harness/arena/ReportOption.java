@@ -1,22 +1,21 @@
 package io.starling.chaos.harness.arena;
 
-import io.starling.chaos.report.Json;
+import io.starling.node.cli.JsonOption;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 
 /** Where a run says what it does, and what it has shown. */
 public final class ReportOption {
 
-  @Option(
-      names = "--json",
-      order = 1,
-      description = "Print the result as JSON, and progress on standard error.")
-  private boolean json;
+  @Mixin
+  private JsonOption json =
+      new JsonOption("Print the result as JSON, and progress on standard error.", /* order= */ 1);
 
   public PrintWriter progress(CommandSpec spec) {
-    PrintWriter out = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+    PrintWriter out = json.isSet() ? spec.commandLine().getErr() : spec.commandLine().getOut();
     return new PrintWriter(out, /* autoFlush= */ true);
   }
 
@@ -29,7 +28,7 @@ public final class ReportOption {
   /** Prints {@code data} as JSON if that was requested, and otherwise {@code text}. */
   public void print(CommandSpec spec, Object data, String text) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? Json.pretty(data) : text);
+    out.println(json.isSet() ? Json.pretty(data) : text);
     out.flush();
   }
 }

@@ -1,6 +1,6 @@
 package io.starling.chaos.harness.process;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -290,7 +290,7 @@ public final class StarlingNode implements ServerUnderTest {
 
   private static Map<String, Object> parsed(String status) {
     try {
-      return JSON.std.mapFrom(status);
+      return Json.readMap(status);
     } catch (IOException noStatus) {
       return Map.of();
     }

@@ -1,12 +1,11 @@
 package io.starling.chaos.scenario.survival;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.chaos.harness.faults.Fault;
 import io.starling.chaos.harness.faults.Scenario;
 import io.starling.chaos.harness.faults.State;
-import io.starling.chaos.report.Json;
 import io.starling.chaos.report.Table;
 import io.starling.chaos.scenario.survival.Cell.Result;
+import io.starling.node.json.Json;
 import io.starling.storage.directory.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +37,7 @@ final class Matrix {
   static Matrix read(Path file) throws IOException {
     Matrix matrix = new Matrix();
     if (Files.exists(file)) {
-      Kept kept = JSON.std.beanFrom(Kept.class, Files.readString(file));
+      Kept kept = Json.read(Kept.class, Files.readString(file));
       kept.cells()
           .forEach(cell -> matrix.cells.computeIfPresent(cell.scenario(), (name, open) -> cell));
       matrix.failures.addAll(kept.failures());

@@ -1,6 +1,6 @@
 package io.starling.chaos.scenario.survival;
 
-import io.starling.chaos.report.Json;
+import io.starling.node.json.Json;
 import io.starling.storage.directory.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;

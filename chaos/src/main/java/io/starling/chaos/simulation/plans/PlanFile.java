@@ -1,7 +1,7 @@
 package io.starling.chaos.simulation.plans;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,7 @@ record PlanFile(List<Entry> moves) {
   static PlanFile read(String json) throws CommandFailedException {
     Object moves;
     try {
-      moves = JSON.std.mapFrom(json).get("moves");
+      moves = Json.readMap(json).get("moves");
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       throw new CommandFailedException(

@@ -1,9 +1,8 @@
 package io.starling.chaos.simulation.seeds;
 
-import com.fasterxml.jackson.jr.ob.JSON;
-import io.starling.chaos.report.Json;
 import io.starling.chaos.report.Readme;
 import io.starling.chaos.report.Table;
+import io.starling.node.json.Json;
 import io.starling.storage.directory.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,9 +85,7 @@ final class SeedRecord {
   /** A file that is not there is an empty record. */
   static SeedRecord read(Path file) throws IOException {
     return new SeedRecord(
-        Files.exists(file)
-            ? JSON.std.beanFrom(Kept.class, Files.readString(file)).ranges()
-            : List.of());
+        Files.exists(file) ? Json.read(Kept.class, Files.readString(file)).ranges() : List.of());
   }
 
   /** The first seed that was not run yet. */

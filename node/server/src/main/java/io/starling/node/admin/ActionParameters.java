@@ -1,6 +1,6 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +8,6 @@ import java.util.TreeMap;
 
 /** Reads the body of a change: a flat JSON object of texts, numbers and truth values. */
 final class ActionParameters {
-  private static final JSON STRICT = JSON.std.with(JSON.Feature.FAIL_ON_DUPLICATE_MAP_KEYS);
 
   private ActionParameters() {}
 
@@ -19,7 +18,7 @@ final class ActionParameters {
       return Optional.of(parameters);
     }
     try {
-      for (Map.Entry<String, Object> member : STRICT.mapFrom(body).entrySet()) {
+      for (Map.Entry<String, Object> member : Json.readMapWithUniqueKeys(body).entrySet()) {
         if (!(member.getValue() instanceof String
             || member.getValue() instanceof Number
             || member.getValue() instanceof Boolean)) {

@@ -1,6 +1,6 @@
 package io.starling.node.admin;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.node.json.Json;
 import io.starling.node.settings.HostAndPort;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -66,7 +66,8 @@ public final class AdminClient {
    * @throws IOException if it does not answer, or not as a node does
    */
   public StatusReport status(boolean withSegments) throws IOException {
-    return StatusJson.read(get(withSegments ? "/api/status?segments=true" : "/api/status"));
+    return Json.read(
+        StatusReport.class, get(withSegments ? "/api/status?segments=true" : "/api/status"));
   }
 
   /**
@@ -87,7 +88,7 @@ public final class AdminClient {
     }
     connection.setDoOutput(true);
     try (OutputStream body = connection.getOutputStream()) {
-      body.write(JSON.std.asBytes(parameters));
+      body.write(Json.write(parameters).getBytes(StandardCharsets.UTF_8));
     }
     return successfulBody(connection);
   }

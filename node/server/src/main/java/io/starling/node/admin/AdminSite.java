@@ -2,6 +2,7 @@ package io.starling.node.admin;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.starling.node.admin.AdminAction.Outcome;
+import io.starling.node.json.Json;
 import io.starling.node.metrics.PrometheusText;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class AdminSite {
 
   private AdminResponse status(String query) {
     boolean withSegments = List.of(query.split("&")).contains("segments=true");
-    return AdminResponse.json(StatusJson.write(ports.status().report(withSegments)));
+    return AdminResponse.json(Json.write(ports.status().report(withSegments)));
   }
 
   /** What changes nothing, and is asked by programs, needs no body. */

@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,6 @@ public record CapacityReport(
   public record SegmentGrowth(int segment, long bytes, List<GrowthForecast.Peak> ahead) {}
 
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 }

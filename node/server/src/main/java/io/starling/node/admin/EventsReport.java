@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public record EventsReport(List<EventReport> events) {
 
   /** As JSON. */
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /**
@@ -52,6 +53,6 @@ public record EventsReport(List<EventReport> events) {
    * @throws IOException if the text is no such report
    */
   public static EventsReport read(String json) throws IOException {
-    return StatusJson.COMPACT.beanFrom(EventsReport.class, json);
+    return Json.read(EventsReport.class, json);
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.node.admin;
 
 import io.starling.forecast.calendar.KnownEvent;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -76,7 +77,7 @@ public record HistoryReport(
 
   /** As JSON. */
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /**
@@ -85,6 +86,6 @@ public record HistoryReport(
    * @throws IOException if the text is no such report
    */
   public static HistoryReport read(String json) throws IOException {
-    return StatusJson.COMPACT.beanFrom(HistoryReport.class, json);
+    return Json.read(HistoryReport.class, json);
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
 
@@ -32,7 +33,7 @@ public record HotKeysReport(String node, List<HotKeyReport> keys) {
 
   /** As JSON. */
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /**
@@ -41,6 +42,6 @@ public record HotKeysReport(String node, List<HotKeyReport> keys) {
    * @throws IOException if the text is no such report
    */
   public static HotKeysReport read(String json) throws IOException {
-    return StatusJson.COMPACT.beanFrom(HotKeysReport.class, json);
+    return Json.read(HotKeysReport.class, json);
   }
 }

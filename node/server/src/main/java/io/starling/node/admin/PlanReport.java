@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +84,7 @@ public record PlanReport(
 
   /** As JSON. */
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /**
@@ -92,6 +93,6 @@ public record PlanReport(
    * @throws IOException if the text is no such report
    */
   public static PlanReport read(String json) throws IOException {
-    return StatusJson.COMPACT.beanFrom(PlanReport.class, json);
+    return Json.read(PlanReport.class, json);
   }
 }

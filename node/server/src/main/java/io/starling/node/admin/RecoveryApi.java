@@ -1,11 +1,11 @@
 package io.starling.node.admin;
 
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.json.Json;
 import io.starling.node.recovery.Reassignment;
 import io.starling.node.recovery.Survey;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -45,23 +45,19 @@ public final class RecoveryApi {
 
   /** The answer to {@link #SURVEY}. */
   public static String writeSurvey(Survey survey) {
-    try {
-      return StatusJson.COMPACT.asString(
-          new SurveyJson(
-              survey.node().toHex(),
-              survey.settled(),
-              hex(survey.alive()),
-              hex(survey.removed()),
-              survey.segmentCount(),
-              survey.segments().stream().map(RecoveryApi::toJson).toList()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Json.write(
+        new SurveyJson(
+            survey.node().toHex(),
+            survey.settled(),
+            hex(survey.alive()),
+            hex(survey.removed()),
+            survey.segmentCount(),
+            survey.segments().stream().map(RecoveryApi::toJson).toList()));
   }
 
   /** Reads the answer to {@link #SURVEY}. */
   public static Survey readSurvey(String text) throws IOException {
-    SurveyJson json = StatusJson.COMPACT.beanFrom(SurveyJson.class, text);
+    SurveyJson json = Json.read(SurveyJson.class, text);
     return new Survey(
         NodeId.parse(json.node()),
         json.settled(),

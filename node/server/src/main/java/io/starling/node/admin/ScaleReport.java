@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -55,16 +56,15 @@ public record ScaleReport(
 
   /** As JSON. */
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /** Asks a node. Empty if it does not answer, has no advice yet, or runs release 8ebb6821. */
   public static Optional<ScaleReport> fetch(AdminClient node) {
     try {
       String json = node.get("/api/scale");
-      return StatusJson.COMPACT.anyFrom(json) instanceof Map<?, ?> fields
-              && fields.containsKey("reason")
-          ? Optional.of(StatusJson.COMPACT.beanFrom(ScaleReport.class, json))
+      return Json.readAny(json) instanceof Map<?, ?> fields && fields.containsKey("reason")
+          ? Optional.of(Json.read(ScaleReport.class, json))
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();

@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,11 +28,11 @@ public record UpgradeReport(
   public record NodeLevels(String id, int level, int supported) {}
 
   public static UpgradeReport read(String json) throws IOException {
-    return StatusJson.COMPACT.beanFrom(UpgradeReport.class, json);
+    return Json.read(UpgradeReport.class, json);
   }
 
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /** Whether the cluster is known to be past the point of no return. */

@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.List;
 
@@ -41,7 +42,7 @@ public record VerifyReport(
 
   /** As JSON. */
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /**
@@ -50,6 +51,6 @@ public record VerifyReport(
    * @throws IOException if the text is no such report
    */
   public static VerifyReport read(String json) throws IOException {
-    return StatusJson.COMPACT.beanFrom(VerifyReport.class, json);
+    return Json.read(VerifyReport.class, json);
   }
 }

@@ -1,5 +1,6 @@
 package io.starling.node.admin;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.util.Map;
 
@@ -11,14 +12,14 @@ import java.util.Map;
  */
 public record WeightReport(String clusterId, int weight, String state) {
   public String toJson() {
-    return StatusJson.write(this);
+    return Json.write(this);
   }
 
   /**
    * @throws IOException if the text is not such a report
    */
   public static WeightReport parse(String json) throws IOException {
-    Map<String, Object> fields = StatusJson.COMPACT.mapFrom(json);
+    Map<String, Object> fields = Json.readMap(json);
     if (fields != null
         && fields.get("clusterId") instanceof String cluster
         && fields.get("state") instanceof String state

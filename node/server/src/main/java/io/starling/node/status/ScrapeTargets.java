@@ -1,15 +1,14 @@
 package io.starling.node.status;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
 import io.starling.gossip.membership.Member;
 import io.starling.node.admin.AdminAction;
 import io.starling.node.controlloop.NodeParts;
+import io.starling.node.json.Json;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.metadata.MetadataStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -97,7 +96,7 @@ public final class ScrapeTargets implements AdminAction {
     List<Target> next = List.copyOf(byAddress.values());
     if (!next.equals(targets)) {
       targets = next;
-      store.accept(json(next).getBytes(StandardCharsets.UTF_8));
+      store.accept(Json.write(next).getBytes(StandardCharsets.UTF_8));
     }
   }
 
@@ -107,7 +106,7 @@ public final class ScrapeTargets implements AdminAction {
     List<TargetGroup> groups = targets.stream().map(this::group).toList();
     return groups.isEmpty()
         ? new AdminAction.Outcome.Refused("this node is starting")
-        : new AdminAction.Outcome.Done(json(groups));
+        : new AdminAction.Outcome.Done(Json.write(groups));
   }
 
   private TargetGroup group(Target target) {
@@ -121,18 +120,10 @@ public final class ScrapeTargets implements AdminAction {
 
   private static List<Target> decode(byte[] stored) {
     try {
-      return JSON.std.listOfFrom(Target.class, stored);
+      return Json.readList(Target.class, stored);
     } catch (IOException e) {
       LOG.warn("Ignoring the stored scrape targets: {}", e.getMessage());
       return List.of();
-    }
-  }
-
-  private static String json(Object value) {
-    try {
-      return JSON.std.asString(value);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -3,6 +3,7 @@ package io.starling.node.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.starling.node.json.Json;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class ScaleReportTest {
          "resource":"cpu","replicas":3,"leadSeconds":900,"scaleInDelaySeconds":300,
          "maintenance":[],"needs":[]}
         """;
-    ScaleReport advice = StatusJson.COMPACT.beanFrom(ScaleReport.class, json);
+    ScaleReport advice = Json.read(ScaleReport.class, json);
     assertEquals(4, advice.wanted());
     assertNull(advice.fillSeconds());
   }

@@ -1,9 +1,10 @@
 package io.starling.node.cli.anomalies;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.risk.FailureModel;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.TableOptions;
 import io.starling.node.cli.anomalies.NodeDays.NodeDay;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -40,8 +40,7 @@ public final class BacktestFailuresCommand implements Callable<Integer> {
 
   @Mixin private TableOptions input = new TableOptions();
 
-  @Option(names = "--json", description = "Print the result as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption("Print the result as JSON.");
 
   @Override
   public Integer call() throws IOException {
@@ -51,10 +50,7 @@ public final class BacktestFailuresCommand implements Callable<Integer> {
             .toList();
     Calibration calibration = Calibration.of(days);
     PrintWriter out = spec.commandLine().getOut();
-    out.println(
-        json
-            ? JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(calibration)
-            : calibration.text());
+    out.println(json.isSet() ? Json.pretty(calibration) : calibration.text());
     out.flush();
     return 0;
   }

@@ -1,12 +1,11 @@
 package io.starling.node.cli.anomalies;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.anomaly.SeriesDetector;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.Span;
 import io.starling.node.cli.TableOptions;
 import io.starling.node.cli.prometheus.PrometheusOptions;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -127,10 +126,7 @@ public final class DetectCommand implements Callable<Integer> {
                 : each);
       }
     }
-    try (JsonGenerator json = JSON.std.getStreamingFactory().createGenerator(out)) {
-      JSON.std.write(
-          rows, json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET).useDefaultPrettyPrinter());
-    }
+    Json.pretty(rows, out);
     out.println();
   }
 

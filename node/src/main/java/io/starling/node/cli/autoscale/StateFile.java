@@ -1,8 +1,8 @@
 package io.starling.node.cli.autoscale;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.autoscale.AutoscaleState;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.json.Json;
 import io.starling.storage.directory.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
@@ -16,8 +16,6 @@ import java.util.UUID;
 
 /** The autoscaler's state on disk. */
 final class StateFile {
-  private static final JSON CODEC =
-      JSON.std.without(JSON.Feature.USE_FIELDS).with(JSON.Feature.PRETTY_PRINT_OUTPUT);
 
   private final Path path;
 
@@ -63,7 +61,7 @@ final class StateFile {
     }
     byte[] json = Files.readAllBytes(path);
     try {
-      return Objects.requireNonNull(CODEC.beanFrom(Content.class, json));
+      return Objects.requireNonNull(Json.read(Content.class, json));
     } catch (IOException | RuntimeException e) {
       throw new CommandFailedException(
           path
@@ -73,6 +71,6 @@ final class StateFile {
 
   /** Replaces the file atomically, and returns when it is on disk. */
   void write(Content content) throws IOException {
-    DurableFiles.write(path, CODEC.asString(content));
+    DurableFiles.write(path, Json.pretty(content));
   }
 }

@@ -1,8 +1,10 @@
 package io.starling.node.cli.backup;
 
+import io.starling.node.cli.JsonOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -15,8 +17,7 @@ final class OutputOptions {
   @Option(names = "--quiet", description = "Print no progress.")
   private boolean quiet;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   PrintWriter progress() {
     return quiet ? new PrintWriter(Writer.nullWriter()) : spec.commandLine().getErr();
@@ -28,6 +29,6 @@ final class OutputOptions {
   }
 
   void print(Report report) throws IOException {
-    report.print(spec.commandLine().getOut(), json);
+    report.print(spec.commandLine().getOut(), json.isSet());
   }
 }

@@ -1,6 +1,6 @@
 package io.starling.node.cli.backup;
 
-import com.fasterxml.jackson.jr.ob.JSON;
+import io.starling.node.json.Json;
 import io.starling.node.text.Quantity;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -17,7 +17,6 @@ import java.util.Objects;
 
 /** The result of a command, as text and as JSON. */
 final class Report {
-  private static final JSON PRETTY = JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT);
 
   private final Map<String, Object> fields = new LinkedHashMap<>();
   private final List<String> lines = new ArrayList<>();
@@ -57,7 +56,7 @@ final class Report {
   }
 
   void print(PrintWriter out, boolean json) throws IOException {
-    out.println(json ? PRETTY.asString(fields) : String.join("\n", lines));
+    out.println(json ? Json.pretty(fields) : String.join("\n", lines));
     out.flush();
   }
 

@@ -1,12 +1,12 @@
 package io.starling.node.cli.demo;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
 import io.starling.node.admin.LoadReport;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -130,8 +130,7 @@ final class ClusterObserver {
 
   /** The decisions of all nodes, newest first. */
   List<Decision> decisions() throws IOException {
-    return JSON.std
-        .beanFrom(DecisionsResponse.class, admin.get("/api/cluster/decisions"))
+    return Json.read(DecisionsResponse.class, admin.get("/api/cluster/decisions"))
         .data()
         .decisions();
   }

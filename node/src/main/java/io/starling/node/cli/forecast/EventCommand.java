@@ -4,6 +4,7 @@ import io.starling.node.admin.EventsReport;
 import io.starling.node.admin.EventsReport.EventReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.SecretOption;
 import io.starling.node.text.TextTable;
 import io.starling.storage.id.NodeId;
@@ -17,7 +18,6 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code starling event}: what was announced. */
@@ -45,8 +45,7 @@ public final class EventCommand implements Callable<Integer> {
 
   @Mixin private SecretOption secret = new SecretOption();
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() throws CommandFailedException {
@@ -59,7 +58,7 @@ public final class EventCommand implements Callable<Integer> {
           admin.address() + " did not return the events: " + e.getMessage());
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? report.toJson() + "\n" : text(report));
+    out.print(json.isSet() ? report.toJson() + "\n" : text(report));
     out.flush();
     return 0;
   }

@@ -3,6 +3,7 @@ package io.starling.node.cli.forecast;
 import io.starling.forecast.history.Resolution;
 import io.starling.node.admin.HistoryReport;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -44,8 +45,7 @@ public final class HistoryCommand implements Callable<Integer> {
       description = "One of second, minute, hour. Default: ${DEFAULT-VALUE}.")
   private Resolution step = Resolution.MINUTE;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Option(names = "--csv", description = "Print CSV with one row per step.")
   private boolean csv;
@@ -55,7 +55,7 @@ public final class HistoryCommand implements Callable<Integer> {
     HistoryReport report = options.ask(step);
     PrintWriter out = spec.commandLine().getOut();
     out.print(
-        json
+        json.isSet()
             ? report.toJson() + "\n"
             : csv ? HistoryText.csv(report) : HistoryText.of(report, COURSE_WIDTH));
     out.flush();

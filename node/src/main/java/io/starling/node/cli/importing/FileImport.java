@@ -1,6 +1,5 @@
 package io.starling.node.cli.importing;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.importing.LoadTotals;
 import io.starling.node.importing.Loader;
@@ -8,6 +7,7 @@ import io.starling.node.importing.Omission;
 import io.starling.node.importing.RdbSurvey;
 import io.starling.node.importing.TargetCluster;
 import io.starling.node.importing.file.FileSource;
+import io.starling.node.json.Json;
 import io.starling.node.remote.Endpoint;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -199,7 +199,7 @@ final class FileImport {
             omitted);
   }
 
-  String json() throws IOException {
+  String json() {
     LoadTotals done = totals == null ? LoadTotals.NONE : totals;
     Map<String, @Nullable Object> json = new LinkedHashMap<>();
     json.put("ok", error == null);
@@ -219,7 +219,7 @@ final class FileImport {
             .toList());
     json.put("warnings", warnings);
     json.put("seconds", seconds());
-    return JSON.std.with(JSON.Feature.PRETTY_PRINT_OUTPUT).asString(json) + "\n";
+    return Json.pretty(json) + "\n";
   }
 
   private double seconds() {

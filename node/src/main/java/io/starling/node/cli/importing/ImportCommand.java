@@ -2,6 +2,7 @@ package io.starling.node.cli.importing;
 
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.ConnectionOptions;
+import io.starling.node.cli.JsonOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -69,8 +70,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Mixin(name = "live")
   private final LiveOptions live = new LiveOptions();
@@ -79,14 +79,14 @@ public final class ImportCommand implements Callable<Integer> {
   public Integer call() throws CommandFailedException, IOException {
     if (source.contains("://")) {
       refuse(List.of(spec.findOption("--check"), spec.findOption("--existing")), "a file");
-      return live.run(source, connection.endpoint(), spoolDirectory, skipUnsupported, json);
+      return live.run(source, connection.endpoint(), spoolDirectory, skipUnsupported, json.isSet());
     }
     refuse(Objects.requireNonNull(spec.mixins().get("live")).options(), "a redis:// source");
     FileImport job =
         new FileImport(spec.commandLine().getErr(), existing, skipUnsupported, spoolDirectory);
     boolean succeeded = job.run(Path.of(source), check ? null : connection.endpoint());
     PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? job.json() : job.text());
+    out.print(json.isSet() ? job.json() : job.text());
     out.flush();
     return succeeded ? 0 : 1;
   }

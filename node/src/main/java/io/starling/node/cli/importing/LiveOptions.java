@@ -1,10 +1,10 @@
 package io.starling.node.cli.importing;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.Span;
 import io.starling.node.importing.live.LiveImport;
 import io.starling.node.importing.live.LiveSettings;
+import io.starling.node.json.Json;
 import io.starling.node.remote.Endpoint;
 import io.starling.node.settings.HostAndPort;
 import io.starling.node.settings.SettingText;
@@ -80,7 +80,7 @@ final class LiveOptions {
     }
     LiveImport.Summary summary = follow(settings);
     PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? JSON.std.asString(summary) : text(summary));
+    out.println(json ? Json.write(summary) : text(summary));
     out.flush();
     return summary.differences() == 0 ? 0 : 1;
   }

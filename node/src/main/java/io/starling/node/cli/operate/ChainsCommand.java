@@ -1,13 +1,14 @@
 package io.starling.node.cli.operate;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.ChainsReport;
 import io.starling.node.admin.ChainsReport.CommandChain;
 import io.starling.node.admin.ChainsReport.SegmentChain;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.SecretOption;
+import io.starling.node.json.Json;
 import io.starling.node.text.Quantity;
 import io.starling.node.text.TextTable;
 import java.io.IOException;
@@ -40,8 +41,6 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 all nodes responded, 1 a node did not, 2 usage error."
     })
 public final class ChainsCommand implements Callable<Integer> {
-  private static final JSON PRETTY =
-      JSON.std.without(JSON.Feature.USE_FIELDS).with(JSON.Feature.PRETTY_PRINT_OUTPUT);
 
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private AdminOption admin = new AdminOption();
@@ -54,8 +53,7 @@ public final class ChainsCommand implements Callable<Integer> {
       description = "Number of rows in each table. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
-  @Option(names = "--json", description = "Print the full report as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption("Print the full report as JSON.");
 
   /** The response of {@code /api/cluster/chains}. */
   public record Response(ChainsReport data, List<MissingNode> missing) {}
@@ -71,8 +69,8 @@ public final class ChainsCommand implements Callable<Integer> {
     Response response = fetch();
     PrintWriter out = spec.commandLine().getOut();
     out.print(
-        json
-            ? PRETTY.asString(response) + "\n"
+        json.isSet()
+            ? Json.pretty(response) + "\n"
             : commands(response.data().commands()) + "\n" + segments(response.data().segments()));
     out.flush();
     PrintWriter err = spec.commandLine().getErr();
@@ -86,7 +84,7 @@ public final class ChainsCommand implements Callable<Integer> {
   private Response fetch() throws CommandFailedException {
     AdminClient client = admin.client();
     try {
-      return PRETTY.beanFrom(Response.class, client.act("cluster/chains", Map.of(), secret.text()));
+      return Json.read(Response.class, client.act("cluster/chains", Map.of(), secret.text()));
     } catch (IOException e) {
       throw new CommandFailedException(
           "request to %s failed: %s".formatted(client.address(), e.getMessage()));

@@ -1,12 +1,13 @@
 package io.starling.node.cli.operate;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.SecretOption;
 import io.starling.node.cli.Span;
 import io.starling.node.dimensions.DimensionsReport;
 import io.starling.node.dimensions.TrackedValues;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -62,8 +63,7 @@ public final class DimensionsCommand implements Callable<Integer> {
       description = "Forecast horizon, up to 2d. Default: ${DEFAULT-VALUE}.")
   private Duration ahead = Duration.ZERO;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   /** The node's answer. */
   public record Answer(List<MissingNode> missing, DimensionsReport data) {}
@@ -77,13 +77,13 @@ public final class DimensionsCommand implements Callable<Integer> {
     Answer answer;
     try {
       body = admin.client().act("cluster/dimensions", parameters(), secret.text());
-      answer = JSON.std.without(JSON.Feature.USE_FIELDS).beanFrom(Answer.class, body);
+      answer = Json.read(Answer.class, body);
     } catch (IOException e) {
       throw new CommandFailedException(
           admin.address() + " did not return the dimensions: " + e.getMessage());
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? body + "\n" : DimensionsText.of(answer.data()));
+    out.print(json.isSet() ? body + "\n" : DimensionsText.of(answer.data()));
     out.flush();
     PrintWriter err = spec.commandLine().getErr();
     answer

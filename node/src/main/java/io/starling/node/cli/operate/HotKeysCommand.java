@@ -1,13 +1,14 @@
 package io.starling.node.cli.operate;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.SecretOption;
+import io.starling.node.json.Json;
 import io.starling.node.text.Quantity;
 import io.starling.node.text.TextTable;
 import java.io.IOException;
@@ -41,8 +42,6 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 all nodes responded, 1 a node did not, 2 usage error."
     })
 public final class HotKeysCommand implements Callable<Integer> {
-  private static final JSON PRETTY =
-      JSON.std.without(JSON.Feature.USE_FIELDS).with(JSON.Feature.PRETTY_PRINT_OUTPUT);
 
   /** By so much rates change by chance. */
   private static final double STEADY = 1.5;
@@ -62,8 +61,7 @@ public final class HotKeysCommand implements Callable<Integer> {
       description = "Number of keys to show. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
-  @Option(names = "--json", description = "Print the full report of each node as JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption("Print the full report of each node as JSON.");
 
   @Override
   public Integer call() throws CommandFailedException, IOException {
@@ -80,7 +78,7 @@ public final class HotKeysCommand implements Callable<Integer> {
       }
     }
     PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? PRETTY.asString(reports) + "\n" : text(reports, limit));
+    out.print(json.isSet() ? Json.pretty(reports) + "\n" : text(reports, limit));
     out.flush();
     err.flush();
     return all ? 0 : 1;

@@ -1,15 +1,16 @@
 package io.starling.node.cli.operate;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.PlanReport;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.PlanValidator;
 import io.starling.node.cli.PlanValidator.Findings;
 import io.starling.node.cli.PlanValidator.Task;
 import io.starling.node.cli.SecretOption;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -62,8 +62,6 @@ import picocli.CommandLine.Spec;
           + " usage error."
     })
 public final class PlanCommand implements Callable<Integer> {
-  private static final JSON PRETTY =
-      JSON.std.without(JSON.Feature.USE_FIELDS).with(JSON.Feature.PRETTY_PRINT_OUTPUT);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -74,8 +72,7 @@ public final class PlanCommand implements Callable<Integer> {
   @ArgGroup(exclusive = false)
   private @Nullable ValidateOptions validation;
 
-  @Option(names = "--json", description = "Print JSON, which --validate also accepts.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption("Print JSON, which --validate also accepts.");
 
   @Override
   public Integer call() throws CommandFailedException, IOException, InterruptedException {
@@ -84,7 +81,7 @@ public final class PlanCommand implements Callable<Integer> {
       return validate(wanted);
     }
     ClusterPlan plan = live();
-    print(json ? PRETTY.asString(plan) + "\n" : plan.text());
+    print(json.isSet() ? Json.pretty(plan) + "\n" : plan.text());
     return plan.unreachable().isEmpty() ? 0 : 1;
   }
 
@@ -119,7 +116,7 @@ public final class PlanCommand implements Callable<Integer> {
     if (plan.isEmpty()) {
       ClusterPlan live = live();
       unheard = live.unreachable();
-      plan = PRETTY.asString(live);
+      plan = Json.pretty(live);
     }
     StatusReport cluster = OneCluster.seenFrom(admin.client()).status(/* withSegments= */ true);
     PrintWriter meanwhile = spec.commandLine().getErr();
@@ -131,7 +128,7 @@ public final class PlanCommand implements Callable<Integer> {
               meanwhile.println(line);
               meanwhile.flush();
             });
-    print(json ? PRETTY.asString(findings.json()) + "\n" : findings.text());
+    print(json.isSet() ? Json.pretty(findings.json()) + "\n" : findings.text());
     return findings.held() && unheard.isEmpty() ? 0 : 1;
   }
 

@@ -1,11 +1,12 @@
 package io.starling.node.cli.operate;
 
 import io.starling.node.admin.ScaleReport;
-import io.starling.node.admin.StatusJson;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.Terminal;
+import io.starling.node.json.Json;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -45,8 +46,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Option(names = "--segments", description = "Show each segment as well.")
   private boolean segments;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Option(
       names = "--watch",
@@ -78,8 +78,8 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private String text(StatusReport report) {
-    return json
-        ? StatusJson.writePretty(report)
+    return json.isSet()
+        ? Json.pretty(report) + "\n"
         : StatusText.of(report, Terminal.columns())
             + ScaleReport.fetch(admin.client()).map(ScaleText::of).orElse("");
   }
@@ -87,7 +87,7 @@ public final class StatusCommand implements Callable<Integer> {
   /** Until the process is ended, or nobody reads what it prints any more. */
   private void watch(int seconds) throws InterruptedException {
     while (!spec.commandLine().getOut().checkError()) {
-      String clear = json ? "" : Terminal.clear();
+      String clear = json.isSet() ? "" : Terminal.clear();
       try {
         print(clear + text(ask()));
       } catch (CommandFailedException unanswered) {

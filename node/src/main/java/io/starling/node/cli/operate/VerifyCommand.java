@@ -1,10 +1,11 @@
 package io.starling.node.cli.operate;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.SecretOption;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -32,8 +33,6 @@ import picocli.CommandLine.Spec;
       "%nExit codes: 0 all copies were compared and are equal, 1 otherwise, 2 usage error."
     })
 public final class VerifyCommand implements Callable<Integer> {
-  private static final JSON PRETTY =
-      JSON.std.without(JSON.Feature.USE_FIELDS).with(JSON.Feature.PRETTY_PRINT_OUTPUT);
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -49,8 +48,7 @@ public final class VerifyCommand implements Callable<Integer> {
           "How long to retry segments that cannot be compared yet. Default: ${DEFAULT-VALUE}.")
   private int timeoutSeconds;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() throws CommandFailedException, IOException, InterruptedException {
@@ -69,7 +67,7 @@ public final class VerifyCommand implements Callable<Integer> {
     err.flush();
     VerifyResult result = verification.result();
     PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? PRETTY.asString(result) + "\n" : result.text());
+    out.print(json.isSet() ? Json.pretty(result) + "\n" : result.text());
     out.flush();
     return result.clean() ? 0 : 1;
   }

@@ -1,7 +1,7 @@
 package io.starling.node.cli.prometheus;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigDecimal;
@@ -126,7 +126,7 @@ final class PrometheusClient implements AutoCloseable {
 
   private static Map<?, ?> parse(byte[] body) {
     try {
-      return JSON.std.anyFrom(body) instanceof Map<?, ?> root ? root : Map.of();
+      return Json.readAny(body) instanceof Map<?, ?> root ? root : Map.of();
     } catch (IOException notJson) {
       return Map.of();
     }

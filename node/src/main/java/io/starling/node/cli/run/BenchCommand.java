@@ -10,6 +10,7 @@ import io.starling.node.bench.Target;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.AdminTlsOptions;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -172,8 +173,7 @@ final class BenchCommand implements Callable<Integer> {
   @Option(names = "--fill", description = "Write every key once before the run, so that reads hit.")
   private boolean fill;
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() throws CommandFailedException, InterruptedException {
@@ -193,7 +193,7 @@ final class BenchCommand implements Callable<Integer> {
                 err.flush();
               });
       PrintWriter out = spec.commandLine().getOut();
-      out.print(json ? BenchText.json(result) : "\n" + BenchText.table(result));
+      out.print(json.isSet() ? BenchText.json(result) : "\n" + BenchText.table(result));
       out.flush();
       return 0;
     } catch (IOException e) {

@@ -1,10 +1,11 @@
 package io.starling.node.cli.series;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.ForecastSettings;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.cli.prometheus.PrometheusOptions;
 import io.starling.node.cli.series.Backtest.Score;
+import io.starling.node.json.Json;
 import io.starling.node.text.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -76,8 +77,7 @@ public final class BacktestCommand implements Callable<Integer> {
 
   @Mixin private LoadOptions options = new LoadOptions();
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() throws IOException, CommandFailedException {
@@ -96,7 +96,7 @@ public final class BacktestCommand implements Callable<Integer> {
     }
     List<Score> scores = new Backtest(horizons, moments, ForecastSettings.upTo(longest)).of(loads);
     PrintWriter out = spec.commandLine().getOut();
-    out.print(json ? JSON.std.asString(scores) + "\n" : table(scores));
+    out.print(json.isSet() ? Json.write(scores) + "\n" : table(scores));
     out.flush();
     return 0;
   }

@@ -1,6 +1,5 @@
 package io.starling.node.cli.series;
 
-import com.fasterxml.jackson.jr.ob.JSON;
 import io.starling.forecast.Forecast;
 import io.starling.forecast.ForecastSettings;
 import io.starling.forecast.Forecaster;
@@ -15,6 +14,7 @@ import io.starling.node.chart.SvgChart;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.forecast.HistoryOptions;
 import io.starling.node.cli.prometheus.PrometheusOptions;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -151,7 +151,7 @@ public final class ForecastCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.print(
         form.json
-            ? JSON.std.asString(all.stream().map(SeriesForecast::report).toList()) + "\n"
+            ? Json.write(all.stream().map(SeriesForecast::report).toList()) + "\n"
             : form.csv || all.size() > 1
                 ? SeriesForecast.csv(all)
                 : all.getFirst().table() + network);

@@ -4,6 +4,7 @@ import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.UpgradeReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.cli.JsonOption;
 import io.starling.node.text.TextTable;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
@@ -15,7 +16,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** {@code starling upgrade status}. */
@@ -33,16 +33,15 @@ final class UpgradeStatusCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private AdminOption admin = new AdminOption();
 
-  @Option(names = "--json", description = "Print JSON.")
-  private boolean json;
+  @Mixin private JsonOption json = new JsonOption();
 
   @Override
   public Integer call() throws CommandFailedException {
     AdminClient node = admin.client();
     UpgradeReport report = fetch(node);
     PrintWriter out = spec.commandLine().getOut();
-    out.println(json ? report.toJson() : table(report) + "\n" + summary(report));
-    if (!json && report.target() < FeatureLevel.LATEST) {
+    out.println(json.isSet() ? report.toJson() : table(report) + "\n" + summary(report));
+    if (!json.isSet() && report.target() < FeatureLevel.LATEST) {
       out.println(outdated(node, report));
     }
     out.flush();

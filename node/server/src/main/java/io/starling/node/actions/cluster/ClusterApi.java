@@ -11,6 +11,7 @@ import io.starling.node.admin.UpgradeReport;
 import io.starling.node.control.Controller;
 import io.starling.node.controlloop.ControlLoop;
 import io.starling.node.controlloop.NodeParts;
+import io.starling.node.json.Json;
 import io.starling.node.rpc.CallResult;
 import io.starling.node.rpc.PeerAction;
 import io.starling.storage.id.NodeId;

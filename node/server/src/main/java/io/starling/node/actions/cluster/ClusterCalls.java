@@ -1,11 +1,12 @@
 package io.starling.node.actions.cluster;
 
 import io.starling.gossip.membership.Member;
+import io.starling.node.json.Json;
 import io.starling.node.rpc.CallResult;
 import io.starling.node.rpc.CallResult.Status;
 import io.starling.node.rpc.PeerAction;
 import io.starling.storage.id.NodeId;
-import java.io.UncheckedIOException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -120,7 +121,7 @@ final class ClusterCalls {
           }
           try {
             parts.put(node, Json.read(type, result.text()));
-          } catch (UncheckedIOException malformed) {
+          } catch (IOException malformed) {
             missing.add(new Missing(node.toHex(), "sent an unreadable answer"));
           }
         });

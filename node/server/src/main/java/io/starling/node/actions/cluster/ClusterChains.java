@@ -69,14 +69,14 @@ final class ClusterChains {
 
   private static CommandChain commandRow(Transition<String> seen) {
     return new CommandChain(
-        seen.first(), seen.second(), Json.rounded(seen.perSecond()), seen.share(), seen.chance());
+        seen.first(), seen.second(), Rates.rounded(seen.perSecond()), seen.share(), seen.chance());
   }
 
   private SegmentChain segmentRow(Transition<Integer> seen) {
     return new SegmentChain(
         seen.first(),
         seen.second(),
-        Json.rounded(seen.perSecond()),
+        Rates.rounded(seen.perSecond()),
         seen.share(),
         seen.chance(),
         primaryOf(seen.first()),

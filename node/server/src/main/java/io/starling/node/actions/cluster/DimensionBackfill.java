@@ -5,6 +5,7 @@ import io.starling.node.controlloop.DimensionService;
 import io.starling.node.dimensions.DimensionTracker;
 import io.starling.node.dimensions.StepCounts;
 import io.starling.node.dimensions.TrackedValues.Saved;
+import io.starling.node.json.Json;
 import io.starling.node.keypattern.DimensionValue;
 import io.starling.node.rpc.CallResult;
 import io.starling.node.rpc.PeerAction;
@@ -71,7 +72,7 @@ final class DimensionBackfill {
 
   private boolean merge(DimensionTracker tracker, CallResult result) {
     if (result.isDone()) {
-      List<Saved> page = Json.read(Page.class, result.text()).histories();
+      List<Saved> page = Json.readUnchecked(Page.class, result.text()).histories();
       cursor =
           page.size() < PAGE_SIZE
               ? null

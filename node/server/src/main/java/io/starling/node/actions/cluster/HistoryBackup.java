@@ -16,6 +16,7 @@ import io.starling.node.dimensions.TrackedValues;
 import io.starling.node.history.HistoryPart;
 import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.history.SavedHistory;
+import io.starling.node.json.Json;
 import io.starling.node.rpc.CallMessage;
 import io.starling.node.rpc.CallResult;
 import io.starling.node.rpc.PeerAction;
@@ -268,7 +269,7 @@ public final class HistoryBackup {
         yield new Outcome.Done("restored");
       }
       case SavedHistory.DIMENSION ->
-          takeDimension(Json.read(TrackedValues.Saved.class, new String(item, UTF_8)));
+          takeDimension(Json.readUnchecked(TrackedValues.Saved.class, new String(item, UTF_8)));
       default ->
           turn.of(unused -> takeSegment(SavedHistory.segmentOf(subject), item)).perform(Map.of());
     };

@@ -107,7 +107,7 @@ final class HistorySums {
         sum.factors.appendedTo(events).stream().map(HistoryReport.Event::of).toList(),
         Arrays.stream(sum.rates)
             .dropWhile(Double::isNaN)
-            .mapToObj(rate -> Double.isNaN(rate) ? -1 : Json.rounded(rate))
+            .mapToObj(rate -> Double.isNaN(rate) ? -1 : Rates.rounded(rate))
             .toList(),
         sum.incomplete);
   }
@@ -152,7 +152,7 @@ final class HistorySums {
     Forecast forecast = forecaster.forecast(window.stepsAhead, LoadCurve.LEVEL);
     List<@Nullable Double> shown = new ArrayList<>();
     for (int step = sum.rates.length - window.stepsShown; step < sum.rates.length; step++) {
-      shown.add(Double.isNaN(sum.rates[step]) ? null : Json.rounded(sum.rates[step]));
+      shown.add(Double.isNaN(sum.rates[step]) ? null : Rates.rounded(sum.rates[step]));
     }
     return new LoadCurve(
         shown,
@@ -166,7 +166,7 @@ final class HistorySums {
   private List<Double> ahead(IntToDoubleFunction value) {
     return IntStream.rangeClosed(1, window.stepsAhead)
         .mapToDouble(value)
-        .mapToObj(Json::rounded)
+        .mapToObj(Rates::rounded)
         .toList();
   }
 

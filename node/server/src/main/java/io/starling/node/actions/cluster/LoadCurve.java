@@ -41,7 +41,7 @@ record LoadCurve(
     for (int i = 0; i < total.size(); i++) {
       Double addend = other.values.get(i);
       if (addend != null) {
-        total.set(i, Json.rounded(addend + Objects.requireNonNullElse(values.get(i), 0.0)));
+        total.set(i, Rates.rounded(addend + Objects.requireNonNullElse(values.get(i), 0.0)));
       }
     }
     return new LoadCurve(
@@ -55,7 +55,7 @@ record LoadCurve(
 
   private static List<Double> sum(List<Double> one, List<Double> other) {
     return IntStream.range(0, one.size())
-        .mapToObj(i -> Json.rounded(one.get(i) + other.get(i)))
+        .mapToObj(i -> Rates.rounded(one.get(i) + other.get(i)))
         .toList();
   }
 }

@@ -9,6 +9,7 @@ import io.starling.node.admin.AdminAction.Outcome.Refused;
 import io.starling.node.control.Controller;
 import io.starling.node.control.ControllerInput;
 import io.starling.node.history.LoadHistoryStore;
+import io.starling.node.json.Json;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -13,6 +13,7 @@ import io.starling.node.admin.SegmentTotals;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.admin.StatusSource;
 import io.starling.node.control.Controller;
+import io.starling.node.json.Json;
 import io.starling.node.rpc.PeerAction;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -104,7 +105,7 @@ record Overview(StatusSource status, Controller controller, AdminAction scale, d
         report.maintenance(),
         moves,
         scale.perform(Map.of()) instanceof Done advice
-            ? Json.read(ScaleReport.class, advice.text())
+            ? Json.readUnchecked(ScaleReport.class, advice.text())
             : null);
   }
 

@@ -44,7 +44,7 @@ record SegmentMap(NodeId self, Controller controller) {
     Map<Integer, Double> rates = new HashMap<>();
     for (SegmentLoad load : controller.load().load().segments()) {
       if (load.primary()) {
-        rates.put(load.segment(), Json.rounded(load.recent().demand().commands()));
+        rates.put(load.segment(), Rates.rounded(load.recent().demand().commands()));
       }
     }
     Part part =

@@ -1,6 +1,7 @@
 package io.starling.node.actions.cluster;
 
 import io.starling.node.actions.cluster.ClusterCalls.Missing;
+import io.starling.node.json.Json;
 import java.util.List;
 
 /** A report, encoded once for all its readers. */

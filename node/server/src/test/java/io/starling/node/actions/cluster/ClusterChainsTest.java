@@ -8,6 +8,7 @@ import io.starling.node.admin.ChainsReport.SegmentChain;
 import io.starling.node.chains.ChainSummary;
 import io.starling.node.chains.Transition;
 import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.json.Json;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class ClusterChainsTest {
   void weightsTheSharesOfNodesByTheirTraffic() {
     List<ChainsReport> parts =
         Stream.of(node(100, 100), node(200, 400))
-            .map(node -> Json.read(ChainsReport.class, Json.write(node.localPart())))
+            .map(node -> Json.readUnchecked(ChainsReport.class, Json.write(node.localPart())))
             .toList();
     assertEquals(
         new ChainsReport(

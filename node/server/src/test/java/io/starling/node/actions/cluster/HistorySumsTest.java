@@ -8,6 +8,7 @@ import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.history.LoadHistory;
 import io.starling.forecast.history.Sample;
 import io.starling.forecast.history.SegmentQuantity;
+import io.starling.node.json.Json;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -32,7 +33,7 @@ class HistorySumsTest {
     return new HistoryQuery(HistoryWindow.SECOND, null, null, false)
         .merge(
             Arrays.stream(nodes)
-                .map(node -> Json.read(HistorySums.Part.class, Json.write(node.toPart())))
+                .map(node -> Json.readUnchecked(HistorySums.Part.class, Json.write(node.toPart())))
                 .toList(),
             END);
   }
