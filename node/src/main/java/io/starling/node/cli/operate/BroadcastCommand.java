@@ -3,6 +3,7 @@ package io.starling.node.cli.operate;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.SecretOption;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +23,7 @@ public abstract sealed class BroadcastCommand implements Callable<Integer> {
   public Integer call() throws CommandFailedException {
     boolean all =
         OneCluster.seenFrom(admin.client())
-            .tellAll(spec.name(), secret.text(), spec.commandLine().getOut());
+            .broadcast(spec.name(), Map.of(), secret.text(), spec.commandLine().getOut());
     return all ? 0 : 1;
   }
 

@@ -62,17 +62,17 @@ public final class ForgetCommand implements Callable<Integer> {
     OneCluster cluster = OneCluster.seenFrom(admin.client());
     StatusReport status = cluster.status(/* withSegments= */ false);
     PrintWriter out = spec.commandLine().getOut();
-    if (OneCluster.named(status.nodes(), each -> each.id(), node).size() == 1) {
+    if (OneCluster.withIdPrefix(status.nodes(), each -> each.id(), node).size() == 1) {
       throw new CommandFailedException(
           "%s is still running: run `starling drain %s`, then stop it".formatted(node, node));
     }
-    List<AwayReport> found = OneCluster.named(status.away(), each -> each.id(), node);
+    List<AwayReport> found = OneCluster.withIdPrefix(status.away(), each -> each.id(), node);
     if (found.size() != 1) {
       throw new CommandFailedException(
           "%d down nodes match \"%s\". Down: %s".formatted(found.size(), node, ids(status.away())));
     }
     String id = found.get(0).id();
-    boolean all = cluster.tellAll("forget", Map.of("node", id), secret.text(), out);
+    boolean all = cluster.broadcast("forget", Map.of("node", id), secret.text(), out);
     return all && watch(cluster, id, out) ? 0 : 1;
   }
 

@@ -1,9 +1,8 @@
 package io.starling.node.cli.operate;
 
-import io.starling.node.admin.AdminClient;
+import io.starling.node.admin.HotKey;
 import io.starling.node.admin.HotKeysReport;
 import io.starling.node.admin.HotKeysReport.HotKeyReport;
-import io.starling.node.admin.NodeReport;
 import io.starling.node.cli.AdminOption;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.JsonOption;
@@ -14,7 +13,6 @@ import io.starling.node.text.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -24,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code starling hotkeys}: the keys that are used most. */
+/** {@code starling hotkeys}: the most requested keys. */
 @Command(
     name = "hotkeys",
     header = "Show the most requested keys and their trend.",
@@ -43,10 +41,8 @@ import picocli.CommandLine.Spec;
     })
 public final class HotKeysCommand implements Callable<Integer> {
 
-  /** By so much rates change by chance. */
-  private static final double STEADY = 1.5;
-
-  private static final double NEW = 10;
+  /** A key whose rate has grown by more than this factor is shown as new. */
+  private static final double NEW_FACTOR = 10;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -67,16 +63,15 @@ public final class HotKeysCommand implements Callable<Integer> {
   public Integer call() throws CommandFailedException, IOException {
     PrintWriter err = spec.commandLine().getErr();
     List<HotKeysReport> reports = new ArrayList<>();
-    boolean all = true;
-    for (NodeReport node : OneCluster.seenFrom(admin.client()).status(false).nodes()) {
-      try {
-        AdminClient client = admin.client().at(OneCluster.adminOf(node));
-        reports.add(HotKeysReport.read(client.act("hotkeys", Map.of(), secret.text())));
-      } catch (IOException e) {
-        err.printf("request to %s failed: %s%n", OneCluster.adminOf(node), e.getMessage());
-        all = false;
-      }
-    }
+    boolean all =
+        OneCluster.seenFrom(admin.client())
+            .askEachNode(
+                "hotkeys",
+                Map.of(),
+                secret.text(),
+                (node, answer) -> reports.add(HotKeysReport.read(answer)),
+                (node, reason) ->
+                    err.printf("request to %s failed: %s%n", OneCluster.adminOf(node), reason));
     PrintWriter out = spec.commandLine().getOut();
     out.print(json.isSet() ? Json.pretty(reports) + "\n" : text(reports, limit));
     out.flush();
@@ -84,42 +79,33 @@ public final class HotKeysCommand implements Callable<Integer> {
     return all ? 0 : 1;
   }
 
-  /** A key, and the node that tells of it. */
-  private record ReportedKey(String node, HotKeyReport key) {
-    double perSecond() {
-      return key.readsPerSecond() + key.writesPerSecond();
-    }
-  }
-
   static String text(List<HotKeysReport> reports, int limit) {
-    List<ReportedKey> all = new ArrayList<>();
-    reports.forEach(
-        report -> report.keys().forEach(key -> all.add(new ReportedKey(report.node(), key))));
-    if (all.isEmpty()) {
+    List<HotKey> keys = HotKey.merge(reports);
+    if (keys.isEmpty()) {
       return "No key is used more than a few times a second.\n";
     }
-    all.sort(Comparator.comparingDouble(ReportedKey::perSecond).reversed());
     TextTable table =
         new TextTable("<KEY", ">SEGMENT", "<NODE", ">READS/S", ">WRITES/S", ">SHARE", "<TREND");
-    for (ReportedKey told : all.subList(0, Math.min(Math.max(0, limit), all.size()))) {
+    for (HotKey key : keys.subList(0, Math.clamp(limit, 0, keys.size()))) {
+      HotKeyReport total = key.total();
       table.row(
-          told.key().key(),
-          String.valueOf(told.key().segment()),
-          StatusText.shortened(told.node()),
-          Quantity.count(told.key().readsPerSecond()),
-          Quantity.count(told.key().writesPerSecond()),
-          Math.round(100 * told.key().share()) + "%",
-          trend(told.perSecond(), told.key().usualPerSecond()));
+          total.key(),
+          String.valueOf(total.segment()),
+          String.join(",", key.nodes().stream().map(StatusText::shortened).toList()),
+          Quantity.count(total.readsPerSecond()),
+          Quantity.count(total.writesPerSecond()),
+          Math.round(100 * total.share()) + "%",
+          trend(key));
     }
     return table.toString();
   }
 
-  private static String trend(double now, double usual) {
-    if (now > NEW * usual) {
+  private static String trend(HotKey key) {
+    if (key.perSecond() > NEW_FACTOR * key.total().usualPerSecond()) {
       return "new";
-    } else if (now > STEADY * usual) {
+    } else if (key.isRising()) {
       return "rising";
     }
-    return now * STEADY < usual ? "falling" : "steady";
+    return key.isFalling() ? "falling" : "steady";
   }
 }

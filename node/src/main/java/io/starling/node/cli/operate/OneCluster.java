@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,13 +40,13 @@ public final class OneCluster {
     }
   }
 
-  /** Where the primary of a segment is asked. */
+  /** The admin address of a segment's primary. */
   public HostAndPort primaryOf(int segment) throws CommandFailedException {
     StatusReport status = status(/* withSegments= */ true);
     return adminOf(node(status, segment(status, segment).primary()));
   }
 
-  /** Where the other members of a segment are asked, as far as they are there. */
+  /** The admin addresses of a segment's running backups. */
   List<HostAndPort> backupsOf(int segment) throws CommandFailedException {
     StatusReport status = status(/* withSegments= */ true);
     SegmentReport found = segment(status, segment);
@@ -65,13 +66,13 @@ public final class OneCluster {
                 new CommandFailedException("there is no segment " + segment + " in this cluster"));
   }
 
-  /** The one node whose id begins with this. */
+  /** The only running node whose id starts with the prefix. */
   public static NodeReport node(StatusReport status, String prefix) throws CommandFailedException {
-    List<NodeReport> found = named(status.nodes(), each -> each.id(), prefix);
+    List<NodeReport> found = withIdPrefix(status.nodes(), each -> each.id(), prefix);
     if (found.size() == 1) {
       return found.get(0);
     }
-    if (!named(status.away(), each -> each.id(), prefix).isEmpty()) {
+    if (!withIdPrefix(status.away(), each -> each.id(), prefix).isEmpty()) {
       throw new CommandFailedException(
           "%s is down: restart it, or see `starling forget --help`".formatted(prefix));
     }
@@ -88,38 +89,57 @@ public final class OneCluster {
                             .toList())));
   }
 
-  /** Those whose id begins with this. */
-  static <T> List<T> named(List<T> all, Function<T, String> id, String prefix) {
+  /** The items whose id starts with the prefix; none if the prefix is too short. */
+  static <T> List<T> withIdPrefix(List<T> all, Function<T, String> id, String prefix) {
     String digits = prefix.toLowerCase(Locale.ROOT);
     return prefix.length() < PREFIX_LENGTH_MIN
         ? List.of()
         : all.stream().filter(each -> id.apply(each).startsWith(digits)).toList();
   }
 
-  /**
-   * Has every node that is there do something, and prints what each says of it.
-   *
-   * @return whether all have done it
-   */
-  boolean tellAll(String action, @Nullable String secret, PrintWriter out)
-      throws CommandFailedException {
-    return tellAll(action, Map.of(), secret, out);
+  /** Takes one node's answer; throws if it is unreadable. */
+  interface AnswerHandler {
+    void accept(NodeReport node, String answer) throws IOException;
   }
 
-  /** The same, with something to tell. */
-  boolean tellAll(
-      String action, Map<String, String> parameters, @Nullable String secret, PrintWriter out)
+  /**
+   * Sends an action to the admin port of each running node in turn. Unlike the routes under {@code
+   * /api/cluster/}, this reaches nodes of every release.
+   *
+   * @param onFailure takes the node and the reason
+   * @return whether all nodes succeeded
+   */
+  boolean askEachNode(
+      String action,
+      Map<String, String> parameters,
+      @Nullable String secret,
+      AnswerHandler onAnswer,
+      BiConsumer<NodeReport, String> onFailure)
       throws CommandFailedException {
     boolean all = true;
-    for (NodeReport told : status(/* withSegments= */ false).nodes()) {
+    for (NodeReport node : status(/* withSegments= */ false).nodes()) {
       try {
-        String said = from.at(adminOf(told)).act(action, parameters, secret);
-        out.printf("%s:%n%s%n", adminOf(told), said.strip().indent(2).stripTrailing());
+        onAnswer.accept(node, from.at(adminOf(node)).act(action, parameters, secret));
       } catch (IOException e) {
-        out.printf("%s: failed: %s%n", adminOf(told), e.getMessage());
+        onFailure.accept(node, String.valueOf(e.getMessage()));
         all = false;
       }
     }
+    return all;
+  }
+
+  /** Like {@link #askEachNode}, and prints each node's answer or failure. */
+  boolean broadcast(
+      String action, Map<String, String> parameters, @Nullable String secret, PrintWriter out)
+      throws CommandFailedException {
+    boolean all =
+        askEachNode(
+            action,
+            parameters,
+            secret,
+            (node, answer) ->
+                out.printf("%s:%n%s%n", adminOf(node), answer.strip().indent(2).stripTrailing()),
+            (node, reason) -> out.printf("%s: failed: %s%n", adminOf(node), reason));
     out.flush();
     return all;
   }

@@ -1,6 +1,5 @@
 package io.starling.node.cli.operate;
 
-import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.PlanReport;
 import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.AdminOption;
@@ -89,18 +88,17 @@ public final class PlanCommand implements Callable<Integer> {
   private ClusterPlan live() throws CommandFailedException {
     List<PlanReport> reports = new ArrayList<>();
     List<String> unreachable = new ArrayList<>();
-    String shown = secret.text();
-    for (NodeReport node : OneCluster.seenFrom(admin.client()).status(false).nodes()) {
-      try {
-        String said = admin.client().at(OneCluster.adminOf(node)).act("plan", Map.of(), shown);
-        reports.add(PlanReport.read(said));
-      } catch (IOException e) {
-        unreachable.add(
-            "%s at %s has no plan: %s"
-                .formatted(
-                    StatusText.shortened(node.id()), OneCluster.adminOf(node), e.getMessage()));
-      }
-    }
+    OneCluster.seenFrom(admin.client())
+        .askEachNode(
+            "plan",
+            Map.of(),
+            secret.text(),
+            (node, answer) -> reports.add(PlanReport.read(answer)),
+            (node, reason) ->
+                unreachable.add(
+                    "%s at %s has no plan: %s"
+                        .formatted(
+                            StatusText.shortened(node.id()), OneCluster.adminOf(node), reason)));
     return ClusterPlan.of(reports, unreachable);
   }
 

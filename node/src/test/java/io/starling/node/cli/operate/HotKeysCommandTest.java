@@ -35,6 +35,25 @@ class HotKeysCommandTest {
   }
 
   @Test
+  void addsUpAKeyThatSeveralNodesServe() {
+    HotKeysReport backup =
+        new HotKeysReport(
+            "3".repeat(32),
+            List.of(
+                new HotKeyReport("user:1", 7, 14_000, 0, 13_000, 0.8),
+                new HotKeyReport("sale", 9, 1_000, 0, 30_000, 0.1)));
+
+    assertEquals(
+        """
+        KEY     SEGMENT  NODE               READS/S  WRITES/S  SHARE  TREND
+        user:1        7  33333333,11111111   14.9 k       100    80%  steady
+        sale          9  22222222,33333333   13.0 k         0    93%  falling
+        cart          9  22222222               400         0     3%  rising
+        """,
+        HotKeysCommand.text(List.of(ONE, TWO, backup), 3));
+  }
+
+  @Test
   void saysSoIfThereIsNone() {
     assertEquals(
         "No key is used more than a few times a second.\n", HotKeysCommand.text(List.of(), 3));
