@@ -62,6 +62,11 @@ public record LoadReport(
         List.of());
   }
 
+  /** Whether the node has more moves than are listed, because gossip carries only the first few. */
+  public boolean omitsMoves() {
+    return moveTotals.underWay() + moveTotals.onProbation() > moves.size();
+  }
+
   /** The same with the moves that another report tells of. */
   public LoadReport withMovesOf(LoadReport other) {
     return new LoadReport(

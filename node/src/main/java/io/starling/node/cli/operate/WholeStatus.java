@@ -12,13 +12,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one node sees, with what only the others know: all of their moves, of which nodes tell each
- * other the first few, and the learners of their segments.
+ * Completes one node's status with what gossip does not carry: the other nodes' full lists of
+ * moves, the learners of their segments, and their transactions in doubt.
  */
 final class WholeStatus {
   private WholeStatus() {}
 
-  /** How a node is asked what it sees. */
+  /** Fetches a node's own status. */
   @FunctionalInterface
   interface Question {
     StatusReport ask(NodeReport node) throws IOException;
@@ -29,12 +29,12 @@ final class WholeStatus {
     return node -> entry.at(OneCluster.adminOf(node)).status(withSegments);
   }
 
-  /** Asks those who have more to tell; what one does not answer stays as it was told. */
+  /** Asks only the nodes that know more. One that does not answer keeps its gossiped report. */
   static StatusReport of(StatusReport seen, Question question) {
     List<NodeReport> nodes = new ArrayList<>();
     TreeMap<Integer, List<String>> learners = new TreeMap<>();
     for (NodeReport node : seen.nodes()) {
-      nodes.add(hasMore(node, seen) ? completed(node, question, learners) : node);
+      nodes.add(knowsMore(node, seen) ? completed(node, question, learners) : node);
     }
     return seen.withInDoubt(inDoubt(seen, question))
         .with(
@@ -61,12 +61,12 @@ final class WholeStatus {
     return all;
   }
 
-  /** Who moves nothing has no learners. */
-  private static boolean hasMore(NodeReport node, StatusReport seen) {
+  /** A node without moves has no learners. */
+  private static boolean knowsMore(NodeReport node, StatusReport seen) {
     MoveTotals totals = node.load().moveTotals();
-    int moves = totals.underWay() + totals.onProbation();
-    boolean all = seen.segments().isEmpty() && moves <= node.load().moves().size();
-    return !node.id().equals(seen.nodeId()) && moves > 0 && !all;
+    boolean mayHaveLearners =
+        !seen.segments().isEmpty() && totals.underWay() + totals.onProbation() > 0;
+    return !node.id().equals(seen.nodeId()) && (node.load().omitsMoves() || mayHaveLearners);
   }
 
   private static NodeReport completed(

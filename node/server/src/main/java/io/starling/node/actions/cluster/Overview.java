@@ -4,7 +4,6 @@ import io.starling.gossip.status.NodeStatus;
 import io.starling.node.admin.AdminAction;
 import io.starling.node.admin.AdminAction.Outcome.Done;
 import io.starling.node.admin.AwayReport;
-import io.starling.node.admin.LoadReport;
 import io.starling.node.admin.LoadReport.MoveReport;
 import io.starling.node.admin.MaintenanceReport;
 import io.starling.node.admin.NodeReport;
@@ -74,16 +73,12 @@ record Overview(StatusSource status, Controller controller, AdminAction scale, d
     StatusReport report = status.report(false);
     List<NodeId> truncated =
         report.nodes().stream()
-            .filter(node -> !node.id().equals(report.nodeId()) && hasMoreMoves(node.load()))
+            .filter(node -> !node.id().equals(report.nodeId()) && node.load().omitsMoves())
             .map(node -> NodeId.parse(node.id()))
             .toList();
     return calls
         .gather(truncated, PeerAction.MOVES, Map.of(), Part.class)
         .thenApply(replies -> Snapshot.of(merge(report, replies.parts()), replies.missing()));
-  }
-
-  private static boolean hasMoreMoves(LoadReport load) {
-    return load.moveTotals().underWay() + load.moveTotals().onProbation() > load.moves().size();
   }
 
   private Report merge(StatusReport report, Map<NodeId, Part> parts) {
