@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.starling.forecast.risk.FailureModel;
 import io.starling.forecast.risk.NodeHealth;
-import io.starling.forecast.risk.PastFailures;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.gossip.agreement.Configuration;
@@ -21,13 +20,11 @@ import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.forecast.ForecasterSettings;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationSettings;
-import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.MachineReading;
 import io.starling.node.metrics.LatencyBuckets;
-import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.shard.SegmentSnapshot;
@@ -36,7 +33,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -102,7 +98,7 @@ class ControllerTest {
     assertEquals(MoveKind.DRAIN, controller.decided(0).orElseThrow().kind());
   }
 
-  private static final class FakeNode implements ControllerInput, ControllerOutput {
+  private static final class FakeNode extends HealthyNode {
     final List<String> calls = new ArrayList<>();
     final List<NodeId> offeredTo = new ArrayList<>();
     final KnownConfigurations configurations = new KnownConfigurations(1, () -> 0);
@@ -119,11 +115,6 @@ class ControllerTest {
     @Override
     public List<NodeStatus> statuses() {
       return List.of();
-    }
-
-    @Override
-    public boolean isStopping(NodeId id) {
-      return false;
     }
 
     @Override
@@ -145,21 +136,6 @@ class ControllerTest {
     }
 
     @Override
-    public MemoryLimit memoryLimit() {
-      return MemoryLimit.NONE;
-    }
-
-    @Override
-    public long freeDiskBytes() {
-      return 1 << 30;
-    }
-
-    @Override
-    public long reservedBytes() {
-      return 0;
-    }
-
-    @Override
     public LoadSample sampleLoad(Now now) {
       calls.add("load");
       return new LoadSample(
@@ -174,11 +150,6 @@ class ControllerTest {
     public List<NodeHealth> sampleHealth(LoadMonitor load, Now now) {
       calls.add("health");
       return List.of(NodeHealth.UNKNOWN);
-    }
-
-    @Override
-    public PastFailures pastFailures(Now now) {
-      return PastFailures.NONE;
     }
 
     @Override
@@ -200,20 +171,8 @@ class ControllerTest {
     }
 
     @Override
-    public void admit(SortedSet<Integer> segments) {}
-
-    @Override
     public void spreadReads(Hot segments) {
       calls.add("balance");
     }
-
-    @Override
-    public void migrationEvent(MoveEvent event) {}
-
-    @Override
-    public void degraded(boolean degraded, String reason) {}
-
-    @Override
-    public void save(FailureModel model) {}
   }
 }

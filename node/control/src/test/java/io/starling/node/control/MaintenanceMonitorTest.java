@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.risk.FailureModel;
-import io.starling.forecast.risk.NodeHealth;
-import io.starling.forecast.risk.PastFailures;
 import io.starling.forecast.risk.Severities;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
@@ -33,10 +31,8 @@ import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.forecast.ForecasterSettings;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationSettings;
-import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.events.MaintenanceWindow;
-import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.MachineReading;
 import io.starling.node.metrics.LatencyBuckets;
@@ -52,7 +48,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -128,7 +123,7 @@ class MaintenanceMonitorTest {
     return new Growth(bytes, 1_000, expected, Collections.nCopies(expected.size(), 0f));
   }
 
-  private static final class FakeNode implements ControllerInput, ControllerOutput, Announcements {
+  private static final class FakeNode extends HealthyNode implements Announcements {
     final KnownConfigurations configurations = new KnownConfigurations(1, () -> 0);
     final Map<NodeId, NodeStatus> statuses = new TreeMap<>();
     final Map<Integer, TargetConfiguration> targets = new TreeMap<>();
@@ -250,9 +245,6 @@ class MaintenanceMonitorTest {
     }
 
     @Override
-    public void publish(NodeReport report, Now now) {}
-
-    @Override
     public void setTargets(SortedMap<Integer, TargetConfiguration> wanted) {
       targets.putAll(wanted);
     }
@@ -270,11 +262,6 @@ class MaintenanceMonitorTest {
     }
 
     @Override
-    public boolean isStopping(NodeId id) {
-      return false;
-    }
-
-    @Override
     public KnownConfigurations configurations() {
       return configurations;
     }
@@ -285,43 +272,11 @@ class MaintenanceMonitorTest {
     }
 
     @Override
-    public long freeDiskBytes() {
-      return 1 << 30;
-    }
-
-    @Override
-    public long reservedBytes() {
-      return 0;
-    }
-
-    @Override
-    public List<NodeHealth> sampleHealth(LoadMonitor load, Now now) {
-      return List.of(NodeHealth.UNKNOWN);
-    }
-
-    @Override
-    public PastFailures pastFailures(Now now) {
-      return PastFailures.NONE;
-    }
-
-    @Override
     public void send(NodeId to, MigrationMessage message) {
       if (message instanceof MigrationMessage.Offer offer) {
         offers.put(offer.number(), to);
       }
     }
-
-    @Override
-    public void admit(SortedSet<Integer> segments) {}
-
-    @Override
-    public void spreadReads(Hot segments) {}
-
-    @Override
-    public void migrationEvent(MoveEvent event) {}
-
-    @Override
-    public void degraded(boolean degraded, String reason) {}
 
     @Override
     public void save(FailureModel model) {

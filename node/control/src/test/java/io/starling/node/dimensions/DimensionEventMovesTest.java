@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.risk.FailureModel;
-import io.starling.forecast.risk.NodeHealth;
-import io.starling.forecast.risk.PastFailures;
 import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
@@ -23,26 +21,20 @@ import io.starling.gossip.status.Stamp;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.node.chains.ChainSummary;
 import io.starling.node.control.Controller;
-import io.starling.node.control.ControllerInput;
-import io.starling.node.control.ControllerOutput;
 import io.starling.node.control.ControllerSettings;
-import io.starling.node.control.LoadMonitor;
+import io.starling.node.control.HealthyNode;
 import io.starling.node.control.LoadSample;
 import io.starling.node.control.balance.SpreadSettings;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.forecast.ForecasterSettings;
-import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationSettings;
-import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.load.DemandCount;
-import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.KeyShares;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.MachineReading;
 import io.starling.node.load.SegmentMeasure;
 import io.starling.node.metrics.LatencyBuckets;
-import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.shard.SegmentSnapshot;
@@ -55,7 +47,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -138,7 +129,7 @@ class DimensionEventMovesTest {
   }
 
   /** Holds a copy of every segment, so a move only passes the primary role. */
-  private final class FakeNode implements ControllerInput, ControllerOutput, Announcements {
+  private final class FakeNode extends HealthyNode implements Announcements {
     final int index;
     final Controller controller;
     final long[] reads = new long[SEGMENTS];
@@ -265,56 +256,8 @@ class DimensionEventMovesTest {
     }
 
     @Override
-    public boolean isStopping(NodeId id) {
-      return false;
-    }
-
-    @Override
     public KnownConfigurations configurations() {
       return configurations;
     }
-
-    @Override
-    public MemoryLimit memoryLimit() {
-      return MemoryLimit.NONE;
-    }
-
-    @Override
-    public long freeDiskBytes() {
-      return 1 << 30;
-    }
-
-    @Override
-    public long reservedBytes() {
-      return 0;
-    }
-
-    @Override
-    public List<NodeHealth> sampleHealth(LoadMonitor load, Now now) {
-      return List.of(NodeHealth.UNKNOWN);
-    }
-
-    @Override
-    public PastFailures pastFailures(Now now) {
-      return PastFailures.NONE;
-    }
-
-    @Override
-    public void send(NodeId to, MigrationMessage message) {}
-
-    @Override
-    public void admit(SortedSet<Integer> segments) {}
-
-    @Override
-    public void spreadReads(Hot segments) {}
-
-    @Override
-    public void migrationEvent(MoveEvent event) {}
-
-    @Override
-    public void degraded(boolean degraded, String reason) {}
-
-    @Override
-    public void save(FailureModel model) {}
   }
 }
