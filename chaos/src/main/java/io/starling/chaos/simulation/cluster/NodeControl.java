@@ -258,7 +258,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   public void setTargets(SortedMap<Integer, TargetConfiguration> targets) {
     TreeMap<Integer, TargetConfiguration> applied = new TreeMap<>(targets);
     applied.replaceAll((segment, target) -> context.sabotage().aim(target));
-    shard.aimAt(applied, machine.now());
+    shard.setTargets(applied, machine.now());
   }
 
   @Override

@@ -26,7 +26,7 @@ final class BulkReceiver {
   /** Reports to the primary within the time that it waits for one. */
   private static final int REPORTS_PER_WAIT = 20;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final NodeId primary;
   private final BulkOffer offer;
@@ -40,7 +40,7 @@ final class BulkReceiver {
   /**
    * @param ended runs once, when the replica may get a copy by other means again
    */
-  BulkReceiver(Replica replica, ReplicaContext context, BulkOffer offer, Runnable ended) {
+  BulkReceiver(ReplicaState replica, ReplicaContext context, BulkOffer offer, Runnable ended) {
     this.replica = replica;
     this.context = context;
     this.primary = replica.configuration().primary();
@@ -101,7 +101,7 @@ final class BulkReceiver {
 
   private void tell(NodeId node, SyncMessage message) {
     if (!discarded) {
-      context.output().send(node, replica.carry(message));
+      context.output().send(node, replica.syncMessage(message));
     }
   }
 
@@ -111,8 +111,8 @@ final class BulkReceiver {
     DetachedCopy filled = target.result();
     if (filled != null && mayAdopt()) {
       replica
-          .repair()
-          .watch(() -> target.catchUp(replica.local().beginLoad(prepared.adopt(filled))));
+          .damage()
+          .tryRun(() -> target.catchUp(replica.local().beginLoad(prepared.adopt(filled))));
     } else {
       prepared.discard();
     }
@@ -129,7 +129,7 @@ final class BulkReceiver {
     return !discarded
         && replica.copy() == null
         && context.admits(replica.segment())
-        && !replica.repair().isNeeded()
+        && !replica.damage().exists()
         && !replica.record().describesDroppedCopy();
   }
 

@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 final class BulkSender {
   private record Transfer(BulkRequest request, BulkSource source, long startByNanos) {}
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final TreeMap<NodeId, Transfer> transfers = new TreeMap<>();
 
-  BulkSender(Replica replica, ReplicaContext context) {
+  BulkSender(ReplicaState replica, ReplicaContext context) {
     this.replica = replica;
     this.context = context;
   }
@@ -44,7 +44,7 @@ final class BulkSender {
       }
     } else if (message instanceof SyncFrameReceived) {
       Runnable next = () -> transfer.source().received(message, context.nanos());
-      context.moveBudget().goOn(() -> replica.repair().watch(next), context.nanos());
+      context.moveBudget().goOn(() -> replica.damage().tryRun(next), context.nanos());
     } else {
       transfer.source().received(message, context.nanos());
     }
@@ -58,7 +58,7 @@ final class BulkSender {
         || !replica.isMember()
         || (!replica.isPrimary() && !context.moveBudget().mayAccept())
         || replica.order().isIncomplete()
-        || replica.repair().isNeeded()) {
+        || replica.damage().exists()) {
       output.send(new SyncAbort(request.syncId(), SyncFailure.CANCELLED));
       return;
     }
@@ -75,7 +75,7 @@ final class BulkSender {
   }
 
   private void offload(Runnable work, Consumer<@Nullable RuntimeException> then) {
-    context.output().offload(work, failure -> replica.repair().watch(() -> then.accept(failure)));
+    context.output().offload(work, failure -> replica.damage().tryRun(() -> then.accept(failure)));
   }
 
   void tick() {
@@ -126,7 +126,7 @@ final class BulkSender {
       if (message instanceof SyncFrame frame) {
         context.moveBudget().spend(FrameCodec.expandedLength(frame.bytes()), context.nanos());
       }
-      context.output().send(learner, replica.carry(message));
+      context.output().send(learner, replica.syncMessage(message));
     }
 
     @Override

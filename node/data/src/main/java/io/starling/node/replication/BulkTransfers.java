@@ -34,7 +34,7 @@ final class BulkTransfers {
 
   private record Transfer(FollowerProgress learner, BulkProgress progress, long heardAtNanos) {}
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final ProgressTracker followers;
   private final Listener listener;
@@ -43,7 +43,7 @@ final class BulkTransfers {
   private final TreeMap<NodeId, Integer> failures = new TreeMap<>();
 
   BulkTransfers(
-      Replica replica, ReplicaContext context, ProgressTracker followers, Listener listener) {
+      ReplicaState replica, ReplicaContext context, ProgressTracker followers, Listener listener) {
     this.replica = replica;
     this.context = context;
     this.followers = followers;
@@ -69,7 +69,7 @@ final class BulkTransfers {
         .output()
         .send(
             learner.node(),
-            replica.carry(new BulkOffer(id, from, marker, copy.floor(), copy.extent())));
+            replica.syncMessage(new BulkOffer(id, from, marker, copy.floor(), copy.extent())));
     return true;
   }
 
@@ -143,7 +143,7 @@ final class BulkTransfers {
             .output()
             .send(
                 transfer.learner().node(),
-                replica.carry(new SyncAbort(transfer.progress().syncId(), reason)));
+                replica.syncMessage(new SyncAbort(transfer.progress().syncId(), reason)));
         finish(transfer, reason);
       }
     }

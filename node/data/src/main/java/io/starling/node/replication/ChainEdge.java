@@ -30,7 +30,7 @@ final class ChainEdge implements ChainOutput {
     record.write(
         state,
         () -> {
-          replica.epochBecameDurable();
+          replica.recordSynced();
           then.run();
         });
   }

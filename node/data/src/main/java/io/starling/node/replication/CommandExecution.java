@@ -2,10 +2,12 @@ package io.starling.node.replication;
 
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.argument.Limits;
+import io.starling.node.command.observe.WakeChain;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
+import io.starling.node.observers.KeyObservers;
 import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
@@ -16,9 +18,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a serving primary carries out a command (docs/design/replication.md#writes): it evaluates it
- * on its own copy, makes what it changes one write, and holds the reply back until every entry that
- * the command read or wrote is committed.
+ * Executes commands on a serving primary (docs/design/replication.md#writes). It evaluates each on
+ * the local copy, replicates its changes as one write, and holds the reply back until every entry
+ * that the command read or wrote is committed.
  */
 final class CommandExecution {
   /** Each queued group delays the writes behind it by a round trip. */
@@ -26,31 +28,33 @@ final class CommandExecution {
 
   private static final int OVERSIZED_GROUPS_MAX = 2;
 
-  /** The answer to a command that could be carried out but for damage in the own copy. */
+  /** The reply to a command that needs a damaged entry. */
   static final Reply DAMAGED =
       Reply.failure(
           ErrorCode.ERR, "an entry is damaged on disk and no other replica can take over now");
 
   /** What became of a command. */
   enum Outcome {
-    /** It was carried out: the receiver is given the one reply, now or later. */
+    /** It was executed: the receiver gets exactly one reply, now or later. */
     TAKEN,
-    /** The own copy was found damaged. Nothing has happened. */
+    /** The local copy is damaged. Nothing was applied. */
     DAMAGED
   }
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final ProgressTracker followers;
   private final PendingWrites pending;
   private final WriteStream stream;
   private final SegmentLocks locks;
   private final SpaceAdmission space;
+  private final PrimaryServices services;
   private final KeyObservers observers;
+  private final CopyDamage damage;
   private final BooleanSupplier disksHaveRoom;
 
   CommandExecution(
-      Replica replica,
+      ReplicaState replica,
       ReplicaContext context,
       ProgressTracker followers,
       PendingWrites pending,
@@ -64,15 +68,17 @@ final class CommandExecution {
     this.stream = stream;
     this.disksHaveRoom = () -> !followers.tooManyDisksFull();
     this.space = new SpaceAdmission(replica, context, followers, pending.queue());
-    this.observers =
-        new KeyObservers(replica, context, pending.queue(), locks.recentChanges(), space);
+    this.services =
+        new PrimaryServices(replica, context, pending.queue(), locks.recentChanges(), space);
+    this.observers = services.observers();
+    this.damage = replica.damage();
   }
 
   KeyObservers observers() {
     return observers;
   }
 
-  /** Refuses what could not be carried out, for certain; null if it can. */
+  /** The error for a write that cannot be replicated or stored now; null if it may run. */
   @Nullable Reply denial(SegmentRequest request) {
     if (!request.is(CommandFlag.WRITE)) {
       return null;
@@ -108,8 +114,7 @@ final class CommandExecution {
         || (request.mayNeedMemory() && context.eviction().mustWait(context.nanos()));
   }
 
-  /** Carries a command out. */
-  Outcome carryOut(SegmentRequest request, ReplyReceiver receiver) {
+  Outcome execute(SegmentRequest request, ReplyReceiver receiver) {
     if (!locks.isRestored()) {
       return Outcome.DAMAGED;
     }
@@ -119,9 +124,9 @@ final class CommandExecution {
             pending.queue().changes(),
             context.now().wallMillis(),
             mayWrite ? () -> true : mayReadRemoveExpired(request));
-    view.leadAs(observers);
+    view.leadAs(services);
     LockWait wait = locks.attach(view, request, receiver);
-    Reply reply = replica.repair().evaluate(request, view);
+    Reply reply = damage.tryRead(SegmentRequest::evaluate, request, view);
     if (reply == null) {
       return Outcome.DAMAGED;
     }
@@ -157,7 +162,10 @@ final class CommandExecution {
       if (!changed) {
         Announcements.afterCommit(view, pending, waiter);
       }
-      observers.beforeWrite(view, wrote, waiter);
+      waiter.expect(); // Holds the reply until the observers have seen the command.
+      if (wrote) {
+        observers.beforeWrite(view);
+      }
       if (view.hasChanges()) {
         Outcome outcome = write(view, request, waiter);
         if (outcome == Outcome.DAMAGED) {
@@ -169,8 +177,13 @@ final class CommandExecution {
       if (step) {
         locks.written(view.changes());
       }
+      WakeChain woken = observers.afterCommand(view);
       // A woken client may need locks that are released only after a step's reply.
-      observers.afterWrite(view, /* awaitWoken= */ wrote && !step, waiter);
+      if (woken != null && wrote && !step) {
+        woken.whenDone(waiter::committed);
+      } else {
+        waiter.committed();
+      }
     }
     return Outcome.TAKEN;
   }

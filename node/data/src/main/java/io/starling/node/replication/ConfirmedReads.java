@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +50,7 @@ final class ConfirmedReads {
   /** Bytes of keys in one message, but for a single read of more. */
   private static final int MESSAGE_BYTES_MAX = 64 << 10;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final NodeId primary;
 
@@ -70,7 +69,7 @@ final class ConfirmedReads {
 
   private record Reader(SegmentRequest request, ReadReceiver receiver) {}
 
-  ConfirmedReads(Replica replica, ReplicaContext context) {
+  ConfirmedReads(ReplicaState replica, ReplicaContext context) {
     this.replica = replica;
     this.context = context;
     this.primary = replica.configuration().primary();
@@ -172,22 +171,24 @@ final class ConfirmedReads {
   private void answerIfEqual(
       List<Key> keys, Reader read, List<Version> versions, VersionsReply answer) {
     SegmentCopy copy = replica.copy();
-    Optional<Reply> reply =
+    Reply reply =
         copy == null || replica.order().isIncomplete()
-            ? Optional.empty()
+            ? null
             : replica
-                .repair()
-                .soundly(() -> evaluateIfEqual(copy, keys, read.request, versions, answer))
-                .flatMap(evaluated -> evaluated);
-    if (reply.isPresent()) {
-      replica.demand().served(read.request.arguments(), reply.get(), false);
-      read.receiver.receive(reply.get());
+                .damage()
+                .tryRead(
+                    (own, request) -> evaluateIfEqual(own, keys, request, versions, answer),
+                    copy,
+                    read.request);
+    if (reply != null) {
+      replica.demand().served(read.request.arguments(), reply, false);
+      read.receiver.receive(reply);
     } else {
       read.receiver.notConfirmed();
     }
   }
 
-  private Optional<Reply> evaluateIfEqual(
+  private @Nullable Reply evaluateIfEqual(
       SegmentCopy copy,
       List<Key> keys,
       SegmentRequest request,
@@ -195,12 +196,12 @@ final class ConfirmedReads {
       VersionsReply answer) {
     long wallMillis = answer.wallMillis();
     if (versions.size() != keys.size()) {
-      return Optional.empty();
+      return null;
     }
     for (int i = 0; i < versions.size(); i++) {
       EntryHeader header = copy.header(keys.get(i));
       if (!versionSeen(header, wallMillis).equals(versions.get(i))) {
-        return Optional.empty();
+        return null;
       }
     }
     CommandView view = replica.view(List.of(), wallMillis, /* mayRemove= */ () -> false);
@@ -208,10 +209,10 @@ final class ConfirmedReads {
     Reply reply = request.evaluate(view);
     boolean sawMore = view.sawWhole() || !keys.containsAll(view.touched());
     if (sawMore) {
-      return Optional.empty();
+      return null;
     }
     context.keyspace().countLookups(view);
-    return Optional.of(reply);
+    return reply;
   }
 
   /** The version of what a client sees; {@link Version#ZERO} if that is nothing. */

@@ -1,7 +1,6 @@
 package io.starling.node.replication;
 
 import io.starling.storage.id.NodeId;
-import java.util.OptionalInt;
 
 /**
  * Whether the copies of a segment agree, asked by an operator: each recipient's root is compared
@@ -28,22 +27,9 @@ public final class CopyComparison {
     record NotCompared(String why) implements Finding {}
   }
 
-  /** Hears of each copy once, in the loop of the segment, perhaps before {@link #begin} returns. */
+  /** Hears of each copy once, in the loop of the segment, perhaps during the call that asks. */
   @FunctionalInterface
   public interface Listener {
     void compared(NodeId node, Finding finding);
-  }
-
-  /**
-   * Compares all copies of a segment with the primary's, which must be here.
-   *
-   * @return how many findings come; empty if this node is not the segment's open primary
-   */
-  public static OptionalInt begin(Replica replica, Listener listener) {
-    return replica
-        .leader()
-        .filter(Leader::isOpen)
-        .map(leader -> OptionalInt.of(leader.compareCopies(listener)))
-        .orElse(OptionalInt.empty());
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A complete copy changes only by the next write. Any other change needs a durable mark first.
  */
 final class CopyOrder {
-  private final Replica replica;
+  private final ReplicaState replica;
 
   /** The copy is the state after this version; null if it is incomplete, or that is not known. */
   private @Nullable Version position;
@@ -21,7 +21,7 @@ final class CopyOrder {
   private long epoch;
   private long sequence;
 
-  CopyOrder(Replica replica) {
+  CopyOrder(ReplicaState replica) {
     this.replica = replica;
   }
 
@@ -89,6 +89,6 @@ final class CopyOrder {
    */
   void allowGaps(Completeness state, Runnable then) {
     position = null;
-    replica.record().markIncomplete(state, () -> replica.repair().watch(then));
+    replica.record().markIncomplete(state, () -> replica.damage().tryRun(then));
   }
 }

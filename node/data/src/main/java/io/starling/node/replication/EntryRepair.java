@@ -38,7 +38,7 @@ final class EntryRepair {
   /** When none has what is lost, one may come that does. */
   private static final Duration REST = Duration.ofSeconds(10);
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
 
   /** Who has yet to be asked in this epoch; the first is being asked. */
@@ -53,7 +53,7 @@ final class EntryRepair {
   private long againAtNanos;
   private long epoch;
 
-  EntryRepair(Replica replica, ReplicaContext context) {
+  EntryRepair(ReplicaState replica, ReplicaContext context) {
     this.replica = replica;
     this.context = context;
     this.againAtNanos = context.nanos();
@@ -70,7 +70,7 @@ final class EntryRepair {
    * @param damaged those that have been written anew are taken out
    * @return whether they may still come back
    */
-  boolean goOn(Set<Key> damaged) {
+  boolean goOn(Set<Key> damaged, List<NodeId> learners) {
     if (epoch != replica.configuration().epoch()) {
       epoch = replica.configuration().epoch();
       end();
@@ -86,7 +86,7 @@ final class EntryRepair {
         return false;
       }
       againAtNanos = context.nanos() + REST.toNanos();
-      reachableHolders().forEach(holders::add);
+      reachableHolders(learners).forEach(holders::add);
       told.clear();
     }
     while (!holders.isEmpty()) {
@@ -118,9 +118,9 @@ final class EntryRepair {
     againAtNanos = context.nanos();
   }
 
-  private Stream<NodeId> reachableHolders() {
+  private Stream<NodeId> reachableHolders(List<NodeId> learners) {
     List<NodeId> members = replica.configuration().othersThan(context.self());
-    return Stream.concat(members.stream(), replica.learners().stream())
+    return Stream.concat(members.stream(), learners.stream())
         .filter(node -> context.peers().isReachable(node, context.nanos()));
   }
 

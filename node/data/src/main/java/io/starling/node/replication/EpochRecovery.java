@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
  * suspect and the others suffice, this applies to all of its entries.
  */
 final class EpochRecovery implements Role {
-  private final Replica replica;
+  private final Replica owner;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final Configuration configuration;
   private final HeldLease lease;
@@ -66,13 +67,14 @@ final class EpochRecovery implements Role {
   private @Nullable TargetSession pull;
   private @Nullable NodeId pulledFrom;
 
-  EpochRecovery(Replica replica, ReplicaContext context) {
-    this.replica = replica;
+  EpochRecovery(Replica owner, ReplicaContext context) {
+    this.owner = owner;
+    this.replica = owner.state();
     this.context = context;
     this.configuration = replica.configuration();
     this.lease = new HeldLease(configuration.othersThan(context.self()), true);
     this.gatherAtNanos = context.nanos();
-    context.wantLeases(replica);
+    context.requestLeases(replica.segment());
   }
 
   /**
@@ -85,7 +87,7 @@ final class EpochRecovery implements Role {
     boolean hopeless =
         (gathering || brokenOff)
             && !awaitsAcceptance()
-            && context.nanos() - replica.adoptedAtNanos() > timeout;
+            && context.nanos() - owner.adoptedAtNanos() > timeout;
     return hopeless || replica.isWedged() ? List.of() : configuration.othersThan(context.self());
   }
 
@@ -117,7 +119,7 @@ final class EpochRecovery implements Role {
 
   private void gatherAgainIfDue() {
     if (context.nanos() - gatherAtNanos >= 0) {
-      replica.gatherAgain();
+      owner.restartRecovery();
     }
   }
 
@@ -283,7 +285,7 @@ final class EpochRecovery implements Role {
   /** One step per tick. Damage ends it: the merge starts over once that is forgotten. */
   private void checkValues() {
     PagedValueCheck running = check;
-    if (running == null || replica.repair().isNeeded() || !running.step()) {
+    if (running == null || replica.damage().exists() || !running.step()) {
       return;
     }
     check = null;
@@ -328,9 +330,9 @@ final class EpochRecovery implements Role {
 
   /** What is known to be damaged is forgotten first, and merged once more. */
   private void leadIfSound() {
-    if (!replica.repair().isNeeded()) {
+    if (!replica.damage().exists()) {
       long root = replica.ownCopy().root();
-      replica.lead(
+      owner.lead(
           lease,
           summaries.entrySet().stream()
               .filter(each -> each.getValue().root() == root)
@@ -376,7 +378,7 @@ final class EpochRecovery implements Role {
 
   @Override
   public void copyChanged() {
-    replica.gatherAgain();
+    owner.restartRecovery();
   }
 
   /** The connection to a node broke: what was under way with it is lost. */
@@ -404,7 +406,7 @@ final class EpochRecovery implements Role {
 
     @Override
     public void send(SyncMessage message) {
-      ReplicaMessage step = replica.carry(message);
+      ReplicaMessage step = replica.syncMessage(message);
       if (message instanceof SyncMessage.SyncFrameReceived && context.output().isDiskBacklogged()) {
         context.output().whenLogDurable(() -> context.output().send(held.member(), step));
       } else {

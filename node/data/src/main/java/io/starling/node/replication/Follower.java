@@ -50,7 +50,7 @@ final class Follower implements Role {
   /** Writes that wait for the epoch to be on disk; further ones are sent again. */
   private static final int EARLY_MAX = 256;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final Configuration configuration;
   private final FollowerAppends appends;
@@ -76,7 +76,7 @@ final class Follower implements Role {
   /**
    * @param departs whether the node was a member, and is none
    */
-  Follower(Replica replica, ReplicaContext context, boolean departs) {
+  Follower(ReplicaState replica, ReplicaContext context, boolean departs) {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();
@@ -156,7 +156,7 @@ final class Follower implements Role {
             && !replica.order().isIncomplete()
             && replica.copy() != null
             && !replica.isWedged()
-            && !replica.repair().isNeeded()
+            && !replica.damage().exists()
             && !configuration.primary().equals(context.self());
     if (!mayAnswer) {
       return false;
@@ -203,8 +203,8 @@ final class Follower implements Role {
         copy == null
             ? Optional.empty()
             : replica
-                .repair()
-                .soundly(() -> Optional.ofNullable(copy.get(key)))
+                .damage()
+                .tryRead(() -> Optional.ofNullable(copy.get(key)))
                 .flatMap(entry -> entry);
     EntryReply answer =
         new EntryReply(replica.segment(), configuration.epoch(), key, held.orElse(null));
@@ -253,7 +253,7 @@ final class Follower implements Role {
     if (successorLeases == null && from.equals(configuration.primary())) {
       successorLeases = SuccessorLeases.of(propose, configuration, context);
       if (successorLeases != null) {
-        context.wantLeases(replica);
+        context.requestLeases(replica.segment());
       }
     }
   }
@@ -284,7 +284,7 @@ final class Follower implements Role {
     List<Append> waited = List.copyOf(early);
     early.clear();
     for (Append append : waited) {
-      replica.repair().watch(() -> append(append));
+      replica.damage().tryRun(() -> append(append));
     }
   }
 
@@ -309,7 +309,7 @@ final class Follower implements Role {
     boolean hasGaps =
         replica.order().isIncomplete() && isSound() && !replica.isPrimary() && !sync.isReceiving();
     boolean asks = (replica.marks().suspect() || hasGaps) && replica.copy() != null;
-    if (asks && !replica.repair().isNeeded() && context.nanos() - tellAtNanos >= 0) {
+    if (asks && !replica.damage().exists() && context.nanos() - tellAtNanos >= 0) {
       tellAtNanos = context.nanos() + context.settings().resendAfter().toNanos();
       summarise();
     }
@@ -355,7 +355,7 @@ final class Follower implements Role {
 
   private boolean isTimeToTakeOver() {
     long now = context.nanos();
-    if (context.isStandingBack() || replica.copy() == null) {
+    if (context.areTakeoversDeferred() || replica.copy() == null) {
       return false;
     }
     if (configuration.primary().equals(context.self())) {

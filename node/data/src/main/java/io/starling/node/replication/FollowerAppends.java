@@ -35,7 +35,7 @@ final class FollowerAppends {
   private static final long HELD_BYTES_MAX = 1 << 20;
   private static final int RESENDS_AWAITED = 2;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final BooleanSupplier counts;
   private final NodeId primary;
@@ -59,7 +59,7 @@ final class FollowerAppends {
   /**
    * @param counts whether an acknowledgement counts towards a majority now
    */
-  FollowerAppends(Replica replica, ReplicaContext context, BooleanSupplier counts) {
+  FollowerAppends(ReplicaState replica, ReplicaContext context, BooleanSupplier counts) {
     this.replica = replica;
     this.context = context;
     this.counts = counts;

@@ -12,7 +12,6 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ final class FollowerReadValidator {
 
   private static final int ROUNDS_MAX = 4;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final PendingWrites pending;
   private final SegmentLocks locks;
@@ -44,7 +43,7 @@ final class FollowerReadValidator {
    * @param serves whether this primary would evaluate a command now
    */
   FollowerReadValidator(
-      Replica replica,
+      ReplicaState replica,
       ReplicaContext context,
       PendingWrites pending,
       SegmentLocks locks,
@@ -81,7 +80,7 @@ final class FollowerReadValidator {
 
   /** The answer of a node that is not the primary, or does not serve. */
   static void refuseAll(
-      Replica replica, ReplicaContext context, NodeId from, VersionsWanted message) {
+      ReplicaState replica, ReplicaContext context, NodeId from, VersionsWanted message) {
     List<Word> words =
         message.questions().stream().map(question -> Word.refusal(question.id())).toList();
     context
@@ -105,12 +104,9 @@ final class FollowerReadValidator {
       pending.awaitCommit(uncommitted, waiter);
       return null;
     }
-    return replica
-        .repair()
-        .soundly(() -> versions(question.keys()))
-        .flatMap(versions -> versions)
-        .map(versions -> new Word(question.id(), versions))
-        .orElseGet(() -> refusal(question));
+    List<Version> versions =
+        replica.damage().tryRead(FollowerReadValidator::versions, this, question.keys());
+    return versions == null ? refusal(question) : new Word(question.id(), versions);
   }
 
   private void committed(NodeId from, Question question, int round, Reply outcome) {
@@ -138,8 +134,8 @@ final class FollowerReadValidator {
     return null;
   }
 
-  /** The versions that clients see now; none if a key has expired and there is no tombstone yet. */
-  private Optional<List<Version>> versions(List<Key> keys) {
+  /** The versions that clients see now; null if a key has expired and there is no tombstone yet. */
+  private @Nullable List<Version> versions(List<Key> keys) {
     long wallMillis = context.now().wallMillis();
     CommandView view = replica.view(List.of(), wallMillis, /* mayRemove= */ () -> true);
     List<Version> versions = new ArrayList<>(keys.size());
@@ -148,10 +144,10 @@ final class FollowerReadValidator {
       versions.add(ConfirmedReads.versionSeen(header, wallMillis));
     }
     if (view.hasChanges()) {
-      return Optional.empty();
+      return null;
     }
     context.eviction().used(view, context.nanos());
-    return Optional.of(versions);
+    return versions;
   }
 
   private void reply(NodeId from, List<Word> words) {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * primary that opens. One session of each kind at a time: the primary's latest.
  */
 final class FollowerSync {
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final FollowerAppends appends;
   private final BulkSender sender;
@@ -57,7 +57,7 @@ final class FollowerSync {
   private long sourceSyncId;
   private long targetSyncId;
 
-  FollowerSync(Replica replica, ReplicaContext context, FollowerAppends appends) {
+  FollowerSync(ReplicaState replica, ReplicaContext context, FollowerAppends appends) {
     this.appends = appends;
     this.replica = replica;
     this.context = context;
@@ -97,7 +97,7 @@ final class FollowerSync {
       sender.receive(from, message);
       return;
     }
-    if (replica.isWedged() || replica.repair().isNeeded()) {
+    if (replica.isWedged() || replica.damage().exists()) {
       return;
     }
     if (message instanceof BulkOffer offer) {
@@ -120,7 +120,7 @@ final class FollowerSync {
     SourceSession session =
         SourceSession.answer(
             channel(request.syncId(), primary, this::shown),
-            SourceCopy.atRest(replica.ownCopy(), replica.repair()::found));
+            SourceCopy.atRest(replica.ownCopy(), replica.damage()::found));
     source = session;
     sourceSyncId = request.syncId();
     session.start(context.nanos());
@@ -182,7 +182,7 @@ final class FollowerSync {
       return;
     }
     marking = null;
-    if (!replica.isWedged() && !replica.repair().isNeeded() && replica.copy() == copy) {
+    if (!replica.isWedged() && !replica.damage().exists() && replica.copy() == copy) {
       appends.tick();
       next.run();
     }
@@ -203,7 +203,9 @@ final class FollowerSync {
     if (replica.copy() != null || replica.isMember()) {
       context
           .output()
-          .send(primary, replica.carry(new BulkProgress(offer.syncId(), 0, 0, /* done= */ true)));
+          .send(
+              primary,
+              replica.syncMessage(new BulkProgress(offer.syncId(), 0, 0, /* done= */ true)));
     } else if (admit(primary, offer, offer.extent())) {
       prepared = null;
       bulk = new BulkReceiver(replica, context, offer, () -> bulk = null);
@@ -240,7 +242,7 @@ final class FollowerSync {
 
   /** Begins, unless something else became of this node, or of the session, meanwhile. */
   private void begin(NodeId primary, SyncOffer offer, PreparedLoad load) {
-    boolean wanted = offer.equals(prepared) && !replica.isWedged() && !replica.repair().isNeeded();
+    boolean wanted = offer.equals(prepared) && !replica.isWedged() && !replica.damage().exists();
     if (offer.equals(prepared)) {
       prepared = null;
     }
@@ -259,7 +261,7 @@ final class FollowerSync {
   }
 
   private void refuse(NodeId primary, SyncMessage offer, SyncFailure reason) {
-    context.output().send(primary, replica.carry(new SyncAbort(offer.syncId(), reason)));
+    context.output().send(primary, replica.syncMessage(new SyncAbort(offer.syncId(), reason)));
   }
 
   private SyncChannel channel(long syncId, NodeId primary, Consumer<SyncOutcome> finished) {
@@ -315,16 +317,16 @@ final class FollowerSync {
   }
 
   /** The next epoch begins by comparing roots, and would transfer every leaf that is not swept. */
-  static void finishPurge(Replica replica) {
+  static void finishPurge(ReplicaState replica) {
     SegmentCopy copy = replica.copy();
     if (copy != null) {
-      replica.repair().watch(copy::finishPurge);
+      replica.damage().tryRun(copy::finishPurge);
     }
   }
 
   private void shown(SyncOutcome outcome) {
     if (outcome.equals(new SyncOutcome.Failed(SyncFailure.SOURCE_DAMAGED))) {
-      replica.repair().foundDifference();
+      replica.damage().foundDifference();
     }
   }
 
@@ -339,7 +341,7 @@ final class FollowerSync {
               () -> {
                 if (!replica.isWedged()) {
                   replica.local().setEqualLearner(true);
-                  context.output().send(primary, replica.carry(equal.reply()));
+                  context.output().send(primary, replica.syncMessage(equal.reply()));
                 }
               });
     }
@@ -364,14 +366,14 @@ final class FollowerSync {
             .moveBudget()
             .acknowledge(lastFrameBytes, () -> sendInTime(message), context.nanos());
       } else {
-        context.output().send(primary, replica.carry(message));
+        context.output().send(primary, replica.syncMessage(message));
       }
     }
 
     /** What was held back is said only as long as it is true: in the epoch that it is of. */
     private void sendInTime(SyncMessage message) {
       if (replica.configuration().epoch() == epoch) {
-        context.output().send(primary, replica.carry(message));
+        context.output().send(primary, replica.syncMessage(message));
       }
     }
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * Once proposed, this primary never serves in its epoch again.
  */
 final class Handover {
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final ProgressTracker followers;
   private final PendingWrites pending;
@@ -62,7 +62,7 @@ final class Handover {
   private long stageAtNanos;
 
   Handover(
-      Replica replica,
+      ReplicaState replica,
       ReplicaContext context,
       ProgressTracker followers,
       PendingWrites pending,
@@ -119,7 +119,7 @@ final class Handover {
   }
 
   /** Sets where the segment should be; nothing happens if it is there. */
-  void aimAt(TargetConfiguration aim) {
+  void setTarget(TargetConfiguration aim) {
     if (sealed || renewing) {
       return;
     }
@@ -324,7 +324,7 @@ final class Handover {
       return true;
     }
     int segment = configuration.segment();
-    boolean idle = replica.isUnused();
+    boolean idle = replica.heat().isUnused(context.nanos());
     if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, idle, context.nanos())) {
       return false;
     }
@@ -408,7 +408,7 @@ final class Handover {
 
   private boolean isInSync(NodeId node) {
     if (node.equals(context.self())) {
-      return renewing || !replica.repair().isNeeded() || allStay();
+      return renewing || !replica.damage().exists() || allStay();
     }
     FollowerProgress follower = followers.find(node);
     return follower != null

@@ -1,11 +1,11 @@
 package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.cleanup.SegmentCleanup;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.LevelOneCommands;
 import io.starling.node.lease.HeldLease;
-import io.starling.node.quota.Shortage;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Evaluation.NotServed;
 import io.starling.node.replication.protocol.Evaluation.Reason;
@@ -13,30 +13,7 @@ import io.starling.node.replication.protocol.Evaluation.Taken;
 import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
-import io.starling.node.replication.protocol.ReplicaMessage.Append;
-import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
-import io.starling.node.replication.protocol.ReplicaMessage.Appended;
-import io.starling.node.replication.protocol.ReplicaMessage.Barrier;
-import io.starling.node.replication.protocol.ReplicaMessage.BarrierReached;
-import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
-import io.starling.node.replication.protocol.ReplicaMessage.CopySummary;
-import io.starling.node.replication.protocol.ReplicaMessage.Departing;
-import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
-import io.starling.node.replication.protocol.ReplicaMessage.EntryWanted;
-import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
-import io.starling.node.replication.protocol.ReplicaMessage.Gather;
-import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
-import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport.State;
-import io.starling.node.replication.protocol.ReplicaMessage.MemoryFull;
-import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceReply;
-import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
-import io.starling.node.replication.protocol.ReplicaMessage.Release;
-import io.starling.node.replication.protocol.ReplicaMessage.Stage;
-import io.starling.node.replication.protocol.ReplicaMessage.Sync;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsReply;
-import io.starling.node.replication.protocol.ReplicaMessage.VersionsWanted;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -46,24 +23,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The primary of an epoch whose copy is the merge of a majority.
+ * The primary of an epoch, once its copy has every committed write.
  *
  * <pre>
- * CLOSED -> OPEN:     a majority, itself counted, equals its copy, durably; or the epoch was handed
+ * CLOSED -> OPEN:     a majority, itself included, is durably in sync; or the epoch was handed
  *                     over ({@link Succession})
- * OPEN   -> SEALED:   a hand-over is about to be proposed; no new command is evaluated
- * SEALED -> OPEN:     the hand-over did not come to a proposal in time
- * SEALED -> proposed: for good; only a decided configuration ends it
+ * OPEN   -> SEALED:   a handover is about to be proposed; no new command is evaluated
+ * SEALED -> OPEN:     the handover was not proposed in time
+ * SEALED -> proposed: permanent; only a decided configuration ends it
  * </pre>
  *
  * It evaluates only while OPEN and under a majority of leases. A reply waits for every entry that
  * its command read or wrote to be committed.
  */
-final class Leader implements Role {
-  /** A primary that could not make a majority equal to itself for so many lease times gives way. */
-  private static final int CLOSED_LEASES_MAX = 100;
-
+final class Leader implements Role, FollowerMessages.Listener {
   private final Replica replica;
+  private final ReplicaState state;
   private final ReplicaContext context;
   private final Configuration configuration;
   private final ProgressTracker followers;
@@ -74,69 +49,78 @@ final class Leader implements Role {
   private final LaggingReplicas lagging;
   private final Handover handover;
   private final LevelSwitch levelSwitch;
-  private final ExpiryAndTombstoneGc expiryAndGc;
+  private final SegmentCleanup cleanup;
   private final CommandExecution execution;
-  private final FollowerReadValidator confirmations;
+  private final FollowerMessages messages;
   private final HeldLease lease;
-  private final boolean succeeds;
-  private final long closedSinceNanos;
-  private long openedAtNanos;
-  private boolean givingWay;
-  private boolean selfReady;
+  private final LeaseRenewalPolicy renewal;
+  private final boolean handedOver;
+  private boolean resigning;
+  private boolean ownMarkDurable;
   private boolean open;
   private boolean served;
   private @Nullable WriteGate gate;
 
-  private Leader(Replica replica, ReplicaContext context, HeldLease lease, boolean succeeds) {
+  private Leader(Replica replica, ReplicaContext context, HeldLease lease, boolean handedOver) {
     this.replica = replica;
+    this.state = replica.state();
     this.context = context;
-    this.configuration = replica.configuration();
+    this.configuration = state.configuration();
     this.followers = new ProgressTracker(configuration, context.self());
     this.pending =
         new PendingWrites(configuration.majority(), followers.memberSlots(), context.backlog());
-    this.locks = new SegmentLocks(replica, context, pending);
-    this.stream = new WriteStream(replica, context, followers, pending, locks);
-    this.sync = new LeaderSync(replica, context, followers, pending, stream::marker);
+    this.locks = new SegmentLocks(state, context, pending, replica);
+    this.stream = new WriteStream(state, context, followers, pending, locks);
+    this.sync = new LeaderSync(state, context, followers, pending, stream::marker, replica::isOpen);
     this.lagging = new LaggingReplicas(configuration, context, followers, pending, sync);
-    this.confirmations =
-        new FollowerReadValidator(replica, context, pending, locks, () -> refusalToServe() == null);
-    this.handover = new Handover(replica, context, followers, pending, sync, confirmations);
-    this.levelSwitch = new LevelSwitch(replica, context, followers, pending, stream);
-    this.expiryAndGc =
-        new ExpiryAndTombstoneGc(replica, context, followers, pending, stream, handover);
-    this.execution = new CommandExecution(replica, context, followers, pending, stream, locks);
+    FollowerReadValidator confirmations =
+        new FollowerReadValidator(state, context, pending, locks, () -> refusalToServe() == null);
+    this.handover = new Handover(state, context, followers, pending, sync, confirmations);
+    this.levelSwitch =
+        new LevelSwitch(state, context, followers, pending, stream, replica::isServing);
+    this.cleanup =
+        new SegmentCleanup(
+            stream,
+            new PurgeBarriers(state, context, followers, pending, stream, handover),
+            context.cleanup(),
+            context.settings().cleanup(),
+            context.nanos());
+    this.execution = new CommandExecution(state, context, followers, pending, stream, locks);
     this.lease = lease;
-    this.succeeds = succeeds;
-    this.gate = WriteGate.of(configuration, succeeds, followers, context);
-
-    this.closedSinceNanos = context.nanos();
-    replica.order().reached(stream.marker());
-    replica
+    this.handedOver = handedOver;
+    this.gate = WriteGate.of(configuration, handedOver, followers, context);
+    this.renewal =
+        new LeaseRenewalPolicy(state, context, lease, followers, lagging, stream.delivery());
+    this.messages =
+        new FollowerMessages(
+            context, followers, stream, sync, lagging, handover, confirmations, renewal, this);
+    state.order().reached(stream.marker());
+    state
         .local()
         .markEqual(
             configuration.epoch(),
             () -> {
-              selfReady = true;
+              ownMarkDurable = true;
               openIfReady();
             });
   }
 
-  /** The primary of an epoch whose copy is the merge of a majority. */
+  /** The primary of an epoch that {@link EpochRecovery} has prepared. */
   static Leader afterMerge(
-      Replica replica, ReplicaContext context, HeldLease lease, List<NodeId> equal) {
+      Replica replica, ReplicaContext context, HeldLease lease, List<NodeId> inSync) {
     if (!lease.isHeld(context.nanos())) {
-      context.wantLeases(replica);
+      context.requestLeases(replica.segment());
     }
-    Leader leader = new Leader(replica, context, lease, /* succeeds= */ false);
-    leader.sync.equalAtMerge(equal);
+    Leader leader = new Leader(replica, context, lease, /* handedOver= */ false);
+    leader.sync.equalAtMerge(inSync);
     return leader;
   }
 
-  /** The primary of an epoch that the one before it has handed over, perhaps to itself. */
+  /** The primary of an epoch that the previous primary handed over, perhaps to itself. */
   static Leader successor(Replica replica, ReplicaContext context, HeldLease lease) {
-    Leader successor = new Leader(replica, context, lease, /* succeeds= */ true);
+    Leader successor = new Leader(replica, context, lease, /* handedOver= */ true);
     successor.sync.letClientsGoFirst();
-    successor.expiryAndGc.handedOver();
+    successor.cleanup.handedOver();
     return successor;
   }
 
@@ -160,7 +144,7 @@ final class Leader implements Role {
   @Override
   public void leaseGrantedBy(NodeId member, long trustedUntilNanos) {
     lease.grantedBy(member, trustedUntilNanos);
-    tellIfServing();
+    announceIfServing();
   }
 
   @Override
@@ -168,29 +152,9 @@ final class Leader implements Role {
     openIfReady();
   }
 
-  /**
-   * The members whose lease this primary wants. None once it has been without a majority, or a
-   * write of it has been without one, for over two lease times: others can then take over.
-   */
   @Override
   public List<NodeId> grantorsToAsk() {
-    if (!holdsLease()) {
-      replica.wake();
-    } else if (context.schedule().isQuiescent(configuration.segment())) {
-      return followers.otherMembers();
-    }
-    boolean wants = !replica.isWedged() && !isStuck();
-    return wants ? followers.otherMembers() : List.of();
-  }
-
-  private boolean isStuck() {
-    long length = context.settings().lease().grantedNanos();
-    if (!open) {
-      return context.nanos() - closedSinceNanos > CLOSED_LEASES_MAX * length;
-    }
-    long since = context.nanos() - 5 * length / 2 - stream.delivery().congestionNanos();
-    return (since - openedAtNanos > 0 && !lease.isHeld(since))
-        || (lagging.isWriteOverdue(stream.delivery()) && !followers.tooManyFull());
+    return renewal.grantorsToAsk();
   }
 
   boolean holdsLease() {
@@ -202,7 +166,7 @@ final class Leader implements Role {
     if (!open) {
       return Reason.OPENING;
     }
-    if (replica.isWedged() || handover.isSealed() || levelSwitch.isSealed() || givingWay) {
+    if (state.isWedged() || handover.isSealed() || levelSwitch.isSealed() || resigning) {
       return Reason.CHANGING;
     }
     return holdsLease() ? null : Reason.NO_LEASE;
@@ -228,21 +192,21 @@ final class Leader implements Role {
     Reply denied =
         levelSwitch.permits(request) ? execution.denial(request) : LevelOneCommands.REFUSAL;
     if (denied != null) {
-      replica.demand().turnedAway(request.arguments());
+      state.demand().turnedAway(request.arguments());
       receiver.receive(denied);
       return new Taken();
     }
-    return switch (execution.carryOut(request, receiver)) {
+    return switch (execution.execute(request, receiver)) {
       case TAKEN -> new Taken();
 
       case DAMAGED -> refuseDamaged(receiver);
     };
   }
 
-  /** Nothing has happened yet: the entry may come back, or another primary serve the request. */
+  /** Nothing was applied: the entry may be restored, or another primary may serve the request. */
   private Evaluation refuseDamaged(ReplyReceiver receiver) {
     replica.repair().tick();
-    if (givingWay || replica.repair().isAwaitingOthers()) {
+    if (resigning || state.damage().isAwaitingEntries()) {
       return new NotServed(Reason.CHANGING, null);
     }
     receiver.receive(CommandExecution.DAMAGED);
@@ -250,24 +214,23 @@ final class Leader implements Role {
   }
 
   /**
-   * The own copy is damaged, and nobody gives back what it lacks: another member shall be the
-   * primary, once a majority can be reached without this node. Until then what is damaged is
-   * refused.
+   * Proposes another member as the primary, because this copy is damaged beyond repair. Does
+   * nothing unless a majority is reachable without this node.
    */
-  void giveWay() {
-    if (!open || givingWay || replica.isWedged()) {
+  void resign() {
+    if (!open || resigning || state.isWedged()) {
       return;
     }
     Optional<NodeId> next =
         followers.successor(node -> context.peers().isReachable(node, context.nanos()));
     if (next.isPresent()) {
-      givingWay = true;
-      replica
+      resigning = true;
+      state
           .record()
           .markSuspect(
               () -> {
-                if (replica.configuration().equals(configuration)) {
-                  replica.chain().propose(configuration.withPrimary(next.get()), context.nanos());
+                if (state.configuration().equals(configuration)) {
+                  state.chain().propose(configuration.withPrimary(next.get()), context.nanos());
                 }
               });
     }
@@ -277,107 +240,51 @@ final class Leader implements Role {
     return execution;
   }
 
-  /** The stream of this primary's writes. */
   WriteStream stream() {
     return stream;
   }
 
-  /** Whether it may make writes that no client asked for, and that can as well wait. */
-  private boolean mayWriteByItself() {
+  /** Whether expiry, eviction and purges may write now. They can always wait. */
+  private boolean mayWriteRemovals() {
     return refusalToServe() == null && !followers.tooManyDisksFull();
   }
 
-  /** Whether this primary can give up entries: it serves, and not too much is under way. */
+  /** Whether this primary may evict: it serves, is undamaged, and has few pending writes. */
   boolean mayEvict() {
-    return mayWriteByItself()
-        && !replica.repair().isNeeded()
+    return mayWriteRemovals()
+        && !state.damage().exists()
         && pending.size() < context.settings().pendingWritesMax() / 2;
   }
 
   @Override
   public void receive(NodeId from, ReplicaMessage message) {
-    FollowerProgress follower = followers.find(from);
-    if (message instanceof LearnerReport report) {
-      handover.reported(from, report);
-    } else if (message instanceof VersionsWanted wanted) {
-      confirmations.wanted(from, wanted, follower != null && follower.isInSync());
-    }
-    if (follower == null) {
-      return;
-    }
-    follower.hear();
-    switch (message) {
-      case Appended appended -> {
-        stream.appended(follower, appended);
-        lagging.distrustIf(!appended.counts(), follower);
-        handover.goOn();
-      }
-      case AppendRefused refused -> follower.refused(refused.sequence(), refused.shortage());
-      case MemoryFull full -> context.peers().reported(from, Shortage.MEMORY);
-      case Sync step -> {
-        sync.receive(follower, step.step());
-        openIfReady();
-      }
-      case EvictionWanted it -> context.eviction().requested(follower, it.bytes(), context.nanos());
-      case BarrierReached reached -> follower.barrierReached(reached.sequence());
-      case CopySummary summary -> {
-        sync.answered(follower, summary);
-        if (!summary.suspect()) {
-          askAgainForLeases();
-        }
-        lagging.distrustIf(summary.suspect(), follower);
-      }
-      case LearnerReport report -> {
-        boolean lacks = report.state() == State.EMPTY || report.state() == State.LOADING;
-        lagging.distrustIf(follower.isLearner() && lacks, follower);
-      }
-      case PresenceReply told -> {
-        follower.lossProbe().answered(told, context.nanos());
-        handover.present(from, told);
-        handover.goOn();
-      }
-      case EntryReply told -> replica.repair().told(from, told);
-      case EntryWanted strayed -> {}
-      case PresenceWanted strayed -> {}
-      case VersionsWanted confirmed -> {}
-      case VersionsReply strayed -> {}
-      case Stage strayed -> {}
-      case NowOpen strayed -> {}
-      case Departing answered -> {}
-      case DepartureNoted strayed -> {}
-      case Release strayed -> {}
-      case Append strayed -> {}
-      case Gather strayed -> {}
-      case Barrier strayed -> {}
-      case ConfigurationWanted answered -> {}
-    }
-    stream.advance();
+    messages.receive(from, message);
   }
 
-  /**
-   * A member that has just said something may have known nothing of the epoch when it was asked.
-   * One whose copy is suspect lends nothing, and says so each time.
-   */
-  private void askAgainForLeases() {
-    if (!holdsLease()) {
-      context.wantLeases(replica);
-    }
+  @Override
+  public void syncAdvanced() {
+    openIfReady();
+  }
+
+  @Override
+  public void entryReceived(NodeId from, EntryReply reply) {
+    replica.repair().receive(from, reply);
   }
 
   private void openIfReady() {
     boolean ready =
-        succeeds
+        handedOver
             ? replica.succession().isNoted()
-            : selfReady && followers.membersInSync() >= configuration.majority();
+            : ownMarkDurable && followers.membersInSync() >= configuration.majority();
     if (!open && ready) {
       open = true;
-      openedAtNanos = context.nanos();
+      renewal.opened();
     }
-    tellIfServing();
+    announceIfServing();
   }
 
-  /** Those who wait for this primary come when they hear of it, so not before it has its leases. */
-  private void tellIfServing() {
+  /** Waiting requests are resent on this announcement, so it waits for the leases too. */
+  private void announceIfServing() {
     if (!served && refusalToServe() == null) {
       served = true;
       context
@@ -388,23 +295,22 @@ final class Leader implements Role {
   }
 
   /**
-   * A member has wedged itself although this primary serves: it took no lease from here for too
-   * long. Only a decision gets it back, and only the holder of the leases can bring one about.
+   * A member has wedged itself although this primary serves: it got no lease request for too long.
+   * Only a new epoch releases it, and only the holder of the leases can get one decided.
    */
   void contested() {
-    if (open && !replica.isWedged()) {
+    if (open && !state.isWedged()) {
       handover.renew();
     }
   }
 
   @Override
-  public void aimAt(TargetConfiguration aim) {
-    if (open && !replica.isWedged()) {
-      handover.aimAt(aim);
+  public void setTarget(TargetConfiguration target) {
+    if (open && !state.isWedged()) {
+      handover.setTarget(target);
     }
   }
 
-  /** How far the segment has come on its way elsewhere; null if it stays. */
   @Override
   public @Nullable MoveProgress progress() {
     return open ? handover.progress() : null;
@@ -431,7 +337,7 @@ final class Leader implements Role {
     if (gate != null && gate.hasExpired()) {
       gate = null;
     }
-    if (replica.isWedged()) {
+    if (state.isWedged()) {
       return;
     }
 
@@ -447,8 +353,8 @@ final class Leader implements Role {
     if (open) {
       handover.tick();
       levelSwitch.tick();
-      if (mayWriteByItself()) {
-        expiryAndGc.tick();
+      if (mayWriteRemovals()) {
+        cleanup.tick(context.nanos(), context.now().wallMillis());
       }
     }
   }
@@ -466,11 +372,14 @@ final class Leader implements Role {
 
   private boolean hasOtherWork() {
     boolean requests = locks.hasWork() || execution.observers().hasWork();
-    return requests || levelSwitch.hasWork() || refusalToServe() != null || expiryAndGc.hasWork();
+    return requests
+        || levelSwitch.hasWork()
+        || refusalToServe() != null
+        || cleanup.hasWork(context.nanos());
   }
 
   long nextTimerNanos() {
-    return expiryAndGc.nextTimerNanos(sync.compareAtNanos());
+    return cleanup.nextTimerNanos(sync.compareAtNanos());
   }
 
   @Override
@@ -479,7 +388,7 @@ final class Leader implements Role {
     handover.end();
     locks.queue().handBack();
     pending.abandon(reason);
-    execution.observers().waits().end();
+    execution.observers().end();
     if (served) {
       context
           .output()

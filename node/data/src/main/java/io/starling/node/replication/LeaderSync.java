@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,9 @@ final class LeaderSync {
   /** Of a lease: in that time those who have waited for a hand-over have their answers. */
   private static final int CLIENTS_FIRST_PART = 32;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
+  private final BooleanSupplier isOpen;
   private final ProgressTracker followers;
   private final PendingWrites pending;
   private final Supplier<Version> marker;
@@ -73,13 +75,15 @@ final class LeaderSync {
    * @param marker the version of the last write that was applied to the own copy
    */
   LeaderSync(
-      Replica replica,
+      ReplicaState replica,
       ReplicaContext context,
       ProgressTracker followers,
       PendingWrites pending,
-      Supplier<Version> marker) {
+      Supplier<Version> marker,
+      BooleanSupplier isOpen) {
     this.replica = replica;
     this.context = context;
+    this.isOpen = isOpen;
     this.followers = followers;
     this.pending = pending;
     this.marker = marker;
@@ -201,7 +205,7 @@ final class LeaderSync {
    * segments at once.
    */
   private boolean mayStart(NodeId node) {
-    return (equalAtMerge.remove(node) && !replica.isOpen() && withoutPermit.add(node))
+    return (equalAtMerge.remove(node) && !isOpen.getAsBoolean() && withoutPermit.add(node))
         || context.permits().tryAcquire(node);
   }
 
@@ -286,8 +290,8 @@ final class LeaderSync {
                 replica.ownCopy(),
                 marker,
                 pending::uncommittedBatch,
-                () -> !replica.isOpen(),
-                replica.repair()::found));
+                () -> !isOpen.getAsBoolean(),
+                replica.damage()::found));
     sessions.put(follower.node(), session);
     session.start(context.nanos());
   }
@@ -315,7 +319,7 @@ final class LeaderSync {
   private void goOn(
       FollowerProgress follower, SourceSession session, SyncMessage.ToSource message) {
     if (sessions.get(follower.node()) == session) {
-      replica.repair().watch(() -> session.received(message, context.nanos()));
+      replica.damage().tryRun(() -> session.received(message, context.nanos()));
       if (session.hasShipped()) {
         noteShipped(follower.node());
       }
@@ -419,7 +423,7 @@ final class LeaderSync {
                   replica.segment(), replica.configuration().epoch(), follower.node()));
     }
     if (outcome.equals(new SyncOutcome.Failed(SyncFailure.SOURCE_DAMAGED))) {
-      replica.repair().foundDifference();
+      replica.damage().foundDifference();
     }
   }
 
@@ -470,7 +474,7 @@ final class LeaderSync {
       if (follower.isLearner() && message instanceof SyncFrame frame) {
         context.moveBudget().spend(FrameCodec.expandedLength(frame.bytes()), context.nanos());
       }
-      context.output().send(follower.node(), replica.carry(message));
+      context.output().send(follower.node(), replica.syncMessage(message));
     }
 
     @Override

@@ -27,7 +27,7 @@ import io.starling.storage.id.NodeId;
  * comes late, is passed over.
  */
 final class LearnerCopy {
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final Configuration configuration;
   private final NodeId primary;
@@ -35,7 +35,7 @@ final class LearnerCopy {
   private long wantedAtNanos;
   private long reportAtNanos;
 
-  LearnerCopy(Replica replica, ReplicaContext context) {
+  LearnerCopy(ReplicaState replica, ReplicaContext context) {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();

@@ -14,7 +14,12 @@ final class LeaseGrantPolicy {
 
   /** Whether it is lent, from now on. Who gets nothing is told why, if that helps. */
   static boolean grantLease(
-      Replica replica, ReplicaContext context, NodeId asker, long epoch, boolean half) {
+      ReplicaState replica,
+      ReplicaContext context,
+      Role role,
+      NodeId asker,
+      long epoch,
+      boolean half) {
     Configuration known = replica.configuration();
     if (epoch < known.epoch()) {
       context.output().send(asker, new Decided(known));
@@ -25,7 +30,7 @@ final class LeaseGrantPolicy {
       return false;
     }
     if (!replica.isEpochDurable() || replica.marks().suspect()) {
-      replica.role().refusedLease();
+      role.refusedLease();
       return false;
     }
     context.granted().grant(known.segment(), context.nanos(), half);

@@ -9,6 +9,7 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * How an open primary takes its segment to a higher feature level (docs/design/feature-levels.md).
@@ -25,12 +26,13 @@ final class LevelSwitch {
 
   private static final int PAUSE_SEALS = 4;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final Configuration configuration;
   private final ProgressTracker followers;
   private final PendingWrites pending;
   private final WriteStream stream;
+  private final BooleanSupplier serves;
 
   private boolean sealed;
   private long sealNanos;
@@ -42,17 +44,19 @@ final class LevelSwitch {
   private long ownBarrierReached = -1;
 
   LevelSwitch(
-      Replica replica,
+      ReplicaState replica,
       ReplicaContext context,
       ProgressTracker followers,
       PendingWrites pending,
-      WriteStream stream) {
+      WriteStream stream,
+      BooleanSupplier serves) {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();
     this.followers = followers;
     this.pending = pending;
     this.stream = stream;
+    this.serves = serves;
     this.sealNanos = context.settings().sealMax().toNanos();
     this.dueAtNanos = context.nanos();
   }
@@ -98,7 +102,7 @@ final class LevelSwitch {
 
   private boolean maySeal() {
     return isDue()
-        && replica.isServing()
+        && serves.getAsBoolean()
         && isEligible()
         && context.handovers().tryTake(replica.segment(), context.nanos());
   }
@@ -110,7 +114,7 @@ final class LevelSwitch {
   private boolean isEligible() {
     return !hasReservedClientKey()
         && followers.allMembersInSync()
-        && !replica.repair().isNeeded()
+        && !replica.damage().exists()
         && followers.otherMembers().stream()
             .allMatch(member -> context.peers().isReachable(member, context.nanos()));
   }

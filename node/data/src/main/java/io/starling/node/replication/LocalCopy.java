@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Opens, loads and drops the data of a {@link Replica}, and tracks whether it is in sync. */
 final class LocalCopy {
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
+  private final Runnable copyChanged;
   private @Nullable SegmentCopy copy;
 
   /** The epoch in which this process synchronised the copy with the primary; 0 if none. */
@@ -19,9 +20,10 @@ final class LocalCopy {
   private boolean equalLearner;
   private int repairs;
 
-  LocalCopy(Replica replica, ReplicaContext context) {
+  LocalCopy(ReplicaState replica, ReplicaContext context, Runnable copyChanged) {
     this.replica = replica;
     this.context = context;
+    this.copyChanged = copyChanged;
   }
 
   @Nullable SegmentCopy get() {
@@ -76,7 +78,7 @@ final class LocalCopy {
             replica.segment(),
             () -> {
               boolean current = copy == own && replica.configuration().epoch() == epoch;
-              if (current && repairs == repairsBefore && !replica.repair().isNeeded()) {
+              if (current && repairs == repairsBefore && !replica.damage().exists()) {
                 own.stored();
                 recordEqual(epoch, then);
               }
@@ -90,7 +92,7 @@ final class LocalCopy {
 
   CopySummary summary() {
     CopyMarks marks = replica.marks();
-    boolean damaged = replica.repair().isNeeded();
+    boolean damaged = replica.damage().exists();
     return new CopySummary(
         replica.segment(),
         replica.configuration().epoch(),
@@ -120,7 +122,7 @@ final class LocalCopy {
   /** Replaces the copy with an empty one, as soon as there is disk space for it. */
   void replace() {
     drop();
-    replica.repair().watch(this::open);
+    replica.damage().tryRun(this::open);
   }
 
   /** Restarts synchronisation after damaged entries were removed. */
@@ -128,7 +130,7 @@ final class LocalCopy {
     repairs++;
     replica.order().forgetPosition();
     equalEpoch = 0;
-    replica.role().copyChanged();
+    copyChanged.run();
   }
 
   /**
@@ -138,7 +140,7 @@ final class LocalCopy {
   void dropLearnerCopy() {
     if (copy != null && !copy.snapshots().any() && !replica.record().namesMember(context.self())) {
       drop();
-      replica.role().copyChanged();
+      copyChanged.run();
       replica.record().markDropped();
     }
   }
@@ -152,6 +154,6 @@ final class LocalCopy {
     replica.order().forgetPosition();
     equalLearner = false;
     equalEpoch = 0;
-    replica.repair().copyDropped();
+    replica.damage().copyDropped();
   }
 }

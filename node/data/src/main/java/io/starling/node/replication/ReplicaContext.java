@@ -1,10 +1,10 @@
 package io.starling.node.replication;
 
-import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.cleanup.CleanupBudget;
+import io.starling.node.eviction.Eviction;
 import io.starling.node.lease.GrantedLeases;
 import io.starling.node.load.HotKeys;
 import io.starling.node.quota.LoopQuota;
-import io.starling.node.quota.SegmentSum;
 import io.starling.node.quota.Shortage;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaOutput;
@@ -16,30 +16,22 @@ import io.starling.node.replication.throttle.SyncPermits;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What all replicas of one loop share: who they are, their settings and outlets, and the time of
- * the present step.
+ * What all replicas of one loop share: the node's id, settings, output and budgets, and the time of
+ * the current step. It knows no replica; {@link ReplicaTicker} does the work that spans them.
  */
 public final class ReplicaContext {
-  private static final Comparator<Replica> MOST_URGENT_FIRST =
-      Comparator.comparing(Replica::isOpening)
-          .thenComparingLong(Replica::recentOperations)
-          .reversed();
-
-  /** Of what a synchronisation waits for: each end may hold a message back for that long. */
-  private static final int HELD_PART = 5;
+  /** Each end of a move may delay a message by the synchronisation's timeout divided by this. */
+  private static final int MOVE_DELAY_DIVISOR = 5;
 
   private final NodeId self;
   private final ReplicaSettings settings;
@@ -55,21 +47,17 @@ public final class ReplicaContext {
   private final ReplicationBacklog backlog = new ReplicationBacklog();
   private final Eviction eviction;
   private final CleanupBudget cleanup = new CleanupBudget();
-  private final Scrub scrub;
   private final TickSchedule schedule;
-  private final SegmentSum usedBytes = new SegmentSum();
-  private final SegmentSum garbageBytes = new SegmentSum();
-  private final SegmentSum reserveBytes = new SegmentSum();
   private final SyncPermits permits;
   private final HandoverTurns handovers;
   private final MoveBudget moveBudget;
   private final LoadTurns loadTurns;
   private final long startedAtNanos;
   private Now now;
-  private long standBackUntilNanos;
+  private long noTakeoverUntilNanos;
   private SortedSet<Integer> admitted = Collections.emptySortedSet();
   private List<NodeId> preferredSenders = List.of();
-  private List<Replica> wantLeases = new ArrayList<>();
+  private List<Integer> leaseRequests = new ArrayList<>();
   private long nextId;
   private int targetLevel = FeatureLevel.STRINGS;
   private List<Runnable> atEndOfTurn = new ArrayList<>();
@@ -87,20 +75,19 @@ public final class ReplicaContext {
     this.output = output;
     this.random = random;
     this.quota = quota;
-    this.eviction = new Eviction(self, quota, output, random);
-    this.scrub = new Scrub(settings.audit(), start.monotonicNanos());
+    this.eviction = new Eviction(self, quota, random);
     this.granted = granted;
     this.schedule = new TickSchedule(granted, settings.lease());
     this.now = start;
     this.nextId = random.nextLong();
     this.startedAtNanos = start.monotonicNanos();
-    this.standBackUntilNanos = start.monotonicNanos();
+    this.noTakeoverUntilNanos = start.monotonicNanos();
     this.peers = new PeerLiveness(settings.lease().grantedNanos());
     this.stalls = new PeerStalls(settings.lease());
     this.permits = new SyncPermits(settings.syncsMax());
     this.loadTurns = new LoadTurns(settings.loads());
     this.moveBudget =
-        new MoveBudget(settings.sync().waitNanos() / HELD_PART, start.monotonicNanos());
+        new MoveBudget(settings.sync().waitNanos() / MOVE_DELAY_DIVISOR, start.monotonicNanos());
     this.handovers = new HandoverTurns(settings.handovers(), settings.sealMax().toNanos());
   }
 
@@ -110,34 +97,33 @@ public final class ReplicaContext {
   }
 
   /**
-   * This loop was late: what looks like the silence of others may be its own; take over nothing
-   * yet.
+   * This loop has stalled, so its peers only seem silent: no takeover starts for one lease time.
    */
-  public void standBack() {
-    standBackUntilNanos = now.monotonicNanos() + settings.lease().grantedNanos();
+  public void deferTakeovers() {
+    noTakeoverUntilNanos = now.monotonicNanos() + settings.lease().grantedNanos();
   }
 
-  /** Who wants leases sooner than at the next renewal; asking forgets it. */
-  public List<Replica> takeThoseWhoWantLeases() {
-    if (wantLeases.isEmpty()) {
+  /** Returns and clears the segments that need leases before the next heartbeat. */
+  public List<Integer> takeLeaseRequests() {
+    if (leaseRequests.isEmpty()) {
       return List.of();
     }
-    List<Replica> taken = wantLeases;
-    wantLeases = new ArrayList<>();
+    List<Integer> taken = leaseRequests;
+    leaseRequests = new ArrayList<>();
     return taken;
   }
 
-  /** When this loop last heard from whom. */
+  /** When this loop last heard from each peer. */
   public PeerLiveness peers() {
     return peers;
   }
 
-  /** Who has lately been slow. */
+  /** Which peers have been slow recently. */
   public PeerStalls stalls() {
     return stalls;
   }
 
-  /** What this loop has lent. */
+  /** The leases that this loop has granted. */
   public GrantedLeases granted() {
     return granted;
   }
@@ -167,26 +153,26 @@ public final class ReplicaContext {
     return keyspace;
   }
 
-  /** The nodes that an operator has given up. */
+  /** The nodes whose loss an operator has accepted. */
   AcceptedLosses losses() {
     return losses;
   }
 
   /**
-   * An operator gives up a node that never returns.
+   * An operator accepts that a node will never return.
    *
-   * @param segment the only one that it is given up for; empty for all
+   * @param segment the only segment to which this applies; empty for all
    */
   public void acceptLoss(NodeId node, OptionalInt segment) {
     losses.accept(node, segment);
   }
 
-  /** From now on copies of these segments, and of no others, may come to this node. */
+  /** Sets the segments of which this node accepts new copies. */
   public void admit(SortedSet<Integer> segments) {
     admitted = Collections.unmodifiableSortedSet(new TreeSet<>(segments));
   }
 
-  /** Whether there is room for a copy of a segment of which this node is no member. */
+  /** Whether space is reserved for a new copy of this segment. */
   boolean admits(int segment) {
     return admitted.contains(segment);
   }
@@ -212,45 +198,19 @@ public final class ReplicaContext {
     return eviction.hasRoomAsBackup() ? null : Shortage.MEMORY;
   }
 
-  /** Keeps what this loop's primaries hold within the limit of the node. */
+  /** This loop's part in keeping the node within its memory limit. */
   Eviction eviction() {
     return eviction;
   }
 
   /**
-   * Lets time pass for the active replicas of this loop. If some wait for permits, those that are
-   * to be opened come first, the hottest before the others. A bug in one replica does not keep the
-   * others from theirs; it is thrown when all had their turn.
-   *
-   * @param replicas in the order of their segments
+   * Applies an action to every element even if it throws, and then rethrows the first exception.
    */
-  public void tick(Collection<Replica> replicas, IntFunction<@Nullable Replica> bySegment) {
-    moveBudget.tick(nanos());
-    if (peers.takeNewlyReachable(nanos())) {
-      schedule.wakeAll();
-    }
-    List<Replica> due = schedule.due(bySegment, nanos());
-    boolean someWait = permits.beginRound();
-    List<Replica> inOrder = new ArrayList<>(due);
-    inOrder.removeIf(replica -> schedule.skips(replica.segment()));
-    if (someWait) {
-      inOrder.sort(MOST_URGENT_FIRST);
-    }
-    try {
-      forEach(inOrder, Replica::tick);
-    } finally {
-      permits.endRound();
-      loadTurns.endRound();
-      maintain(replicas, due);
-    }
-  }
-
-  /** A bug that one of them runs into is thrown when all had their turn. */
-  private static <T> void forEach(Iterable<T> all, Consumer<T> duty) {
+  static <T> void forEachDespiteErrors(Iterable<T> all, Consumer<T> action) {
     RuntimeException bug = null;
     for (T each : all) {
       try {
-        duty.accept(each);
+        action.accept(each);
       } catch (RuntimeException thrown) {
         bug = bug == null ? thrown : bug;
       }
@@ -258,27 +218,6 @@ public final class ReplicaContext {
     if (bug != null) {
       throw bug;
     }
-  }
-
-  /**
-   * Measures what the copies of this loop take, brings it back within the limit, and rereads a part
-   * of them.
-   */
-  private void maintain(Collection<Replica> replicas, List<Replica> ticked) {
-    for (Replica replica : ticked) {
-      SegmentCopy copy = replica.copy();
-      boolean member = replica.isMember();
-      usedBytes.set(replica.segment(), copy != null && member ? copy.usedBytes() : 0);
-      garbageBytes.set(
-          replica.segment(), copy != null && member ? copy.census().garbageBytes() : 0);
-      reserveBytes.set(replica.segment(), copy != null && !member ? copy.usedBytes() : 0);
-      schedule.ticked(replica);
-    }
-    quota.measured(usedBytes.total(), reserveBytes.total());
-    quota.garbageMeasured(garbageBytes.total());
-    handovers.outOf(replicas.size());
-    eviction.tick(replicas, nanos());
-    scrub.tick(replicas, nanos());
   }
 
   public TickSchedule schedule() {
@@ -307,22 +246,22 @@ public final class ReplicaContext {
     return permits;
   }
 
-  /** What this loop may ship for copies on their way. */
+  /** This loop's bandwidth for moves. */
   public MoveBudget moveBudget() {
     return moveBudget;
   }
 
-  /** How many copies this loop is filled with at a time. */
+  /** Limits how many copies this loop loads at a time. */
   LoadTurns loadTurns() {
     return loadTurns;
   }
 
-  /** From now on this loop ships no more than so much for copies on their way; infinite: any. */
+  /** Sets this loop's bandwidth for moves; infinity removes the limit. */
   public void limitMoves(double bytesPerSecond) {
     moveBudget.limit(bytesPerSecond, nanos());
   }
 
-  /** Bytes of frames that this loop has shipped for copies on their way, in and out. */
+  /** The bytes that this loop has sent and received for moves. */
   public long movedBytes() {
     return moveBudget.spentBytes();
   }
@@ -331,7 +270,7 @@ public final class ReplicaContext {
     return handovers;
   }
 
-  /** The time of the present step. */
+  /** The time of the current step. */
   public Now now() {
     return now;
   }
@@ -345,36 +284,35 @@ public final class ReplicaContext {
     return startedAtNanos;
   }
 
-  boolean isStandingBack() {
-    return nanos() - standBackUntilNanos < 0;
+  boolean areTakeoversDeferred() {
+    return nanos() - noTakeoverUntilNanos < 0;
   }
 
-  /**
-   * A number that names a synchronisation or a question; never given twice by this process, nor, as
-   * good as certainly, by another one.
-   */
+  /** An id for a synchronisation or a query. It starts at random, so processes do not share ids. */
   long nextId() {
     return nextId++;
   }
 
-  /** Does something once, when all that came in together was taken. */
-  void atEndOfTurn(Runnable duty) {
+  /** Runs a task once, after all inputs of this turn of the loop. */
+  void atEndOfTurn(Runnable task) {
     if (atEndOfTurn.isEmpty()) {
       output.endTurnSoon();
     }
-    atEndOfTurn.add(duty);
+    atEndOfTurn.add(task);
   }
 
-  /** The turn of the loop ends: what was put off until then is done. */
+  /** Runs the tasks that wait for the end of the turn. */
   public void endTurn() {
-    List<Runnable> duties = atEndOfTurn;
+    List<Runnable> tasks = atEndOfTurn;
     atEndOfTurn = new ArrayList<>();
-    forEach(duties, Runnable::run);
+    forEachDespiteErrors(tasks, Runnable::run);
   }
 
-  /** Nobody serves a segment whose primary waits for its first leases: they are asked for now. */
-  void wantLeases(Replica replica) {
-    wantLeases.add(replica);
+  /**
+   * Asks for leases at the end of this step: a segment is unavailable until its primary has them.
+   */
+  void requestLeases(int segment) {
+    leaseRequests.add(segment);
   }
 
   /** The feature level to which primaries take their segments. */

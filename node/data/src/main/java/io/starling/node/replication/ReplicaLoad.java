@@ -79,7 +79,7 @@ public final class ReplicaLoad {
       return 0;
     }
     // At time 0 nothing has expired.
-    CommandView view = replica.view(List.of(), /* wallMillis= */ 0, () -> false);
+    CommandView view = replica.state().view(List.of(), /* wallMillis= */ 0, () -> false);
     view.setContext(request.context());
     try {
       return ReplyEstimate.bytes(view, command, request.arguments());

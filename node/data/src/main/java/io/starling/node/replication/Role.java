@@ -10,14 +10,12 @@ import io.starling.storage.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a replica is during one epoch. A role is made when the epoch is adopted and ends with it.
- */
+/** A replica's behaviour during one epoch. A role never outlasts its epoch. */
 sealed interface Role permits Follower, EpochRecovery, Leader {
-  /** Takes a message of this epoch. */
+  /** Handles a message of this epoch. */
   void receive(NodeId from, ReplicaMessage message);
 
-  /** Lets time pass. */
+  /** Does the work that is due. */
   void tick();
 
   /** See {@link Replica#hasWork}. */
@@ -30,20 +28,20 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
     return !hasWork();
   }
 
-  /** The others to be asked for their lease now; empty if this node should not lead. */
+  /** The members to ask for a lease now; empty if this node should not lead. */
   default List<NodeId> grantorsToAsk() {
     return List.of();
   }
 
-  /** A member has lent this node the segment until then, on this node's clock. */
+  /** A member has granted this node the lease until then, on this node's clock. */
   default void leaseGrantedBy(NodeId member, long trustedUntilNanos) {}
 
-  /** What this node holds of leases that count in the next epoch; null if nothing. */
+  /** This node's leases that stay valid in the next epoch; null if none. */
   default @Nullable HeldLease leaseFor(Configuration next) {
     return null;
   }
 
-  /** The primary has asked for a lease, and the copy or the disk is not fit for that. */
+  /** The primary has asked for a lease, but the copy is suspect or the epoch is not on disk. */
   default void refusedLease() {}
 
   /** A configuration is put to the vote. */
@@ -55,22 +53,22 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
   /** The connection to a node broke. */
   default void disconnected(NodeId peer) {}
 
-  /** Where this segment should be; only a serving primary works towards it. */
-  default void aimAt(TargetConfiguration aim) {}
+  /** See {@link Replica#setTarget}. */
+  default void setTarget(TargetConfiguration target) {}
 
-  /** How far the segment has come on its way elsewhere, as its primary; null if it stays. */
+  /** See {@link Replica#moveProgress}. */
   default @Nullable MoveProgress progress() {
     return null;
   }
 
-  /** Who receives everything without being a member, as its primary knows. */
+  /** See {@link Replica#learners}. */
   default List<NodeId> learners() {
     return List.of();
   }
 
-  /** The own copy was repaired by forgetting: what is under way with it compares what it was. */
+  /** The copy was dropped or lost damaged entries, so running synchronisations are invalid. */
   default void copyChanged() {}
 
-  /** The epoch is over: answers everything that still waits and gives back what is held. */
+  /** The epoch is over: answers all waiting requests and releases all permits. */
   void end(String reason);
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Scrub {
   private final long intervalNanos;
-  private @Nullable Replica current;
+  private @Nullable ReplicaState current;
   private @Nullable SegmentCopy copy;
   private @Nullable Scrubber scrubber;
   private long dueAtNanos;
@@ -36,7 +36,7 @@ final class Scrub {
       return;
     }
     dueAtNanos = nowNanos + intervalNanos;
-    Replica replica = current;
+    ReplicaState replica = current;
     Scrubber present = scrubber;
     if (replica == null || present == null || replica.copy() != copy || present.isAtStart()) {
       begin(next(replicas, replica == null ? -1 : replica.segment()));
@@ -44,7 +44,7 @@ final class Scrub {
     step();
   }
 
-  private void begin(Optional<Replica> next) {
+  private void begin(Optional<ReplicaState> next) {
     next.ifPresent(
         replica -> {
           SegmentCopy own = replica.ownCopy();
@@ -55,27 +55,28 @@ final class Scrub {
   }
 
   /** The next one that has a copy, or the first one again. */
-  private static Optional<Replica> next(Collection<Replica> replicas, int after) {
+  private static Optional<ReplicaState> next(Collection<Replica> replicas, int after) {
     return replicas.stream()
         .filter(replica -> replica.segment() > after && replica.copy() != null)
         .findFirst()
-        .or(() -> replicas.stream().filter(replica -> replica.copy() != null).findFirst());
+        .or(() -> replicas.stream().filter(replica -> replica.copy() != null).findFirst())
+        .map(Replica::state);
   }
 
   private void step() {
-    Replica replica = current;
+    ReplicaState replica = current;
     Scrubber present = scrubber;
     if (replica != null && present != null && replica.copy() == copy) {
       replica
-          .repair()
-          .watch(() -> present.step().forEach(finding -> report(finding, replica.repair())));
+          .damage()
+          .tryRun(() -> present.step().forEach(finding -> report(finding, replica.damage())));
     }
   }
 
-  private static void report(ScrubFinding finding, CopyRepair repair) {
+  private static void report(ScrubFinding finding, CopyDamage damage) {
     switch (finding) {
-      case DamagedValue value -> repair.found(value.key());
-      case DamagedLeaf leaf -> repair.foundLeaf(leaf.leaf());
+      case DamagedValue value -> damage.found(value.key());
+      case DamagedLeaf leaf -> damage.foundLeaf(leaf.leaf());
     }
   }
 }

@@ -22,9 +22,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects a primary to its part in transactions across segments. */
 final class SegmentLocks implements LockQueue.Server {
-  private final Replica replica;
+  /** Serves the requests that have waited for a lock. */
+  interface RequestServer {
+    boolean isServing();
+
+    /** Whether a request should wait for earlier writes to be replicated. */
+    boolean isBacklogged(SegmentRequest request);
+
+    Evaluation submit(SegmentRequest request, ReplyReceiver reply);
+  }
+
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final PendingWrites pending;
+  private final RequestServer server;
   private final LockTable table;
   private final LockQueue queue;
   private final Participant participant;
@@ -40,10 +51,12 @@ final class SegmentLocks implements LockQueue.Server {
   /** Of the request that is being resubmitted. */
   private @Nullable CommandView resumedView;
 
-  SegmentLocks(Replica replica, ReplicaContext context, PendingWrites pending) {
+  SegmentLocks(
+      ReplicaState replica, ReplicaContext context, PendingWrites pending, RequestServer server) {
     this.replica = replica;
     this.context = context;
     this.pending = pending;
+    this.server = server;
     this.table = new LockTable(replica.configuration().epoch(), this::resumeSoon);
     this.queue = new LockQueue(table, this);
     this.participant = new Participant(table, queue, context::nanos, this::lostPart);
@@ -85,8 +98,8 @@ final class SegmentLocks implements LockQueue.Server {
         copy != null
             && (copy.census().intents().isEmpty()
                 || replica
-                    .repair()
-                    .soundly(
+                    .damage()
+                    .tryRead(
                         () -> {
                           active = true;
                           participant.restoreLocks(
@@ -157,7 +170,7 @@ final class SegmentLocks implements LockQueue.Server {
   private boolean isGone(TransactionRecord intent) {
     return !replica.ownCopy().census().intents().contains(intent)
         && !pending.isUncommitted(intent.key())
-        && !replica.repair().isAwaitingOthers();
+        && !replica.damage().isAwaitingEntries();
   }
 
   void tick() {
@@ -182,14 +195,14 @@ final class SegmentLocks implements LockQueue.Server {
 
   @Override
   public boolean isBacklogged(SegmentRequest request) {
-    return ReplicaLoad.isBacklogged(replica, request, /* large= */ false);
+    return server.isBacklogged(request);
   }
 
   @Override
   public boolean resubmit(LockWait wait) {
     boolean taken =
-        replica.isServing()
-            && replica.submit(wait.request().with(Levels.FollowerRead.OVER), wait)
+        server.isServing()
+            && server.submit(wait.request().with(Levels.FollowerRead.OVER), wait)
                 instanceof Evaluation.Taken;
     if (resumedView != null) {
       queue.worked(resumedView.workUnits());
@@ -211,7 +224,7 @@ final class SegmentLocks implements LockQueue.Server {
   }
 
   private void resume() {
-    if (replica.isServing()) {
+    if (server.isServing()) {
       queue.resume();
     } else {
       queue.handBack();

@@ -23,13 +23,13 @@ final class SpaceAdmission {
   static final Reply MEMORY_FULL =
       Reply.failure(ErrorCode.OOM, "too many replicas have reached 'maxmemory'");
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final ProgressTracker followers;
   private final WriteQueue queue;
 
   SpaceAdmission(
-      Replica replica, ReplicaContext context, ProgressTracker followers, WriteQueue queue) {
+      ReplicaState replica, ReplicaContext context, ProgressTracker followers, WriteQueue queue) {
     this.replica = replica;
     this.context = context;
     this.followers = followers;
@@ -101,8 +101,8 @@ final class SpaceAdmission {
   private boolean grows(CommandView view) {
     CommandView before = replica.view(queue.changes(), view.nowMillis(), () -> false);
     return replica
-        .repair()
-        .soundly(() -> Footprint.growth(view.changes(), before.storedEntries()) > 0)
+        .damage()
+        .tryRead(() -> Footprint.growth(view.changes(), before.storedEntries()) > 0)
         .orElse(true);
   }
 }

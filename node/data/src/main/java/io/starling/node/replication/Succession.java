@@ -41,6 +41,7 @@ final class Succession {
   private static final long NONE = 0;
 
   private final Replica replica;
+  private final ReplicaState state;
   private final ReplicaContext context;
 
   /** The epoch after the known one, if an earlier process may have led it. */
@@ -53,6 +54,7 @@ final class Succession {
    */
   Succession(Replica replica, ReplicaContext context, SegmentRecord onDisk) {
     this.replica = replica;
+    this.state = replica.state();
     this.context = context;
     Accepted accepted = onDisk.chain().accepted();
     long next = onDisk.chain().nextEpoch();
@@ -62,7 +64,7 @@ final class Succession {
 
   /** Whether a process after this one will know that the epoch may have been led here. */
   boolean isNoted() {
-    return replica.isEpochDurable() || replica.marks().isStagedFor(replica.configuration().epoch());
+    return state.isEpochDurable() || replica.marks().isStagedFor(replica.configuration().epoch());
   }
 
   /**
@@ -72,20 +74,20 @@ final class Succession {
    *     the one that did
    */
   Role begin(Configuration previous, boolean wasEqual) {
-    UndoneFlush.rollBack(replica);
+    UndoneFlush.rollBack(state);
     Configuration known = replica.configuration();
     predecessor = known.epoch() == previous.epoch() + 1 ? previous.primary() : null;
     if (!leads()) {
       boolean departs = previous.hasMember(context.self()) && !replica.isMember();
-      return new Follower(replica, context, departs);
+      return new Follower(state, context, departs);
     }
     boolean isWhole =
         wasEqual
-            && !replica.order().isIncomplete()
+            && !state.order().isIncomplete()
             && !replica.marks().suspect()
-            && !replica.repair().isNeeded()
-            && !replica.ownCopy().needsStoring();
-    return replica.chain().isHandedOver() && isWhole
+            && !state.damage().exists()
+            && !state.ownCopy().needsStoring();
+    return state.chain().isHandedOver() && isWhole
         ? succeed(known)
         : new EpochRecovery(replica, context);
   }
@@ -94,7 +96,7 @@ final class Succession {
   private Leader succeed(Configuration known) {
     List<NodeId> others = known.othersThan(context.self());
     others.forEach(member -> context.output().send(member, new Decided(known)));
-    context.wantLeases(replica);
+    context.requestLeases(replica.segment());
     HeldLease held = replica.role().leaseFor(known);
     HeldLease lease = held == null ? new HeldLease(others, true) : held.inNextEpoch(others);
     return Leader.successor(replica, context, lease);
@@ -105,11 +107,11 @@ final class Succession {
    * others proposes a new epoch, so that one base never stands for two states.
    */
   Role beginAgain() {
-    UndoneFlush.rollBack(replica);
-    boolean merged = replica.leader().isPresent() && replica.order().isEnforced();
+    UndoneFlush.rollBack(state);
+    boolean merged = replica.leader().isPresent() && state.order().isEnforced();
     return leads() && !merged
         ? new EpochRecovery(replica, context)
-        : new Follower(replica, context, false);
+        : new Follower(state, context, false);
   }
 
   /** Tells those where requests wait for the segment: the members, and the primary before. */

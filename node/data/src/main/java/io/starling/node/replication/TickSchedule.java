@@ -1,6 +1,5 @@
 package io.starling.node.replication;
 
-import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.lease.GrantedLeases;
 import io.starling.node.lease.LeaseSettings;
 import io.starling.node.replication.protocol.ReplicaMessage;
@@ -104,7 +103,7 @@ public final class TickSchedule {
   /**
    * The replicas to tick now. One more is added in turn, which bounds the harm of a missed wake-up.
    */
-  List<Replica> due(IntFunction<@Nullable Replica> replicas, long nowNanos) {
+  <T> List<T> due(IntFunction<@Nullable T> replicas, long nowNanos) {
     onWake = null;
     round = (round + 1) % steadyRounds;
     for (int segment = known.nextSetBit(0); segment >= 0; segment = known.nextSetBit(segment + 1)) {
@@ -129,32 +128,27 @@ public final class TickSchedule {
     return steady.get(segment) && segment % steadyRounds != round;
   }
 
-  /** Makes a replica steady or quiescent after its tick, if it may be. */
-  void ticked(Replica replica) {
-    int segment = replica.segment();
-    if (skips(segment)) {
-      return;
-    }
-    steady.set(segment, isSteady(replica));
-    primaries.set(segment, replica.isPrimary());
-    backups.set(segment, replica.isMember() && !replica.isPrimary());
-    if (replica.role() instanceof Leader leader && replica.copy() != null) {
-      timerNanos[segment] = leader.nextTimerNanos();
-    }
-    if (hadInput.get(segment)) {
-      hadInput.clear(segment);
-    } else if (!replica.hasWork()) {
-      active.clear(segment);
-    }
+  /** Records the state of a replica after its tick. */
+  void ticked(int segment, boolean isSteady, boolean isPrimary, boolean isMember) {
+    steady.set(segment, isSteady);
+    primaries.set(segment, isPrimary);
+    backups.set(segment, isMember && !isPrimary);
   }
 
-  private static boolean isSteady(Replica replica) {
-    SegmentCopy copy = replica.copy();
-    return copy != null
-        && !copy.isPurging()
-        && !replica.isWedged()
-        && !replica.repair().isNeeded()
-        && replica.role().isSteady();
+  /** Sets when a primary needs its next tick at the latest. */
+  void setTimer(int segment, long atNanos) {
+    timerNanos[segment] = atNanos;
+  }
+
+  /** Whether a replica has had an input since the previous call. */
+  boolean takeInput(int segment) {
+    boolean had = hadInput.get(segment);
+    hadInput.clear(segment);
+    return had;
+  }
+
+  void quiesce(int segment) {
+    active.clear(segment);
   }
 
   public boolean isQuiescent(int segment) {
@@ -173,31 +167,31 @@ public final class TickSchedule {
   }
 
   /** The replicas that are not quiescent, by segment. */
-  public List<Replica> active(IntFunction<@Nullable Replica> replicas) {
+  public <T> List<T> active(IntFunction<@Nullable T> replicas) {
     return select(active, replicas);
   }
 
   /** The replicas that may ask for leases, by segment. */
-  public List<Replica> possiblePrimaries(IntFunction<@Nullable Replica> replicas) {
+  public <T> List<T> possiblePrimaries(IntFunction<@Nullable T> replicas) {
     BitSet segments = (BitSet) primaries.clone();
     segments.or(active);
     return select(segments, replicas);
   }
 
   /** The replicas that have been active since the previous call, by segment. */
-  public List<Replica> takeChanged(IntFunction<@Nullable Replica> replicas) {
+  public <T> List<T> takeChanged(IntFunction<@Nullable T> replicas) {
     changed.or(active);
-    List<Replica> taken = select(changed, replicas);
+    List<T> taken = select(changed, replicas);
     changed.clear();
     return taken;
   }
 
-  private static List<Replica> select(BitSet segments, IntFunction<@Nullable Replica> replicas) {
-    List<Replica> selected = new ArrayList<>(segments.cardinality());
+  private static <T> List<T> select(BitSet segments, IntFunction<@Nullable T> replicas) {
+    List<T> selected = new ArrayList<>(segments.cardinality());
     for (int segment = segments.nextSetBit(0);
         segment >= 0;
         segment = segments.nextSetBit(segment + 1)) {
-      Replica replica = replicas.apply(segment);
+      T replica = replicas.apply(segment);
       if (replica != null) {
         selected.add(replica);
       }

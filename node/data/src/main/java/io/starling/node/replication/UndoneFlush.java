@@ -16,12 +16,12 @@ final class UndoneFlush {
   private UndoneFlush() {}
 
   /** Notes the floor of the own copy; it may be lowered when {@code then} runs. */
-  static void begin(Replica replica, Runnable then) {
-    replica.record().markUndoing(replica.ownCopy().floor(), () -> replica.repair().watch(then));
+  static void begin(ReplicaState replica, Runnable then) {
+    replica.record().markUndoing(replica.ownCopy().floor(), () -> replica.damage().tryRun(then));
   }
 
   /** Whether the copy has neither the flush nor, for certain, what was flushed. */
-  static boolean isHalfDone(Replica replica) {
+  static boolean isHalfDone(ReplicaState replica) {
     SegmentCopy copy = replica.copy();
     return copy != null && replica.record().undone().isAfter(copy.floor());
   }
@@ -30,9 +30,9 @@ final class UndoneFlush {
    * Lays the floor again; only between two roles, when nothing changes the copy. If the disk has no
    * room for that it stays half done.
    */
-  static void rollBack(Replica replica) {
+  static void rollBack(ReplicaState replica) {
     if (isHalfDone(replica)) {
-      replica.repair().watch(() -> replica.ownCopy().replaceFloor(replica.record().undone()));
+      replica.damage().tryRun(() -> replica.ownCopy().replaceFloor(replica.record().undone()));
     }
   }
 }

@@ -20,7 +20,7 @@ final class WriteDelivery {
 
   private static final int CONGESTION_LEASES = 10;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final Configuration configuration;
   private final ProgressTracker followers;
@@ -33,7 +33,10 @@ final class WriteDelivery {
   private long previousSequence;
 
   WriteDelivery(
-      Replica replica, ReplicaContext context, ProgressTracker followers, PendingWrites pending) {
+      ReplicaState replica,
+      ReplicaContext context,
+      ProgressTracker followers,
+      PendingWrites pending) {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();

@@ -1,13 +1,12 @@
 package io.starling.node.replication;
 
-import io.starling.antientropy.copy.BatchTooLargeException;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.cleanup.RemovalWriter;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
-import io.starling.node.keyspace.Maintenance;
 import io.starling.node.quota.Shortage;
 import io.starling.node.replication.WriteGroup.Writer;
 import io.starling.node.replication.protocol.ReplicaMessage;
@@ -20,9 +19,6 @@ import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
-import io.starling.storage.segment.StoreUnavailableException;
-import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  * flagged, and if it is a batch, no other follows until it has committed. So the entries alone tell
  * which two batches may be uncommitted, and a synchronisation keeps those whole.
  */
-final class WriteStream {
+final class WriteStream implements RemovalWriter {
   /** Expiry and eviction pause while this many groups are queued. */
   private static final int GROUPS_FOR_REMOVALS_MAX = 8;
 
   /** A group with a large value may linger, which would only delay a sole member. */
   private static final int HOT_BYTES_MAX = 8 << 10;
 
-  private final Replica replica;
+  private final ReplicaState replica;
   private final ReplicaContext context;
   private final long epoch;
   private final ProgressTracker followers;
@@ -59,7 +55,7 @@ final class WriteStream {
   private @Nullable PendingWrite passingBatch;
 
   WriteStream(
-      Replica replica,
+      ReplicaState replica,
       ReplicaContext context,
       ProgressTracker followers,
       PendingWrites pending,
@@ -78,17 +74,17 @@ final class WriteStream {
     return delivery;
   }
 
-  /** A number once given is never given again, even if its write is refused. */
+  /** A sequence number is never reused, even if its write is refused. */
   private Version nextVersion() {
     return new Version(epoch, nextSequence++);
   }
 
-  /** The highest sequence given so far; 0 if none. */
+  /** The highest sequence number assigned so far; 0 if none. */
   long lastSequence() {
     return nextSequence - 1;
   }
 
-  /** The version of the last write that was applied to the own copy; it is on its way to all. */
+  /** The version of the last write that was applied to this copy and sent to the others. */
   Version marker() {
     return new Version(epoch, lastSequence());
   }
@@ -171,16 +167,16 @@ final class WriteStream {
   boolean write(CommandView view, WriteLevel level, Waiter waiter) {
     boolean startsGroup = !mustQueue() && gainsFromGroup(view);
     if (startsGroup || mustQueue()) {
-      Optional<Long> replaced =
-          replica.repair().soundly(() -> view.changes().replacedBytes(replica.ownCopy()));
-      if (replaced.isPresent()) {
-        queue.add(view, replaced.get(), new Writer(waiter, level));
+      Long replaced =
+          replica.damage().tryRead(ChangeSet::replacedBytes, view.changes(), replica.ownCopy());
+      if (replaced != null) {
+        queue.add(view, replaced, new Writer(waiter, level));
         Announcements.afterCommit(view, pending, waiter);
         if (startsGroup) {
           advance();
         }
       }
-      return replaced.isPresent();
+      return replaced != null;
     }
     try {
       Write write = toWrite(view);
@@ -199,76 +195,33 @@ final class WriteStream {
         countOwnCopy(sent);
       }
     } catch (DamagedEntryException damaged) {
-      replica.repair().found(damaged.key());
+      replica.damage().found(damaged.key());
       return false;
     } catch (StoreFullException | OutcomeUnknownException full) {
-      waiter.failIfWrote(handle(full));
+      waiter.failIfWrote(WriteErrors.handle(full, replica.damage()));
     } catch (StoreFailedException failed) {
-      waiter.answerInstead(handle(failed));
+      waiter.answerInstead(WriteErrors.handle(failed, replica.damage()));
     }
     return true;
   }
 
-  /** Reports a storage error to the repair of the copy, and returns the reply for the writer. */
-  private Reply handle(RuntimeException error) {
-    return switch (error) {
-      case BatchTooLargeException tooLarge ->
-          Reply.failure(ErrorCode.ERR, String.valueOf(tooLarge.getMessage()));
-      case StoreUnavailableException unavailable ->
-          Reply.failure(ErrorCode.BUSY, String.valueOf(unavailable.getMessage()));
-      case StoreFullException full ->
-          Reply.failure(ErrorCode.DISKFULL, "out of disk space: " + full.getMessage());
-      case OutcomeUnknownException full ->
-          Reply.failure(ErrorCode.UNKNOWN, "out of disk space: " + full.getMessage());
-      case DamagedEntryException damaged -> {
-        replica.repair().found(damaged.key());
-        yield Reply.failure(ErrorCode.TRYAGAIN, "a damaged entry is being repaired");
-      }
-      case StoreFailedException failed -> {
-        // The journal holds the write, so it may be back after a restart.
-        replica.repair().storeFailed(failed);
-        yield Reply.failure(ErrorCode.UNKNOWN, "the store failed: " + failed.getMessage());
-      }
-      default -> throw error;
-    };
+  @Override
+  public int segment() {
+    return replica.segment();
   }
 
-  /** A view of the copy and all queued changes, for {@link #maintain}. */
-  CommandView maintenanceView() {
+  @Override
+  public SegmentCopy copy() {
+    return replica.ownCopy();
+  }
+
+  @Override
+  public CommandView removalView() {
     return replica.view(queue.changes(), context.now().wallMillis(), () -> true);
   }
 
-  /**
-   * Removes keys that are not {@linkplain #isQueued about to change}.
-   *
-   * @param freedBytes as for {@link #maintain}
-   * @return false if nothing was removed or queued; the caller tries again later
-   */
-  boolean remove(List<Key> keys, long freedBytes, Removal.Cause cause) {
-    CommandView view = maintenanceView();
-    Maintenance maintenance = view.maintenance();
-    int evicted = 0;
-    for (Key key : keys) {
-      if (isQueued(key)) {
-        continue;
-      }
-      if (cause == Removal.Cause.EXPIRY) {
-        maintenance.expire(key);
-      } else if (maintenance.evict(key)) {
-        evicted++;
-      }
-    }
-
-    return maintain(view, freedBytes, evicted);
-  }
-
-  /**
-   * Writes removals that no client asked for.
-   *
-   * @param freedBytes the memory that they free or turn into garbage
-   * @return false if nothing was written or queued
-   */
-  boolean maintain(CommandView view, long freedBytes, int evictedKeys) {
+  @Override
+  public boolean writeRemovals(CommandView view, long freedBytes, int evictedKeys) {
     if (!view.hasChanges()
         || queue.groupCount() >= GROUPS_FOR_REMOVALS_MAX
         || replica.ownCopy().snapshots().isBacklogged()
@@ -286,14 +239,14 @@ final class WriteStream {
     return true;
   }
 
-  /** Whether this key is locked, or a change of it is queued or is part of a blocked write. */
-  boolean isQueued(Key key) {
+  @Override
+  public boolean isQueued(Key key) {
     return locks.isLocked(key)
         || queue.groupOf(key) != null
         || (pending.uncommitted(key) != null && isBlocked());
   }
 
-  /** The memory that queued calls of {@link #remove} will free, in bytes. */
+  /** The memory that queued removals will free, in bytes. */
   long queuedRemovalBytes() {
     return queue.evictedBytes();
   }
@@ -373,7 +326,7 @@ final class WriteStream {
   private void failQueue(WriteGroup first, RuntimeException error) {
     Reply failure = Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
     try {
-      failure = handle(error);
+      failure = WriteErrors.handle(error, replica.damage());
     } finally {
       for (Writer writer : first.writers()) {
         writer.waiter().failIfWrote(failure);
@@ -394,7 +347,7 @@ final class WriteStream {
         && !TransactionRecord.requiresSync(write);
   }
 
-  /** Applies a write to the own copy; returns and throws as {@link SegmentCopy#apply} does. */
+  /** Applies a write to this copy; returns and throws as {@link SegmentCopy#apply} does. */
   private long apply(Write write) {
     SegmentCopy copy = replica.ownCopy();
     long garbageBefore = copy.census().garbageBytes();
@@ -455,7 +408,7 @@ final class WriteStream {
   }
 
   /**
-   * Somebody holds a write.
+   * The replica with this slot has stored a write.
    *
    * @param counts whether that counts in the majority
    */

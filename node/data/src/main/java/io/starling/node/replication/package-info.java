@@ -1,16 +1,21 @@
 /**
- * One replica of one segment: the state machine that takes commands as a primary, holds copies as a
- * member, takes over when the primary is gone, and is made equal when it was away
+ * One replica of one segment: the state machine that executes commands as the primary, holds a copy
+ * as a backup, takes over when the primary fails, and catches up after an absence
  * (docs/design/replication.md).
  *
- * <p>Where to begin: {@link io.starling.node.replication.Replica} knows the segment's configuration
- * and copy and gives every input to its present {@code Role}. A role lasts for one epoch:
+ * <p>Start at {@link io.starling.node.replication.Replica}, which passes every input to its current
+ * {@code Role}. A role lasts for one epoch at most:
  *
  * <pre>
- * Follower  holds a copy, or waits to be given one; takes over when the primary's lease has run out
- * Opening   the new primary gathers the copies of a majority and merges them
- * Leader    the primary makes a majority equal to itself, then serves
+ * Follower       holds a copy, or waits for one; takes over when the primary's lease has expired
+ * EpochRecovery  the new primary collects the copies of a majority and merges them
+ * Leader         the primary brings a majority in sync, then serves
  * </pre>
+ *
+ * <p>Only the classes that choose or change the role hold the {@code Replica}. The parts of a role
+ * hold its {@code ReplicaState}. Expiry and purges ({@code node.cleanup}), eviction ({@code
+ * node.eviction}) and watches ({@code node.observers}) declare interfaces, which this package
+ * implements.
  *
  * <p>Thread rule: a replica belongs to the loop of its segment. It has no clock, disk, socket or
  * random source of its own; all goes through {@link io.starling.node.replication.ReplicaContext}.

@@ -4,21 +4,14 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.lease.GrantedLeases;
-import io.starling.node.lease.LearnedLists;
 import io.starling.node.lease.LeaseMessage;
-import io.starling.node.lease.LeaseMessage.LeaseAnswer;
-import io.starling.node.lease.LeaseMessage.LeaseRenewal;
-import io.starling.node.lease.LeaseMessage.LeaseRequest;
-import io.starling.node.lease.LeaseMessage.ListUnknown;
-import io.starling.node.lease.LeaseMessage.SegmentEpoch;
-import io.starling.node.lease.LeaseRequests;
 import io.starling.node.load.HotKeys;
-import io.starling.node.load.RoundTrips;
 import io.starling.node.quota.LoopQuota;
 import io.starling.node.replication.CopyComparison;
 import io.starling.node.replication.KeyspaceCounters;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaContext;
+import io.starling.node.replication.ReplicaTicker;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReadReceiver;
@@ -42,7 +35,6 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -53,23 +45,16 @@ import org.jspecify.annotations.Nullable;
  * the other nodes need not have as many.
  */
 public final class Shard {
-  /** Longest time between two ticks that does not make a loop distrust its own view. */
+  /** A loop counts as stalled if its ticks are further apart than a lease divided by this. */
   private static final int TICKS_LATE_DIVISOR = 3;
-
-  /** New primaries that ask for their leases by themselves, between two heartbeats. */
-  private static final int ASKED_AT_ONCE_MAX = 64;
 
   private final LoopPlace place;
   private final ReplicaContext context;
   private final ShardOutput output;
-  private final LeaseRequests leaseRequests;
-  private final LearnedLists learnedLists = new LearnedLists();
-  private final RoundTrips roundTrips = new RoundTrips();
-  private final HeartbeatDelays heartbeats = new HeartbeatDelays();
+  private final ReplicaTicker ticker;
+  private final Heartbeats heartbeats;
   private final ReplicaTable replicas = new ReplicaTable();
   private final SnapshotCache snapshots = new SnapshotCache();
-  private final long renewalNanos;
-  private long renewAtNanos;
 
   /** The time of the last tick, or the end of the sleep that followed it. */
   private long tickedAtNanos;
@@ -78,8 +63,8 @@ public final class Shard {
    * Which of a node's loops this is.
    *
    * @param loop 0 to {@code loopCount - 1}
-   * @param mayHaveGranted whether an earlier process of this node may have lent leases that still
-   *     run
+   * @param mayHaveGranted whether an earlier process of this node may have granted leases that are
+   *     still valid
    */
   public record LoopPlace(NodeId self, int loop, int loopCount, boolean mayHaveGranted) {}
 
@@ -95,14 +80,13 @@ public final class Shard {
     GrantedLeases granted =
         new GrantedLeases(settings.lease(), place.mayHaveGranted(), now.monotonicNanos());
     this.context = new ReplicaContext(place.self(), settings, output, random, quota, granted, now);
-    this.leaseRequests =
-        new LeaseRequests(settings.lease(), random.nextLong(), place.loop(), place.loopCount());
-    this.renewalNanos = settings.lease().renewal().toNanos();
-    this.renewAtNanos = now.monotonicNanos();
+    this.ticker = new ReplicaTicker(context);
+    this.heartbeats =
+        new Heartbeats(place.loop(), place.loopCount(), context, output, replicas, random);
     this.tickedAtNanos = now.monotonicNanos();
   }
 
-  /** Adds a segment with what is durably known of it; before {@link #start}. */
+  /** Adds a segment with its stored record. Call it before {@link #start}. */
   public void add(SegmentRecord record, boolean hasCopy) {
     replicas.add(new Replica(context, record, hasCopy));
   }
@@ -113,7 +97,7 @@ public final class Shard {
     replicas.all().forEach(Replica::start);
   }
 
-  /** Takes a message about a chain of configurations. */
+  /** Handles a Paxos message about a segment's next configuration. */
   public void receive(NodeId from, AgreementMessage message, Now now) {
     heard(from, now);
     Replica replica = replicas.get(message.segment());
@@ -122,69 +106,25 @@ public final class Shard {
     } else if (message instanceof AgreementMessage.Decided decided) {
       learn(decided.configuration(), now);
     }
-    askForNewPrimaries(now);
+    heartbeats.requestForNewPrimaries(now);
   }
 
-  /** Takes a message of another replica. */
+  /** Handles a message of another replica. */
   public void receive(NodeId from, ReplicaMessage message, Now now) {
     heard(from, now);
     Replica replica = replicas.get(message.segment());
     if (replica != null) {
       replica.receive(from, message);
-      askForNewPrimaries(now);
+      heartbeats.requestForNewPrimaries(now);
     } else {
       output.send(from, new ReplicaMessage.ConfigurationWanted(message.segment(), message.epoch()));
     }
   }
 
-  /** Takes a heartbeat or its answer. */
+  /** Handles a heartbeat or its answer. */
   public void receive(NodeId from, LeaseMessage message, Now now) {
     heard(from, now);
-    switch (message) {
-      case LeaseRequest request -> {
-        learnedLists.learn(from, request);
-        grantLease(from, request.nonce(), request.asked(), /* half= */ false);
-      }
-      case LeaseRenewal renewal -> renew(from, renewal);
-      case LeaseAnswer answer -> lent(from, answer);
-      case ListUnknown unknown -> {
-        if (leaseRequests.unknownTo(from, unknown.nonce())) {
-          renewAtNanos = now.monotonicNanos();
-          context.schedule().wakeLoop();
-        }
-      }
-    }
-  }
-
-  private void renew(NodeId asker, LeaseRenewal renewal) {
-    List<SegmentEpoch> asked = learnedLists.find(asker, renewal);
-    if (asked == null) {
-      output.send(asker, new ListUnknown(renewal.nonce()));
-    } else {
-      grantLease(asker, renewal.nonce(), asked, renewal.half());
-    }
-  }
-
-  private void lent(NodeId grantor, LeaseAnswer answer) {
-    long now = context.now().monotonicNanos();
-    context.peers().reported(grantor, answer.shortage());
-    leaseRequests
-        .tookNanos(grantor, answer, now)
-        .ifPresent(
-            nanos -> {
-              roundTrips.took(grantor, nanos);
-              heartbeats.answered(grantor, nanos);
-              context.stalls().answered(grantor, nanos, now);
-            });
-    leaseRequests.answered(
-        grantor,
-        answer,
-        (segment, epoch, untilNanos) -> {
-          Replica replica = replicas.get(segment);
-          if (replica != null) {
-            replica.leaseGrantedBy(grantor, epoch, untilNanos);
-          }
-        });
+    heartbeats.receive(from, message, now.monotonicNanos());
   }
 
   /** The connection to a node broke. */
@@ -192,9 +132,7 @@ public final class Shard {
     context.step(now);
     context.peers().lost(peer);
     context.stalls().lost(peer);
-    leaseRequests.disconnected(peer);
-    roundTrips.forget(peer);
-    learnedLists.forget(peer);
+    heartbeats.disconnected(peer);
     replicas.all().forEach(replica -> replica.disconnected(peer));
   }
 
@@ -203,46 +141,26 @@ public final class Shard {
     context.noteBulkTraffic();
   }
 
-  /** A message of a node has come, for this shard or not. */
+  /** A message from a node has arrived, whether or not it is for this shard. */
   public void heard(NodeId from, Now now) {
     context.step(now);
     context.peers().heard(from, now.monotonicNanos());
   }
 
-  private void grantLease(NodeId asker, long nonce, List<SegmentEpoch> list, boolean half) {
-    context.stalls().asked(asker, context.now().monotonicNanos());
-    List<Integer> refused = new ArrayList<>();
-    boolean concerned = false;
-    for (SegmentEpoch asked : list) {
-      if (asked.segment() % place.loopCount() == place.loop()) {
-        concerned = true;
-        Replica replica = replicas.get(asked.segment());
-        if (replica == null || !replica.grantLease(asker, asked.epoch(), half)) {
-          refused.add(asked.segment());
-        }
-      }
-    }
-    if (concerned) {
-      output.send(
-          asker,
-          new LeaseAnswer(nonce, place.loop(), place.loopCount(), refused, context.shortage()));
-    }
-  }
-
-  /** Takes a configuration that came by gossip. */
+  /** Adopts a configuration that came by gossip. */
   public void learn(Configuration decided, Now now) {
     context.step(now);
     Replica replica = replicas.get(decided.segment());
     if (replica != null) {
       replica.learn(decided);
-      askForNewPrimaries(now);
+      heartbeats.requestForNewPrimaries(now);
     } else {
       replicas.add(Replica.learned(context, decided));
       output.happened(new ReplicaEvent.Adopted(decided));
     }
   }
 
-  /** Evaluates a request, or says why not and where to go. */
+  /** Evaluates a request, or returns why not and which node to try. */
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
     context.step(now);
     Replica replica = replicas.get(request.segment());
@@ -252,10 +170,10 @@ public final class Shard {
   }
 
   /**
-   * Takes a read that this node is to answer from its own copy, on the primary's word; asked about
+   * Takes a read to answer from this node's copy once the primary confirms it. The primary is asked
    * at {@link #endTurn}.
    *
-   * @return false if it cannot; the receiver then hears nothing
+   * @return false if it cannot; the receiver is then not called
    */
   public boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now) {
     context.step(now);
@@ -263,14 +181,14 @@ public final class Shard {
     return replica != null && replica.readConfirmed(request, receiver);
   }
 
-  /** Whether nothing was heard of a node for as long as a lease lasts. */
+  /** Whether no message has come from a node for one lease time. */
   public boolean isSilent(NodeId node, Now now) {
     return context.peers().isSilent(node, now.monotonicNanos());
   }
 
   /**
-   * The turn of the loop ends: what was written in it is sent, and what is asked of primaries for
-   * reads that were taken in it. To be called soon after {@link ShardOutput#endTurnSoon}.
+   * Ends a turn of the loop: sends its writes, and asks primaries to confirm its reads. Call it
+   * soon after {@link ShardOutput#endTurnSoon}.
    */
   public void endTurn(Now now) {
     context.step(now);
@@ -278,15 +196,15 @@ public final class Shard {
   }
 
   /**
-   * An operator gives up a node that never returns.
+   * An operator accepts that a node will never return.
    *
-   * @param segment the only one that it is given up for; empty for all
+   * @param segment the only segment to which this applies; empty for all
    */
   public void acceptLoss(NodeId node, OptionalInt segment) {
     context.acceptLoss(node, segment);
   }
 
-  /** A scan has passed over a damaged entry. */
+  /** A scan has skipped a damaged entry. */
   public void foundDamaged(int segment, Key key) {
     Replica replica = replicas.get(segment);
     if (replica != null) {
@@ -297,43 +215,43 @@ public final class Shard {
   /**
    * Compares all copies of a segment, if its open primary is here: see {@link CopyComparison}.
    *
-   * @return how many copies the listener hears of; empty if the primary is not here
+   * @return how many findings the listener gets; empty if the primary is not here
    */
   public OptionalInt compareCopies(int segment, CopyComparison.Listener listener, Now now) {
     context.step(now);
     Replica replica = replicas.get(segment);
-    return replica == null ? OptionalInt.empty() : CopyComparison.begin(replica, listener);
+    return replica == null ? OptionalInt.empty() : replica.compareCopies(listener);
   }
 
-  /** Where segments should be; their serving primaries work towards it. */
-  public void aimAt(SortedMap<Integer, TargetConfiguration> aims, Now now) {
+  /** Sets where segments should move. Only their open primaries act on it. */
+  public void setTargets(SortedMap<Integer, TargetConfiguration> targets, Now now) {
     context.step(now);
-    aims.forEach(
-        (segment, aim) -> {
+    targets.forEach(
+        (segment, target) -> {
           Replica replica = replicas.get(segment);
           if (replica != null) {
-            replica.aimAt(aim);
+            replica.setTarget(target);
           }
         });
   }
 
-  /** From now on this loop ships no more than so much for copies on their way; infinite: any. */
+  /** Sets this loop's bandwidth for moves; infinity removes the limit. */
   public void limitMoves(double bytesPerSecond, Now now) {
     context.step(now);
     context.limitMoves(bytesPerSecond);
   }
 
-  /** Pays for copies from a bucket that all loops of the node share. */
+  /** Takes the bandwidth for moves from a bucket that all loops of the node share. */
   public void shareMoves(MoveBucket bucket) {
     context.moveBudget().share(bucket);
   }
 
   /** Safe to read from any thread. */
   public HeartbeatDelays heartbeats() {
-    return heartbeats;
+    return heartbeats.delays();
   }
 
-  /** Copies of these segments, and of no others, may come to this node. */
+  /** Sets the segments of which this node accepts new copies. */
   public void admit(SortedSet<Integer> segments) {
     context.admit(segments);
   }
@@ -343,28 +261,19 @@ public final class Shard {
     context.preferSenders(nodes);
   }
 
-  /** Lets time pass; to be called every few milliseconds, a small part of a lease. */
+  /** Does the work that is due. Call it every few milliseconds, a small part of a lease. */
   public void tick(Now now) {
     context.step(now);
     long late = now.monotonicNanos() - tickedAtNanos;
     tickedAtNanos = now.monotonicNanos();
     if (late > context.settings().lease().grantedNanos() / TICKS_LATE_DIVISOR) {
-      context.standBack();
+      context.deferTakeovers();
       context.peers().stoodStill(late, now.monotonicNanos());
     }
     try {
-      context.tick(replicas.all(), replicas::get);
+      ticker.tick(replicas.all(), replicas::get);
     } finally {
-      askForNewPrimaries(now);
-      if (now.monotonicNanos() - renewAtNanos >= 0) {
-        renewAtNanos = now.monotonicNanos() + renewalNanos;
-        askedByPeer(context.schedule().possiblePrimaries(replicas::get))
-            .forEach(
-                (peer, asked) ->
-                    leaseRequests
-                        .ask(peer, asked, now.monotonicNanos())
-                        .forEach(message -> output.send(peer, message)));
-      }
+      heartbeats.tick(now);
     }
   }
 
@@ -375,7 +284,7 @@ public final class Shard {
    * @return nanoseconds from that tick until the next one is needed; 0 if segments are active
    */
   public long sleep(long limitNanos, Runnable wake) {
-    long nanos = context.idleNanos(Math.min(limitNanos, renewAtNanos - tickedAtNanos));
+    long nanos = context.idleNanos(Math.min(limitNanos, heartbeats.renewAtNanos() - tickedAtNanos));
     if (nanos > 0) {
       tickedAtNanos += nanos;
       context.schedule().onWake(wake);
@@ -383,7 +292,7 @@ public final class Shard {
     return nanos;
   }
 
-  /** Whether ticks pass over a segment. */
+  /** Whether ticks skip a segment. */
   public boolean isQuiescent(int segment) {
     return context.schedule().isQuiescent(segment);
   }
@@ -391,30 +300,6 @@ public final class Shard {
   /** The state of all segments. A lease that has lapsed shows from the next heartbeat on. */
   public List<SegmentSnapshot> snapshots() {
     return snapshots.update(replicas.all(), context.schedule().takeChanged(replicas::get));
-  }
-
-  /** Nobody serves their segments before they have leases. Many at once wait for a tick. */
-  private void askForNewPrimaries(Now now) {
-    List<Replica> waiting = context.takeThoseWhoWantLeases();
-    if (waiting.size() > ASKED_AT_ONCE_MAX) {
-      renewAtNanos = now.monotonicNanos();
-    } else if (!waiting.isEmpty()) {
-      askedByPeer(waiting)
-          .forEach(
-              (peer, asked) ->
-                  output.send(peer, leaseRequests.askAtOnce(peer, asked, now.monotonicNanos())));
-    }
-  }
-
-  private static SortedMap<NodeId, List<SegmentEpoch>> askedByPeer(Collection<Replica> replicas) {
-    TreeMap<NodeId, List<SegmentEpoch>> askedByPeer = new TreeMap<>();
-    for (Replica replica : replicas) {
-      SegmentEpoch asked = new SegmentEpoch(replica.segment(), replica.configuration().epoch());
-      for (NodeId grantor : replica.grantorsToAsk()) {
-        askedByPeer.computeIfAbsent(grantor, unused -> new ArrayList<>()).add(asked);
-      }
-    }
-    return askedByPeer;
   }
 
   /** The replicas of this loop, by segment. */
@@ -454,7 +339,7 @@ public final class Shard {
 
   /** How long the other nodes take to answer a heartbeat. */
   public SortedMap<NodeId, Long> roundTripNanos() {
-    return roundTrips.nanos();
+    return heartbeats.roundTripNanos();
   }
 
   /** The copy of a segment; null if there is none here. */

@@ -1,9 +1,9 @@
 /**
- * The replicas of one loop together: what is done once for many segments, such as the heartbeat
- * that renews all leases of a pair of nodes.
+ * The replicas of one loop together, and the work that is done once for many segments, such as the
+ * heartbeat that renews all leases of a pair of nodes.
  *
- * <p>Thread rule: a shard belongs to its loop. Like the replicas it is told everything and does
- * nothing but call its outputs.
+ * <p>Thread rule: a shard belongs to its loop. Like a replica, it gets every input and the time
+ * from its caller, and acts only through its output.
  */
 @NullMarked
 package io.starling.node.shard;

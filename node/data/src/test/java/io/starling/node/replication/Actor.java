@@ -47,6 +47,7 @@ final class Actor implements ReplicaOutput {
   private boolean syncsFirst;
   private boolean turnEnds;
   private ReplicaContext context;
+  private ReplicaTicker ticker;
   private Replica replica;
 
   Actor(Ensemble ensemble, NodeId id, SegmentRecord durable) {
@@ -54,6 +55,7 @@ final class Actor implements ReplicaOutput {
     this.id = id;
     this.durable = durable;
     this.context = newContext(false);
+    this.ticker = new ReplicaTicker(context);
     this.replica = new Replica(context, durable, false);
   }
 
@@ -94,6 +96,11 @@ final class Actor implements ReplicaOutput {
     context.step(ensemble.now());
   }
 
+  /** Ticks the replica as its loop would, with eviction and scrubbing. */
+  void tickLoop() {
+    ticker.tick(List.of(replica), segment -> replica);
+  }
+
   List<ReplicaEvent> events() {
     return events;
   }
@@ -116,6 +123,7 @@ final class Actor implements ReplicaOutput {
     disk.clear();
     durable = record;
     context = newContext(true);
+    ticker = new ReplicaTicker(context);
     replica = new Replica(context, record, !copies.isEmpty());
     replica.start();
   }

@@ -127,7 +127,7 @@ class BulkTransferTest {
     ensemble.replica('a').disconnected(Ensemble.id('d'));
     ensemble.settle();
     assertTrue(ensemble.replica('d').copy().keyCount() > KEYS / 2);
-    assertFalse(ensemble.replica('d').isEqualLearner());
+    assertFalse(ensemble.replica('d').state().isEqualLearner());
     awaitMember(KEYS);
   }
 

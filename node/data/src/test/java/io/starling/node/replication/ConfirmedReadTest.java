@@ -119,7 +119,7 @@ class ConfirmedReadTest {
   @Test
   void givesBackAReadOfWhichOneKeyDiffers() {
     ensemble.submit('a', "SET k v");
-    Version version = ensemble.replica('b').ownCopy().header(Key.of("k")).version();
+    Version version = ensemble.replica('b').copy().header(Key.of("k")).version();
     ensemble.hold("b>a");
     RecordedReplies told = ensemble.read('b', "MGET k l");
     tell(version, version);
@@ -180,7 +180,7 @@ class ConfirmedReadTest {
     ask(8, "l");
     assertEquals(List.of(new Word(8, List.of(Version.ZERO))), words());
     ensemble.release("c>a");
-    Version committed = ensemble.replica('a').ownCopy().header(Key.of("k")).version();
+    Version committed = ensemble.replica('a').copy().header(Key.of("k")).version();
     assertEquals(new Word(7, List.of(committed)), words().get(1));
   }
 
@@ -195,7 +195,7 @@ class ConfirmedReadTest {
     ensemble.release("c>a");
     List<Version> versions =
         List.of("k", "l").stream()
-            .map(key -> ensemble.replica('a').ownCopy().header(Key.of(key)).version())
+            .map(key -> ensemble.replica('a').copy().header(Key.of(key)).version())
             .toList();
     assertEquals(List.of(new Word(7, versions)), words());
   }

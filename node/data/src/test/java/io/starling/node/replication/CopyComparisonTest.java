@@ -28,9 +28,9 @@ class CopyComparisonTest {
   private OptionalInt compare(char primary) {
     heard.clear();
     OptionalInt expected =
-        CopyComparison.begin(
-            ensemble.replica(primary),
-            (node, finding) -> heard.add((char) node.low() + " " + finding));
+        ensemble
+            .replica(primary)
+            .compareCopies((node, finding) -> heard.add((char) node.low() + " " + finding));
     ensemble.pass(100);
     heard.sort(null);
     return expected;

@@ -148,7 +148,7 @@ class CopyOrderTest {
     old.hold("a>c");
     RecordedReplies batch = old.submit('a', "DEL k l");
     assertEquals("OOM", old.submit('a', "DEL m").toString());
-    SegmentCopy copy = old.replica('a').ownCopy();
+    SegmentCopy copy = old.replica('a').copy();
     assertFalse(copy.header(Key.of("x")).isPassing());
     assertTrue(copy.header(Key.of("k")).isPassing());
     old.release("a>b");

@@ -61,7 +61,7 @@ class CopyRepairTest {
     assertNull(primary.call(0, "GET", "key-7"));
     group.ticks(2);
     assertEquals("value-7", text(primary.call(0, "GET", "key-7")));
-    assertFalse(primary.replica(0).repair().isNeeded());
+    assertFalse(primary.replica(0).state().damage().exists());
     assertFalse(primary.records.get(0).marks().suspect());
   }
 
@@ -118,7 +118,7 @@ class CopyRepairTest {
     assertNull(primary.call(0, "GET", leaf.get(3).toString()));
     group.ticks(100);
     assertEquals("value", text(primary.call(0, "GET", leaf.get(3).toString())));
-    assertFalse(primary.replica(0).repair().isNeeded());
+    assertFalse(primary.replica(0).state().damage().exists());
     assertEquals(epoch, primary.replica(0).configuration().epoch());
   }
 
@@ -134,8 +134,8 @@ class CopyRepairTest {
     Key key = Key.of("key-7");
     long epoch = primary.replica(0).configuration().epoch();
     EntryReply older = new EntryReply(0, epoch, key, backup.copy(0).get(key));
-    primary.replica(0).repair().told(backup.id, older);
-    assertTrue(primary.replica(0).repair().isNeeded());
+    primary.replica(0).repair().receive(backup.id, older);
+    assertTrue(primary.replica(0).state().damage().exists());
   }
 
   /** Where it lay, as on a page that is damaged. */
@@ -250,7 +250,7 @@ class CopyRepairTest {
     only.store(0).lose("key-7");
     one.await("the loss was found", () -> hasFoundDamage(only));
     one.ticks(2);
-    assertFalse(only.replica(0).repair().isNeeded());
+    assertFalse(only.replica(0).state().damage().exists());
     assertEquals("value-8", text(only.call(0, "GET", "key-8")));
   }
 
@@ -320,7 +320,7 @@ class CopyRepairTest {
     assertNull(primary.call(0, "MSET", "key-0", "a", "key-1", "b"));
     primary.store(0).damage("key-1");
     assertNull(primary.call(0, "SET", "key-1", "x"));
-    assertTrue(primary.replica(0).repair().isNeeded());
+    assertTrue(primary.replica(0).state().damage().exists());
   }
 
   @Test
@@ -376,7 +376,7 @@ class CopyRepairTest {
               .allMatch(
                   node ->
                       !node.replica(0).marks().suspect()
-                          && !node.replica(0).repair().isNeeded()
+                          && !node.replica(0).state().damage().exists()
                           && node.copy(0).root() == serving.copy(0).root());
         });
   }

@@ -25,7 +25,7 @@ class DepartureTest {
   /** The decision is on a's disk, and the word of it on its way. */
   private void decideUnheardBy(char held) {
     aimAtB();
-    ensemble.passUntil(() -> ensemble.replica('b').isEqualLearner());
+    ensemble.passUntil(() -> ensemble.replica('b').state().isEqualLearner());
     ensemble.passUntil(
         () -> {
           if (ensemble.replica('b').marks().isStagedFor(epoch('b') + 1)) {
@@ -100,7 +100,7 @@ class DepartureTest {
   @Test
   void aCopyThatMayYetBecomeAMembersIsNeeded() {
     aimAtB();
-    ensemble.passUntil(() -> ensemble.replica('b').isEqualLearner());
+    ensemble.passUntil(() -> ensemble.replica('b').state().isEqualLearner());
     assertFalse(ensemble.replica('b').isMember());
     assertTrue(ensemble.replica('b').isNeeded());
   }

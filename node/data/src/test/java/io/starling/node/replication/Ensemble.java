@@ -115,7 +115,7 @@ public final class Ensemble {
   void aim(char primary, Placement<NodeId> placement, List<NodeId> learners) {
     actor(primary).step();
     long epoch = replica(primary).configuration().epoch();
-    replica(primary).aimAt(new TargetConfiguration(epoch, placement, learners));
+    replica(primary).setTarget(new TargetConfiguration(epoch, placement, learners));
   }
 
   void post(NodeId from, NodeId to, Consumer<Actor> delivery, Object message) {

@@ -209,7 +209,7 @@ class EpochRecoveryTest {
     elect('b');
     ensemble.pass(20);
     ensemble.release("a>b");
-    ensemble.passUntil(() -> UndoneFlush.isHalfDone(ensemble.replica('a')));
+    ensemble.passUntil(() -> UndoneFlush.isHalfDone(ensemble.replica('a').state()));
     ensemble.cutOff('b');
     ensemble.release("a>c");
   }
@@ -233,7 +233,7 @@ class EpochRecoveryTest {
   void aFlushThatIsHalfUndoneWhenTheProcessEndsHoldsAgain() {
     undoAFlushAtABackupHalfWay();
     ensemble.actor('a').restart();
-    assertFalse(UndoneFlush.isHalfDone(ensemble.replica('a')));
+    assertFalse(UndoneFlush.isHalfDone(ensemble.replica('a').state()));
     assertOpensWithoutBAndAllIsFlushed();
   }
 
@@ -262,7 +262,7 @@ class EpochRecoveryTest {
     ensemble.cutOff('b');
     ensemble.hold("c>a", message -> isStep(message, SyncFrame.class));
     elect('a');
-    ensemble.passUntil(() -> UndoneFlush.isHalfDone(ensemble.replica('a')));
+    ensemble.passUntil(() -> UndoneFlush.isHalfDone(ensemble.replica('a').state()));
     elect('c');
     ensemble.release("c>a");
     ensemble.passUntil(() -> ensemble.replica('c').isServing());
@@ -306,12 +306,12 @@ class EpochRecoveryTest {
     assertEquals(1, ensemble.onTheWay("c>b", Sync.class).size());
     ensemble.actor('b').step();
     ensemble.actor('b').damage("k");
-    ensemble.replica('b').repair().found(Key.of("k"));
+    ensemble.replica('b').state().damage().found(Key.of("k"));
     ensemble.pass(20);
-    assertNull(ensemble.replica('b').ownCopy().get(Key.of("k")));
+    assertNull(ensemble.replica('b').copy().get(Key.of("k")));
     ensemble.release("c>b");
     ensemble.pass(20);
-    assertNotNull(ensemble.replica('c').ownCopy().get(Key.of("k")));
+    assertNotNull(ensemble.replica('c').copy().get(Key.of("k")));
     ensemble.mend();
     ensemble.passUntil(
         () -> "abc".chars().anyMatch(name -> ensemble.replica((char) name).isServing()));

@@ -12,6 +12,7 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.reply.Reply.Failure;
+import io.starling.node.eviction.Eviction;
 import io.starling.node.quota.LoopQuota;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.quota.NodeQuota;
@@ -179,7 +180,7 @@ class EvictionTest {
   void aWriteWaitsForAnotherLoopAndIsRefusedOnlyIfThatStalls() {
     NodeQuota quota = new NodeQuota(2, new MemoryLimit(LIMIT, EvictionPolicy.ALLKEYS_LRU));
     LoopQuota otherLoop = quota.ofLoop(1);
-    Eviction eviction = new Eviction(primary.id, quota.ofLoop(0), primary, new SplittableRandom(1));
+    Eviction eviction = new Eviction(primary.id, quota.ofLoop(0), new SplittableRandom(1));
     long second = 1_000_000_000;
     for (int i = 0; i < 5; i++) {
       otherLoop.measured(2 * LIMIT - i, 0);
@@ -215,7 +216,7 @@ class EvictionTest {
     Configuration known = primary.replica(1).configuration();
     primary
         .replica(1)
-        .aimAt(
+        .setTarget(
             new TargetConfiguration(
                 known.epoch(), new Placement<>(other.id, known.members()), List.of()));
     group.await("handed over", () -> other.replica(1).isFullyInSync());

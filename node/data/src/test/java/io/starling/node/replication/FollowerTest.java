@@ -82,8 +82,8 @@ class FollowerTest {
     ensemble.cutOff('a');
     ensemble.pass(LEASE_MILLIS - 20);
     for (int i = 0; i < 100; i++) {
-      ensemble.actor('b').context().standBack();
-      ensemble.actor('c').context().standBack();
+      ensemble.actor('b').context().deferTakeovers();
+      ensemble.actor('c').context().deferTakeovers();
       ensemble.pass(10);
     }
     assertFalse(ensemble.replica('b').isWedged() || ensemble.replica('c').isWedged());
@@ -148,7 +148,7 @@ class FollowerTest {
         'c', 'b', new Append(Ensemble.SEGMENT, epoch(), new Write.Floor(new Version(epoch(), 9))));
     ensemble.forge('c', 'b', new Barrier(Ensemble.SEGMENT, epoch(), 1));
     assertEquals(0, ensemble.onTheWay("b>c", ReplicaMessage.class).size());
-    assertEquals(Version.ZERO, ensemble.replica('b').ownCopy().floor());
+    assertEquals(Version.ZERO, ensemble.replica('b').copy().floor());
     assertFalse(ensemble.replica('b').grantLease(Ensemble.id('c'), epoch(), false));
   }
 
@@ -162,7 +162,7 @@ class FollowerTest {
     assertEquals(
         new Decided(ensemble.replica('b').configuration()),
         ensemble.onTheWay("b>a", Decided.class).get(0));
-    assertEquals(Version.ZERO, ensemble.replica('b').ownCopy().floor());
+    assertEquals(Version.ZERO, ensemble.replica('b').copy().floor());
   }
 
   @Test
@@ -197,9 +197,9 @@ class FollowerTest {
     ensemble.forge('c', 'b', append);
     assertEquals(0, ensemble.onTheWay("b>c", Appended.class).size());
     assertFalse(ensemble.replica('b').grantLease(Ensemble.id('c'), next, false));
-    assertEquals(Version.ZERO, ensemble.replica('b').ownCopy().floor());
+    assertEquals(Version.ZERO, ensemble.replica('b').copy().floor());
     ensemble.actor('b').releaseDisk();
-    assertEquals(append.write().version(), ensemble.replica('b').ownCopy().floor());
+    assertEquals(append.write().version(), ensemble.replica('b').copy().floor());
     assertEquals(1, ensemble.onTheWay("b>c", Appended.class).size());
     assertTrue(ensemble.replica('b').grantLease(Ensemble.id('c'), next, false));
   }

@@ -224,7 +224,7 @@ class HandoverTest {
     holdAllButPresence("c>a");
     aim('b', "abc");
     ensemble.passUntil(() -> ensemble.replica('b').isWedged() && ensemble.replica('c').isWedged());
-    ensemble.replica('b').record().markSuspect(() -> {});
+    ensemble.replica('b').state().record().markSuspect(() -> {});
     ensemble.cutOff('c');
     ensemble.release("b>a");
     ensemble.pass(100);
@@ -239,7 +239,7 @@ class HandoverTest {
     Configuration known = former.replica(0).configuration();
     TargetConfiguration aim =
         TargetConfiguration.at(known.epoch(), new Placement<>(next.id, known.members()));
-    former.shard.aimAt(new TreeMap<>(Map.of(0, aim)), group.now());
+    former.shard.setTargets(new TreeMap<>(Map.of(0, aim)), group.now());
     group.await("the decision", () -> next.replica(0).isPrimary());
     assertTrue(next.replica(0).isServing(), "it waits for a tick");
   }
@@ -268,6 +268,7 @@ class HandoverTest {
     Configuration now = ensemble.replica('a').configuration();
     ensemble
         .replica('d')
+        .state()
         .chain()
         .propose(now.withPrimary(Ensemble.id('d')), ensemble.now().monotonicNanos());
     ensemble.settle();
@@ -395,7 +396,7 @@ class HandoverTest {
     aim('a', "abd");
     ensemble.passUntil(() -> ensemble.replica('a').configuration().epoch() > epoch);
     ensemble.awaitServing('a');
-    ensemble.replica('a').aimAt(TargetConfiguration.at(epoch, placement('b', "b")));
+    ensemble.replica('a').setTarget(TargetConfiguration.at(epoch, placement('b', "b")));
     ensemble.pass(500);
     assertEquals(epoch + 1, ensemble.replica('a').configuration().epoch());
   }

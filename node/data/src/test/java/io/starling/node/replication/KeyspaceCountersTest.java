@@ -36,7 +36,7 @@ class KeyspaceCountersTest {
     assertEquals(List.of(1L, 0L, 0L), byNode(KeyspaceCounters::expired));
     ensemble.release("a>b");
     ensemble.release("a>c");
-    ensemble.passUntil(() -> ensemble.replica('c').ownCopy().keyCount() == 0);
+    ensemble.passUntil(() -> ensemble.replica('c').copy().keyCount() == 0);
     assertEquals(List.of(3L, 0L, 0L), byNode(KeyspaceCounters::expired));
     assertEquals(List.of(0L, 0L, 0L), byNode(KeyspaceCounters::evicted));
   }

@@ -190,7 +190,7 @@ class LeaderTest {
   @Test
   void levelAllIsUnknownWhenAComparisonWithAMemberBreaksOffMeanwhile() {
     ensemble.cutOff('c');
-    assertTrue(CopyComparison.begin(ensemble.replica('a'), (node, finding) -> {}).isPresent());
+    assertTrue(ensemble.replica('a').compareCopies((node, finding) -> {}).isPresent());
     RecordedReplies told = ensemble.submit('a', "SET k v", ALL);
     ensemble.replica('a').disconnected(Ensemble.id('c'));
     assertEquals("UNKNOWN", told.toString());
@@ -217,7 +217,7 @@ class LeaderTest {
     for (int i = 1; i <= 33; i++) {
       Entry entry = Entry.of(new Version(1, i), EntryHeader.NEVER, 0, large);
       List<KeyedEntry> only = List.of(new KeyedEntry(Key.of("k" + i), entry));
-      long unused = ensemble.replica('a').ownCopy().apply(new Write.Put(entry.version(), only));
+      long unused = ensemble.replica('a').copy().apply(new Write.Put(entry.version(), only));
       command.append(" k").append(i).append(" small");
     }
     assertEquals("ERR", ensemble.submit('a', command.toString()).toString());
@@ -310,7 +310,7 @@ class LeaderTest {
     ensemble.cutOff('b');
     ensemble.pass(100);
     assertEquals("nil", ensemble.valueAt('b', "k"));
-    assertEquals(0, ensemble.replica('b').ownCopy().tombstoneCount());
+    assertEquals(0, ensemble.replica('b').copy().tombstoneCount());
   }
 
   @Test
@@ -427,7 +427,7 @@ class LeaderTest {
     assertEquals("DISKFULL", ensemble.submit('a', "SETNX k w").toString());
     ensemble.actor('a').log().becomeFull(false);
     assertEquals("nil", ensemble.submit('a', "GET k").toString());
-    assertEquals(1, ensemble.replica('b').ownCopy().tombstoneCount());
+    assertEquals(1, ensemble.replica('b').copy().tombstoneCount());
   }
 
   @Test
@@ -442,7 +442,7 @@ class LeaderTest {
     ensemble.pass(300);
     assertEquals("OK", pending.toString());
     assertEquals("nil", ensemble.submit('a', "GET k").toString());
-    assertEquals(1, ensemble.replica('b').ownCopy().tombstoneCount());
+    assertEquals(1, ensemble.replica('b').copy().tombstoneCount());
   }
 
   @Test

@@ -34,7 +34,7 @@ class LearnerCopyTest {
 
   private void keepAsLearner() {
     aim("abc", Ensemble.members("d"));
-    ensemble.passUntil(() -> ensemble.replica('d').isEqualLearner());
+    ensemble.passUntil(() -> ensemble.replica('d').state().isEqualLearner());
   }
 
   private boolean isMember(char name) {
@@ -123,7 +123,7 @@ class LearnerCopyTest {
     ensemble.actor('d').restart();
     ensemble.pass(3 * TIMEOUT_MILLIS);
     assertNotNull(ensemble.replica('d').copy());
-    assertTrue(ensemble.replica('d').isEqualLearner());
+    assertTrue(ensemble.replica('d').state().isEqualLearner());
     ensemble.actor('d').restartSuspect();
     ensemble.pass(3 * TIMEOUT_MILLIS);
     assertNotNull(ensemble.replica('d').copy(), "it may be the only one");
@@ -155,7 +155,7 @@ class LearnerCopyTest {
     keepAsLearner();
     aim("abc");
     keepAsLearner();
-    ensemble.passUntil(() -> ensemble.replica('d').isEqualLearner());
+    ensemble.passUntil(() -> ensemble.replica('d').state().isEqualLearner());
     ensemble.pass(TIMEOUT_MILLIS / 4);
     release(3);
     assertNotNull(ensemble.replica('d').copy());
@@ -170,7 +170,7 @@ class LearnerCopyTest {
     assertNotNull(ensemble.replica('c').copy());
     ensemble.awaitServing('a');
     aim("abd", Ensemble.members("c"));
-    ensemble.passUntil(() -> ensemble.replica('c').isEqualLearner());
+    ensemble.passUntil(() -> ensemble.replica('c').state().isEqualLearner());
     aim("abc");
     ensemble.passUntil(() -> isMember('c') && !isMember('d'));
     ensemble.awaitServing('a');

@@ -25,7 +25,7 @@ class LevelSwitchTest {
   void aKeyWithTheReservedPrefixIsNoObstacleAtLevelTwo() {
     Ensemble ensemble = finalizedWithAReservedKey(FeatureLevel.DATA_TYPES);
     assertLevel(FeatureLevel.ELASTIC, ensemble);
-    assertEquals(1, ensemble.replica('b').ownCopy().census().reservedKeyCount());
+    assertEquals(1, ensemble.replica('b').copy().census().reservedKeyCount());
   }
 
   private static Ensemble finalizedWithAReservedKey(int level) {

@@ -57,7 +57,7 @@ class MovingCopyTest {
     Placement<NodeId> present = new Placement<>(Ensemble.id('a'), Ensemble.members("abc"));
     ensemble.aim('a', present, List.of(Ensemble.id('d')));
     ensemble.pass(500);
-    assertTrue(ensemble.replica('d').isEqualLearner());
+    assertTrue(ensemble.replica('d').state().isEqualLearner());
   }
 
   private long keysAtD() {

@@ -96,7 +96,8 @@ class QuiescenceTest {
     TickSchedule schedule =
         new TickSchedule(new GrantedLeases(LeaseSettings.DEFAULT, false, 0), LeaseSettings.DEFAULT);
     schedule.add(0);
-    schedule.ticked(replica);
+    schedule.ticked(0, replica.isSteady(), /* isPrimary= */ true, /* isMember= */ true);
+    schedule.setTimer(0, replica.leader().orElseThrow().nextTimerNanos());
 
     assertEquals(2, ticksOfTen(schedule, replica, schedule::used));
     assertEquals(10, ticksOfTen(schedule, replica, schedule::wake));
@@ -107,8 +108,10 @@ class QuiescenceTest {
     for (int round = 0; round < 10; round++) {
       input.accept(0);
       assertEquals(List.of(replica), schedule.due(segment -> replica, replica.adoptedAtNanos()));
-      ticks += schedule.skips(0) ? 0 : 1;
-      schedule.ticked(replica);
+      if (!schedule.skips(0)) {
+        ticks++;
+        schedule.ticked(0, replica.isSteady(), /* isPrimary= */ true, /* isMember= */ true);
+      }
     }
     return ticks;
   }

@@ -25,7 +25,7 @@ class ReceiptSweepTest {
   }
 
   private int receiptsAt(char node) {
-    return ensemble.replica(node).ownCopy().census().receipts().size();
+    return ensemble.replica(node).copy().census().receipts().size();
   }
 
   @Test

@@ -31,7 +31,7 @@ class ReclaimerTest {
   }
 
   private SegmentCopy copy(char node) {
-    return ensemble.replica(node).ownCopy();
+    return ensemble.replica(node).copy();
   }
 
   private void awaitNoPages(char... nodes) {
@@ -145,10 +145,7 @@ class ReclaimerTest {
     }
     for (int tick = 0; tick < 50; tick++) {
       for (char node : List.of('a', 'b', 'c')) {
-        ensemble
-            .actor(node)
-            .context()
-            .tick(List.of(ensemble.replica(node)), segment -> ensemble.replica(node));
+        ensemble.actor(node).tickLoop();
       }
       ensemble.pass(10);
     }

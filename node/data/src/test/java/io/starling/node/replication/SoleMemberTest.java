@@ -19,7 +19,7 @@ class SoleMemberTest {
   }
 
   private long records() {
-    return ensemble.replica('a').ownCopy().lastPosition();
+    return ensemble.replica('a').copy().lastPosition();
   }
 
   @Test

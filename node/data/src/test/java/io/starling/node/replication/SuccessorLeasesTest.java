@@ -89,9 +89,13 @@ class SuccessorLeasesTest {
     ensemble.actor('b').step();
     assertTrue(ensemble.replica('b').grantLease(Ensemble.id('d'), epoch, false));
     Configuration decided = Ensemble.configuration(epoch + 1, "d/bcd");
-    ensemble.replica('b').chain().learn(decided);
+    ensemble.replica('b').state().chain().learn(decided);
     Prepare rival = new Prepare(decided, new Ballot(1, Ensemble.id('c')));
-    ensemble.replica('b').chain().receive(Ensemble.id('c'), rival, ensemble.now().monotonicNanos());
+    ensemble
+        .replica('b')
+        .state()
+        .chain()
+        .receive(Ensemble.id('c'), rival, ensemble.now().monotonicNanos());
     assertFalse(ensemble.replica('b').isWedged());
   }
 

@@ -88,7 +88,7 @@ final class TestNode implements ShardOutput {
   }
 
   SegmentCopy copy(int segment) {
-    return replica(segment).ownCopy();
+    return replica(segment).copy();
   }
 
   /** Evaluates a command here and lets its messages arrive; null if it was not answered. */

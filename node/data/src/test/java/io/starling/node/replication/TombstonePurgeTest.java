@@ -95,7 +95,7 @@ class TombstonePurgeTest {
     ensemble.passUntil(() -> serving(names).findAny().isPresent());
     char primary = (char) serving(names).findAny().orElseThrow();
     assertEquals("nil", ensemble.submit(primary, "GET gone").toString());
-    assertEquals(2, ensemble.replica(primary).ownCopy().keyCount());
+    assertEquals(2, ensemble.replica(primary).copy().keyCount());
   }
 
   private IntStream serving(String names) {
@@ -116,6 +116,6 @@ class TombstonePurgeTest {
   }
 
   private long tombstonesAt(char name) {
-    return ensemble.replica(name).ownCopy().tombstoneCount();
+    return ensemble.replica(name).copy().tombstoneCount();
   }
 }

@@ -220,7 +220,7 @@ public final class TransactionGroup implements CommandServices {
   /** Waits for the clean-up; then no record and no page without a head may remain. */
   public void assertNothingIsLeft() {
     List<SegmentCopy> copies =
-        reachable().flatMap(node -> node.shard.replicas().stream()).map(Replica::ownCopy).toList();
+        reachable().flatMap(node -> node.shard.replicas().stream()).map(Replica::copy).toList();
     awaitUntil(
         "the clean-up",
         () ->

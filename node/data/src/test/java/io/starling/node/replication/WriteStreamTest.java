@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.cleanup.Removal;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
@@ -93,7 +94,7 @@ class WriteStreamTest {
     ensemble.release("a>b");
     ensemble.release("a>c");
     assertEquals("OOM [OOM, 1]", queued + " " + submitAll("DEL first l", "DEL k"));
-    assertFalse(ensemble.replica('a').ownCopy().header(Key.of("k")).isPassing(), "not at level 1");
+    assertFalse(ensemble.replica('a').copy().header(Key.of("k")).isPassing(), "not at level 1");
   }
 
   @Test
@@ -109,9 +110,12 @@ class WriteStreamTest {
   @Test
   void evictionSparesAKeyThatAQueuedCommandRewrote() {
     submit("SET k fresh");
-    assertTrue(
-        ensemble.replica('a').leader().orElseThrow().stream()
-            .remove(List.of(Key.of("k"), Key.of("l")), 1, Removal.Cause.EVICTION));
+    WriteStream stream = ensemble.replica('a').leader().orElseThrow().stream();
+    Removal removal = new Removal();
+    for (Key key : List.of(Key.of("k"), Key.of("l"))) {
+      removal.add(key, stream.copy().header(key), () -> stream.copy().get(key).value());
+    }
+    assertTrue(removal.write(stream, Removal.Cause.EVICTION));
     ensemble.release("a>c");
     assertEquals("[fresh, nil]", submit("MGET k l").toString());
   }

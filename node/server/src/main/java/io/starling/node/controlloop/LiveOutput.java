@@ -35,7 +35,7 @@ record LiveOutput(NodeParts node, ClusterGossip gossip, MoveLog moveLog)
 
   @Override
   public void setTargets(SortedMap<Integer, TargetConfiguration> targets) {
-    node.loops().all().forEach(loop -> loop.run(() -> loop.aimAt(targets)));
+    node.loops().all().forEach(loop -> loop.run(() -> loop.setTargets(targets)));
   }
 
   @Override

@@ -275,8 +275,8 @@ public final class NodeLoop {
   }
 
   /** Where segments should be. */
-  public void aimAt(SortedMap<Integer, TargetConfiguration> aims) {
-    shard.aimAt(aims, now());
+  public void setTargets(SortedMap<Integer, TargetConfiguration> targets) {
+    shard.setTargets(targets, now());
   }
 
   /**

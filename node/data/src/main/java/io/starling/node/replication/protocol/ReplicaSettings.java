@@ -2,6 +2,7 @@ package io.starling.node.replication.protocol;
 
 import io.starling.antientropy.sync.SyncSettings;
 import io.starling.gossip.agreement.ChainSettings;
+import io.starling.node.cleanup.CleanupSettings;
 import io.starling.node.lease.LeaseSettings;
 import java.time.Duration;
 
@@ -114,5 +115,10 @@ public record ReplicaSettings(
         64L << 20,
         32,
         LoadSettings.DEFAULT);
+  }
+
+  /** The settings for expiry and tombstone purges. */
+  public CleanupSettings cleanup() {
+    return new CleanupSettings(sweepInterval, barrierInterval, tombstonesMax);
   }
 }

@@ -1,5 +1,6 @@
-package io.starling.node.replication;
+package io.starling.node.eviction;
 
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.storage.eviction.EvictionPolicy;
 import java.util.Collection;
 
@@ -9,7 +10,7 @@ import java.util.Collection;
  * older release, which evicts the whole excess by itself, would run out of keys and refuse writes.
  */
 final class EvictionBalance {
-  /** At each tick, so that about a second is remembered. */
+  /** Applied at each tick, so that about a second is remembered. */
   private static final double DECAY = 0.98;
 
   private static final double TOLERANCE = 0.05;
@@ -24,23 +25,24 @@ final class EvictionBalance {
   private double allRate;
   private boolean leadsTooMany;
 
-  /** To be called at each tick with all replicas of the loop. */
-  void update(Collection<Replica> replicas, EvictionPolicy policy) {
+  /** To be called at each tick with all segments of the loop. */
+  void update(Collection<EvictableSegment> segments, EvictionPolicy policy) {
     long ledKeys = 0;
     long allKeys = 0;
     long ledAdded = 0;
     long allAdded = 0;
     long epochsBefore = epochs;
     epochs = 0;
-    for (Replica replica : replicas) {
-      epochs += replica.configuration().epoch();
-      if (replica.copy() != null && replica.isMember()) {
-        long keys = VictimPool.evictableKeys(replica, policy);
-        long added = replica.ownCopy().keysAdded();
+    for (EvictableSegment segment : segments) {
+      epochs += segment.configuration().epoch();
+      SegmentCopy copy = segment.memberCopy();
+      if (copy != null) {
+        long keys = VictimPool.evictableKeys(segment, policy);
+        long added = copy.keysAdded();
         allKeys += keys;
         allAdded += added;
-        ledKeys += replica.isPrimary() ? keys : 0;
-        ledAdded += replica.isPrimary() ? added : 0;
+        ledKeys += segment.isPrimary() ? keys : 0;
+        ledAdded += segment.isPrimary() ? added : 0;
       }
     }
     // After a change of roles the totals are of other copies.

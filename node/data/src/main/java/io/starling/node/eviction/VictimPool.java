@@ -1,10 +1,12 @@
-package io.starling.node.replication;
+package io.starling.node.eviction;
 
 import io.starling.antientropy.copy.Census;
 import io.starling.antientropy.copy.LeafVisitor;
 import io.starling.antientropy.copy.ScanCost;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
+import io.starling.node.cleanup.Removal;
+import io.starling.node.cleanup.RemovalWriter;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.eviction.EvictionPolicy;
@@ -24,7 +26,7 @@ import java.util.random.RandomGenerator;
 final class VictimPool {
   private static final int SLICES_PER_SAMPLE_MAX = 16;
 
-  private record Victim(Replica replica, Candidate entry) {}
+  private record Victim(EvictableSegment segment, Candidate entry) {}
 
   private final KeyUse use;
   private final RandomGenerator random;
@@ -38,22 +40,23 @@ final class VictimPool {
   }
 
   /** How many keys of a member's copy the policy may evict. */
-  static long evictableKeys(Replica replica, EvictionPolicy policy) {
-    SegmentCopy copy = replica.copy();
-    if (copy == null || !replica.isMember()) {
+  static long evictableKeys(EvictableSegment segment, EvictionPolicy policy) {
+    SegmentCopy copy = segment.memberCopy();
+    if (copy == null) {
       return 0;
     }
     return policy == EvictionPolicy.VOLATILE_TTL ? copy.expiringCount() : copy.keyCount();
   }
 
-  /** Draws a replica, weighted by its evictable keys. At least one must have some. */
-  static Replica draw(List<Replica> replicas, EvictionPolicy policy, RandomGenerator random) {
-    long pick = random.nextLong(replicas.stream().mapToLong(it -> evictableKeys(it, policy)).sum());
+  /** Draws a segment, weighted by its evictable keys. At least one must have some. */
+  static EvictableSegment draw(
+      List<EvictableSegment> segments, EvictionPolicy policy, RandomGenerator random) {
+    long pick = random.nextLong(segments.stream().mapToLong(it -> evictableKeys(it, policy)).sum());
     int index = -1;
     while (pick >= 0) {
-      pick -= evictableKeys(replicas.get(++index), policy);
+      pick -= evictableKeys(segments.get(++index), policy);
     }
-    return replicas.get(index);
+    return segments.get(index);
   }
 
   /** Whether there are victims that this policy has chosen. */
@@ -67,15 +70,16 @@ final class VictimPool {
    * @param primaries that have evictable keys
    * @param groupSize candidates for each victim
    */
-  long refill(List<Replica> primaries, EvictionPolicy current, int groupSize, long nowNanos) {
+  long refill(
+      List<EvictableSegment> primaries, EvictionPolicy current, int groupSize, long nowNanos) {
     victims.clear();
     policy = current;
     sampledAtNanos = nowNanos;
     Sample sample = new Sample();
     int slices = primaries.isEmpty() ? 0 : SLICES_PER_SAMPLE_MAX;
     for (; slices > 0 && sample.found.size() < groupSize; slices--) {
-      Replica replica = draw(primaries, policy, random);
-      replica.repair().watch(() -> sample.addSlice(replica));
+      EvictableSegment segment = draw(primaries, policy, random);
+      segment.tryRun(() -> sample.addSlice(segment));
     }
     int size = sample.found.size();
     int groups = Math.max(1, size / groupSize);
@@ -92,27 +96,27 @@ final class VictimPool {
   }
 
   /** The segment of the next victim. */
-  Replica nextOwner() {
-    return victims.getFirst().replica();
+  EvictableSegment nextOwner() {
+    return victims.getFirst().segment();
   }
 
   /** Takes victims of the {@link #nextOwner} that are unchanged and unused since the sample. */
-  Removal take(WriteStream stream, long bytes, long nowNanos) {
-    Replica owner = nextOwner();
+  Removal take(RemovalWriter writer, long bytes, long nowNanos) {
+    EvictableSegment owner = nextOwner();
     Removal removal = new Removal();
     while (!victims.isEmpty()
-        && nextOwner() == owner
+        && nextOwner().equals(owner)
         && !removal.isFull()
         && removal.freedBytes() < bytes) {
       Candidate victim = victims.removeFirst().entry();
-      EntryHeader header = owner.ownCopy().header(victim.key());
+      EntryHeader header = writer.copy().header(victim.key());
       if (victim.header().equals(header)
-          && !stream.isQueued(victim.key())
+          && !writer.isQueued(victim.key())
           && !use.isUsedSince(victim.key(), sampledAtNanos, nowNanos)) {
         removal.add(
             victim.key(),
             victim.header(),
-            () -> Objects.requireNonNull(owner.ownCopy().get(victim.key())).value());
+            () -> Objects.requireNonNull(writer.copy().get(victim.key())).value());
       }
     }
     return removal;
@@ -127,9 +131,9 @@ final class VictimPool {
     private final TreeSet<Integer> scanned = new TreeSet<>();
     private long cost = ScanCost.SLICE;
 
-    void addSlice(Replica replica) {
-      SegmentCopy copy = replica.ownCopy();
-      WriteStream stream = replica.leader().orElseThrow().stream();
+    void addSlice(EvictableSegment segment) {
+      RemovalWriter writer = segment.writer();
+      SegmentCopy copy = writer.copy();
       boolean onlyExpiring = policy == EvictionPolicy.VOLATILE_TTL;
       int rank = random.nextInt(ScanOrder.LEAF_COUNT);
       if (onlyExpiring) {
@@ -140,22 +144,22 @@ final class VictimPool {
         rank = copy.census().nextRank(Census.ANY_SPACE, next) % ScanOrder.LEAF_COUNT;
       }
       int from = rank - rank % copy.runEnd(0);
-      if (!scanned.add(replica.segment() * ScanOrder.LEAF_COUNT + from)) {
+      if (!scanned.add(writer.segment() * ScanOrder.LEAF_COUNT + from)) {
         return;
       }
       cost += ScanCost.SLICE;
       LeafVisitor visitor =
           (leaf, key, header, value) -> {
             cost += ScanCost.ofVisit(key);
-            if ((onlyExpiring ? header.expires() : header.isHead()) && isFree(key, stream)) {
-              found.add(new Victim(replica, new Candidate(key, header)));
+            if ((onlyExpiring ? header.expires() : header.isHead()) && isFree(key, writer)) {
+              found.add(new Victim(segment, new Candidate(key, header)));
             }
           };
       copy.scanForExpiry(from, visitor);
     }
 
-    private boolean isFree(Key key, WriteStream stream) {
-      return !stream.isQueued(key) && !use.isProtected(key);
+    private boolean isFree(Key key, RemovalWriter writer) {
+      return !writer.isQueued(key) && !use.isProtected(key);
     }
   }
 }

@@ -1,7 +1,6 @@
-package io.starling.node.replication;
+package io.starling.node.eviction;
 
-import io.starling.node.replication.protocol.ReplicaMessage.EvictionWanted;
-import io.starling.node.replication.protocol.ReplicaOutput;
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.storage.eviction.EvictionPolicy;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
@@ -22,41 +21,45 @@ final class EvictionRequests {
 
   private record Sent(long atNanos, long tombstones) {}
 
-  private final ReplicaOutput output;
   private final RandomGenerator random;
   private final TreeMap<NodeId, Sent> sent = new TreeMap<>();
 
-  EvictionRequests(ReplicaOutput output, RandomGenerator random) {
-    this.output = output;
+  EvictionRequests(RandomGenerator random) {
     this.random = random;
   }
 
   /**
-   * @param quota the bytes to evict from so many keys; half is requested, because evictions that
+   * @param share the bytes to evict from so many keys; half is requested, because evictions that
    *     are on their way do not show yet
    */
   void send(
-      Collection<Replica> replicas, EvictionPolicy policy, LongUnaryOperator quota, long nowNanos) {
+      Collection<EvictableSegment> segments,
+      EvictionPolicy policy,
+      LongUnaryOperator share,
+      long nowNanos) {
     sent.values().removeIf(request -> nowNanos - request.atNanos() >= TIMEOUT_NANOS);
-    TreeMap<NodeId, List<Replica>> byPrimary = new TreeMap<>();
-    for (Replica replica : replicas) {
-      if (!replica.isPrimary() && VictimPool.evictableKeys(replica, policy) > 0) {
-        NodeId primary = replica.configuration().primary();
-        byPrimary.computeIfAbsent(primary, unused -> new ArrayList<>()).add(replica);
+    TreeMap<NodeId, List<EvictableSegment>> byPrimary = new TreeMap<>();
+    for (EvictableSegment segment : segments) {
+      if (!segment.isPrimary() && VictimPool.evictableKeys(segment, policy) > 0) {
+        NodeId primary = segment.configuration().primary();
+        byPrimary.computeIfAbsent(primary, unused -> new ArrayList<>()).add(segment);
       }
     }
     byPrimary.forEach(
         (primary, backups) -> {
           long keys = backups.stream().mapToLong(it -> VictimPool.evictableKeys(it, policy)).sum();
-          long tombstones = backups.stream().mapToLong(it -> it.ownCopy().tombstoneCount()).sum();
-          long bytes = Math.ceilDiv(quota.applyAsLong(keys), 2);
+          long tombstones = backups.stream().mapToLong(EvictionRequests::tombstoneCount).sum();
+          long bytes = Math.ceilDiv(share.applyAsLong(keys), 2);
           Sent last = sent.get(primary);
           if (bytes > 0 && (last == null || last.tombstones() != tombstones)) {
-            Replica via = VictimPool.draw(backups, policy, random);
-            output.send(
-                primary, new EvictionWanted(via.segment(), via.configuration().epoch(), bytes));
+            VictimPool.draw(backups, policy, random).requestEviction(bytes);
             sent.put(primary, new Sent(nowNanos, tombstones));
           }
         });
+  }
+
+  private static long tombstoneCount(EvictableSegment segment) {
+    SegmentCopy copy = segment.memberCopy();
+    return copy == null ? 0 : copy.tombstoneCount();
   }
 }

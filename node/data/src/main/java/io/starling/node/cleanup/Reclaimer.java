@@ -1,4 +1,4 @@
-package io.starling.node.replication;
+package io.starling.node.cleanup;
 
 import io.starling.antientropy.copy.Census;
 import io.starling.antientropy.copy.ScanCost;
@@ -13,35 +13,33 @@ import java.util.OptionalLong;
  * is left to do follows from the entries alone, so a failover loses no progress.
  */
 final class Reclaimer {
-  private final Replica replica;
-  private final WriteStream stream;
+  private final RemovalWriter writer;
 
   /** Moves on while the removals of earlier slices are still queued. */
   private int nextRank;
 
-  Reclaimer(Replica replica, WriteStream stream) {
-    this.replica = replica;
-    this.stream = stream;
+  Reclaimer(RemovalWriter writer) {
+    this.writer = writer;
   }
 
   void run(CleanupBudget budget, long nowNanos) {
     boolean progress = true;
     while (progress
-        && replica.ownCopy().census().hasGarbage()
-        && budget.admits(replica.segment(), nowNanos)) {
+        && writer.copy().census().hasGarbage()
+        && budget.admits(writer.segment(), nowNanos)) {
       boolean freed = freePages(budget);
       progress = sweepSlice(budget) || freed;
     }
   }
 
   private boolean freePages(CleanupBudget budget) {
-    CommandView view = stream.maintenanceView();
+    CommandView view = writer.removalView();
     budget.spend(view.maintenance().freePages());
-    return stream.maintain(view, 0, 0);
+    return writer.writeRemovals(view, 0, 0);
   }
 
   private boolean sweepSlice(CleanupBudget budget) {
-    SegmentCopy copy = replica.ownCopy();
+    SegmentCopy copy = writer.copy();
     Census census = copy.census();
     OptionalLong space = census.retiredSpace();
     if (space.isEmpty()) {
@@ -60,13 +58,12 @@ final class Reclaimer {
           if (header.isHead()
               && !removal.isFull()
               && census.databases().isRetired(StoredKeys.spaceOf(key))
-              && !stream.isQueued(key)) {
+              && !writer.isQueued(key)) {
             removal.add(key, header, value);
           }
         });
     budget.spend(ScanCost.SLICE + removal.cost());
     nextRank = removal.isFull() ? rank : copy.runEnd(rank);
-    // These heads already count as garbage.
-    return stream.remove(removal.keys(), 0, Removal.Cause.FLUSH);
+    return removal.write(writer, Removal.Cause.FLUSH);
   }
 }

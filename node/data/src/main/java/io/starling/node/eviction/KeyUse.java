@@ -1,4 +1,4 @@
-package io.starling.node.replication;
+package io.starling.node.eviction;
 
 import io.starling.node.command.KeyActivity;
 import io.starling.node.keyspace.CommandView;
@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * How the keys of a loop's primaries are used, as far as the policy asks for it. Made small, and
- * anew with the right size when a policy first watches use.
+ * Tracks accesses to the keys of a loop's primaries, if the policy needs them. The sketch has a
+ * single cell until then.
  */
 final class KeyUse {
   private static final int CELLS_MIN = 1 << 10;
@@ -36,7 +36,7 @@ final class KeyUse {
     this.random = random;
   }
 
-  /** Says what is watched from now on. */
+  /** Starts or stops tracking, as the policy requires. */
   void watch(EvictionPolicy policy, long entriesExpected, long nowNanos) {
     if (policy.watchesUse() == watching) {
       return;
@@ -61,7 +61,7 @@ final class KeyUse {
         sketch.idleMillis(hash, millis(nowNanos)), sketch.frequency(hash, millis(nowNanos)));
   }
 
-  /** Whether a key was used, perhaps, since a moment. */
+  /** Whether a key may have been used since the given time. */
   boolean isUsedSince(Key key, long thenNanos, long nowNanos) {
     long sinceMillis = millis(nowNanos) - millis(thenNanos);
     return watching && sketch.idleMillis(key.placementHash(), millis(nowNanos)) < sinceMillis;
@@ -95,7 +95,7 @@ final class KeyUse {
     return protectedKeys.contains(key);
   }
 
-  /** The one to give up. */
+  /** The candidate to evict. */
   Optional<Key> choose(EvictionPolicy policy, List<Candidate> candidates, long nowNanos) {
     return VictimChooser.choose(policy, candidates, sketch, millis(nowNanos));
   }

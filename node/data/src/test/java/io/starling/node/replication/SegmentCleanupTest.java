@@ -11,17 +11,17 @@ import io.starling.storage.entry.Write;
 import org.junit.jupiter.api.Test;
 
 /** What a serving primary does without being asked. */
-class ExpiryAndTombstoneGcTest {
+class SegmentCleanupTest {
   private static final long BARRIER_MILLIS = ReplicaSettings.DEFAULT.barrierInterval().toMillis();
 
   private final Ensemble ensemble = new Ensemble("abcd", "a/abc");
 
-  ExpiryAndTombstoneGcTest() {
+  SegmentCleanupTest() {
     ensemble.awaitServing('a');
   }
 
   private long tombstonesAt(char name) {
-    return ensemble.replica(name).ownCopy().tombstoneCount();
+    return ensemble.replica(name).copy().tombstoneCount();
   }
 
   private void deleteSomething() {
@@ -99,9 +99,9 @@ class ExpiryAndTombstoneGcTest {
   void removesWhatHasExpiredThoughNobodyAsks() {
     ensemble.submit('a', "SET k v PX 100");
     ensemble.submit('a', "SET stays v PX 10000000");
-    ensemble.passUntil(() -> ensemble.replica('a').ownCopy().keyCount() == 1);
+    ensemble.passUntil(() -> ensemble.replica('a').copy().keyCount() == 1);
     ensemble.settle();
-    assertEquals(1, ensemble.replica('b').ownCopy().keyCount());
+    assertEquals(1, ensemble.replica('b').copy().keyCount());
     assertEquals("v", ensemble.submit('a', "GET stays").toString());
   }
 
@@ -111,9 +111,9 @@ class ExpiryAndTombstoneGcTest {
     for (int i = 0; i < 5; i++) {
       ensemble.submit('a', "SET k" + i + " " + large + " PX 100");
     }
-    ensemble.passUntil(() -> ensemble.replica('a').ownCopy().keyCount() < 5);
-    assertEquals(2, ensemble.replica('a').ownCopy().keyCount());
-    ensemble.passUntil(() -> ensemble.replica('a').ownCopy().keyCount() == 0);
+    ensemble.passUntil(() -> ensemble.replica('a').copy().keyCount() < 5);
+    assertEquals(2, ensemble.replica('a').copy().keyCount());
+    ensemble.passUntil(() -> ensemble.replica('a').copy().keyCount() == 0);
   }
 
   @Test
@@ -132,8 +132,8 @@ class ExpiryAndTombstoneGcTest {
     ensemble.submit('a', "SET k v PX 100");
     ensemble.actor('a').log().becomeFull(true);
     ensemble.pass(3_000);
-    assertEquals(1, ensemble.replica('a').ownCopy().keyCount());
+    assertEquals(1, ensemble.replica('a').copy().keyCount());
     ensemble.actor('a').log().becomeFull(false);
-    ensemble.passUntil(() -> ensemble.replica('a').ownCopy().keyCount() == 0);
+    ensemble.passUntil(() -> ensemble.replica('a').copy().keyCount() == 0);
   }
 }

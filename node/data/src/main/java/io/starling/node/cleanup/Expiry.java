@@ -1,4 +1,4 @@
-package io.starling.node.replication;
+package io.starling.node.cleanup;
 
 import io.starling.antientropy.copy.LeafVisitor;
 import io.starling.antientropy.copy.ScanCost;
@@ -6,6 +6,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -17,50 +18,46 @@ final class Expiry {
   /** A scan whose removals cost less than this, about eight small keys, earns the full pause. */
   private static final long LOW_YIELD_COST = 48;
 
-  /** Of the sweep interval: the pause when the write stream takes no more removals. */
+  /** If the writer takes no more removals, the pause is the sweep interval divided by this. */
   private static final int RETRY_DIVISOR = 50;
 
-  private final Replica replica;
-  private final ReplicaContext context;
-  private final WriteStream stream;
+  private final RemovalWriter writer;
+  private final long intervalNanos;
   private int nextRank;
   private long dueAtNanos;
 
-  Expiry(Replica replica, ReplicaContext context, WriteStream stream) {
-    this.replica = replica;
-    this.context = context;
-    this.stream = stream;
-    this.dueAtNanos = context.nanos();
+  Expiry(RemovalWriter writer, Duration sweepInterval, long nowNanos) {
+    this.writer = writer;
+    this.intervalNanos = sweepInterval.toNanos();
+    this.dueAtNanos = nowNanos;
   }
 
   long dueAtNanos() {
     return dueAtNanos;
   }
 
-  boolean isDue() {
-    return replica.ownCopy().expiringCount() > 0 && context.nanos() - dueAtNanos >= 0;
+  boolean isDue(long nowNanos) {
+    return writer.copy().expiringCount() > 0 && nowNanos - dueAtNanos >= 0;
   }
 
   /** Scans at most one slice and makes at most one write. Returns the {@link ScanCost}. */
-  long step() {
-    SegmentCopy copy = replica.ownCopy();
-    long interval = context.settings().sweepInterval().toNanos();
-    dueAtNanos = context.nanos() + interval;
-    Scan scan = new Scan(context.now().wallMillis());
-    int rank = copy.nextExpiredRank(nextRank, scan.wallMillis);
+  long step(long nowNanos, long wallMillis) {
+    SegmentCopy copy = writer.copy();
+    dueAtNanos = nowNanos + intervalNanos;
+    Scan scan = new Scan(wallMillis);
+    int rank = copy.nextExpiredRank(nextRank, wallMillis);
     if (rank < 0) {
       return scan.cost;
     }
     copy.scanForExpiry(rank, scan);
     Removal expired = scan.expired;
     nextRank = expired.isFull() ? rank : copy.runEnd(rank) % ScanOrder.LEAF_COUNT;
-    if (!expired.isEmpty()
-        && !stream.remove(expired.keys(), expired.freedBytes(), Removal.Cause.EXPIRY)) {
-      dueAtNanos = context.nanos() + interval / RETRY_DIVISOR;
+    if (!expired.isEmpty() && !expired.write(writer, Removal.Cause.EXPIRY)) {
+      dueAtNanos = nowNanos + intervalNanos / RETRY_DIVISOR;
     } else if (expired.isFull() || expired.cost() >= scan.cost) {
-      dueAtNanos = context.nanos();
+      dueAtNanos = nowNanos;
     } else {
-      dueAtNanos = context.nanos() + interval / (1 + expired.cost() / LOW_YIELD_COST);
+      dueAtNanos = nowNanos + intervalNanos / (1 + expired.cost() / LOW_YIELD_COST);
     }
     return scan.cost + expired.cost();
   }
@@ -80,7 +77,7 @@ final class Expiry {
       if (!expired.isFull()
           && !header.isTombstone()
           && !header.isVisibleAt(wallMillis)
-          && !stream.isQueued(key)) {
+          && !writer.isQueued(key)) {
         expired.add(key, header, value);
       }
     }

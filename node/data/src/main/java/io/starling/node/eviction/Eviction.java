@@ -1,12 +1,13 @@
-package io.starling.node.replication;
+package io.starling.node.eviction;
 
 import io.starling.antientropy.copy.ScanCost;
+import io.starling.node.cleanup.Removal;
+import io.starling.node.cleanup.RemovalWriter;
 import io.starling.node.command.KeyActivity;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.quota.LoopQuota;
-import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import io.starling.storage.eviction.EvictionPolicy;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Between ticks, writes evict for themselves. They wait while the node is far over its limit, and
  * are refused only if eviction makes no progress.
  */
-final class Eviction {
+public final class Eviction {
   /** Candidates for each victim; fewer while writes wait. */
   private static final int GROUP = 16;
 
@@ -76,9 +77,9 @@ final class Eviction {
   private final TreeMap<NodeId, Demand> requested = new TreeMap<>();
 
   /** Primaries whose removals may still be queued behind a write in flight. */
-  private final Set<Replica> removing = new LinkedHashSet<>();
+  private final Set<EvictableSegment> removing = new LinkedHashSet<>();
 
-  private Collection<Replica> replicas = List.of();
+  private Collection<EvictableSegment> segments = List.of();
   private long ledKeys;
   private boolean writtenSinceCount;
   private long budget = BUDGET;
@@ -88,16 +89,16 @@ final class Eviction {
   private boolean stalled;
   private boolean backupIsFarOver;
 
-  Eviction(NodeId self, LoopQuota quota, ReplicaOutput output, RandomGenerator random) {
+  public Eviction(NodeId self, LoopQuota quota, RandomGenerator random) {
     this.quota = quota;
     this.random = random;
     this.use = new KeyUse(random);
-    this.requests = new EvictionRequests(output, random);
+    this.requests = new EvictionRequests(random);
     this.own = new Demand(self);
   }
 
   /** Notes which keys a command used, and how much it wrote. */
-  void used(CommandView view, long nowNanos) {
+  public void used(CommandView view, long nowNanos) {
     if (!evicts()) {
       return;
     }
@@ -114,12 +115,13 @@ final class Eviction {
     }
   }
 
-  @Nullable KeyActivity activityOf(Key stored, long nowNanos) {
+  /** The accesses to a stored key; null unless the policy tracks them. */
+  public @Nullable KeyActivity activityOf(Key stored, long nowNanos) {
     return use.isWatching() ? use.activityOf(stored, nowNanos) : null;
   }
 
   /** Evicts for a command that may need memory, and tells whether it must wait for more. */
-  boolean mustWait(long nowNanos) {
+  public boolean mustWait(long nowNanos) {
     if (quota.excessBytes() == 0 || !evicts()) {
       return backupIsFarOver;
     }
@@ -136,7 +138,7 @@ final class Eviction {
   }
 
   /** The refusal of a command that may need memory and need not wait; null if it may run. */
-  @Nullable Reply refusal() {
+  public @Nullable Reply refusal() {
     if (quota.isDiskShort()) {
       return Reply.failure(
           ErrorCode.DISKFULL, "the disk is nearly full; writes are rejected until space is freed");
@@ -147,13 +149,13 @@ final class Eviction {
   }
 
   /** Whether the node is near enough to its limit for other primaries to add data. */
-  boolean hasRoomAsBackup() {
+  public boolean hasRoomAsBackup() {
     return quota.hasRoomForBackup()
         || (evicts() && !stalled && quota.excessBytes() <= BACKUP_EXCESS_MAX);
   }
 
   /** Whether a backup takes a write that needs memory. From feature level 3 it takes all. */
-  boolean admitsReplicatedWrite(Write.Put write) {
+  public boolean admitsReplicatedWrite(Write.Put write) {
     return hasRoomAsBackup()
         || (quota.excessBytes() <= quota.backupMarginBytes() + BACKUP_EXCESS_MAX
             && wouldBlockDeletes(write));
@@ -166,10 +168,10 @@ final class Eviction {
         .anyMatch(key -> key.equals(StoredKeys.GARBAGE) || key.equals(StoredKeys.DATABASES));
   }
 
-  /** A backup wants bytes evicted. One that is behind may hold what was evicted long ago. */
-  void requested(FollowerProgress backup, long bytes, long nowNanos) {
-    if (evicts() && backup.isInSync() && !backup.isLearner()) {
-      Demand demand = requested.computeIfAbsent(backup.node(), Demand::new);
+  /** A member that is in sync has asked for so many bytes to be evicted from its segments. */
+  public void requested(NodeId backup, long bytes, long nowNanos) {
+    if (evicts()) {
+      Demand demand = requested.computeIfAbsent(backup, Demand::new);
       // The latest evictions may have crossed the request.
       demand.bytes = bytes - evictedSinceTick;
       demand.requestedAtNanos = nowNanos;
@@ -177,10 +179,12 @@ final class Eviction {
   }
 
   /**
-   * @param all the replicas of this loop
+   * Evicts this loop's share of the excess, and what backups have requested.
+   *
+   * @param all the segments of this loop, in order
    */
-  void tick(Collection<Replica> all, long nowNanos) {
-    replicas = all;
+  public void tick(Collection<EvictableSegment> all, long nowNanos) {
+    segments = all;
     budget = BUDGET;
     evictedSinceTick = 0;
     backupIsFarOver = false;
@@ -190,11 +194,11 @@ final class Eviction {
       return;
     }
     countKeys();
-    balance.update(replicas, quota.policy());
+    balance.update(segments, quota.policy());
     long excess = netExcess();
     if (excess > 0) {
-      requests.send(replicas, quota.policy(), keys -> quota(excess, keys), nowNanos);
-      own.bytes = quota(excess, ledKeys) + (balance.leadsTooMany() ? headroom() : 0);
+      requests.send(segments, quota.policy(), keys -> excessShare(excess, keys), nowNanos);
+      own.bytes = excessShare(excess, ledKeys) + (balance.leadsTooMany() ? headroom() : 0);
       evict(own, nowNanos);
     }
     requested
@@ -218,7 +222,8 @@ final class Eviction {
     excessAtLastTick = excess;
   }
 
-  boolean evicts() {
+  /** Whether the policy evicts at all. */
+  public boolean evicts() {
     return quota.policy() != EvictionPolicy.NOEVICTION;
   }
 
@@ -239,25 +244,21 @@ final class Eviction {
    * applied.
    */
   private long netExcess() {
-    removing.removeIf(replica -> queuedBytes(replica) == 0);
+    removing.removeIf(segment -> segment.queuedRemovalBytes() == 0);
     long excess = quota.excessBytes() - quota.nodeGarbageBytes();
-    for (Replica replica : removing) {
-      excess -= queuedBytes(replica);
+    for (EvictableSegment segment : removing) {
+      excess -= segment.queuedRemovalBytes();
     }
     return excess;
-  }
-
-  private static long queuedBytes(Replica replica) {
-    return replica.role() instanceof Leader leader ? leader.stream().queuedRemovalBytes() : 0;
   }
 
   private void countKeys() {
     long held = 0;
     ledKeys = 0;
-    for (Replica replica : replicas) {
-      long keys = VictimPool.evictableKeys(replica, quota.policy());
+    for (EvictableSegment segment : segments) {
+      long keys = VictimPool.evictableKeys(segment, quota.policy());
       held += keys;
-      ledKeys += replica.isPrimary() ? keys : 0;
+      ledKeys += segment.isPrimary() ? keys : 0;
     }
     quota.evictableKeys(held);
     writtenSinceCount = false;
@@ -272,8 +273,8 @@ final class Eviction {
     return (double) keys / Math.max(1, quota.nodeEvictableKeys());
   }
 
-  /** The part of the excess that falls to so many keys. A fraction of a key is drawn by lot. */
-  private long quota(long excess, long keys) {
+  /** The share of the excess for so many keys. A fraction of a key is rounded at random. */
+  private long excessShare(long excess, long keys) {
     double excessKeys = (double) quota.nodeEvictableKeys() * excess / (quota.limitBytes() + excess);
     boolean drawn = random.nextDouble() < share(keys) * Math.max(1, excessKeys);
     return drawn ? (long) Math.ceil(share(keys) * excess) : 0;
@@ -281,10 +282,10 @@ final class Eviction {
 
   private void evict(Demand demand, long nowNanos) {
     while (demand.bytes > 0 && budget > 0 && findVictims(demand, nowNanos)) {
-      Replica owner = demand.pool.nextOwner();
+      EvictableSegment owner = demand.pool.nextOwner();
       if (!mayEvict(owner, demand)) {
         demand.pool.clear();
-      } else if (!owner.repair().soundly(() -> remove(owner, demand, nowNanos)).orElse(true)) {
+      } else if (!owner.tryRead(() -> remove(owner, demand, nowNanos)).orElse(true)) {
         demand.pool.clear();
         return;
       }
@@ -294,8 +295,8 @@ final class Eviction {
   private boolean findVictims(Demand demand, long nowNanos) {
     EvictionPolicy policy = quota.policy();
     if (!demand.pool.hasVictims(policy)) {
-      List<Replica> primaries =
-          replicas.stream()
+      List<EvictableSegment> primaries =
+          segments.stream()
               .filter(each -> mayEvict(each, demand) && VictimPool.evictableKeys(each, policy) > 0)
               .toList();
       budget -= demand.pool.refill(primaries, policy, isFarOver() ? URGENT_GROUP : GROUP, nowNanos);
@@ -303,22 +304,20 @@ final class Eviction {
     return demand.pool.hasVictims(policy);
   }
 
-  private static boolean mayEvict(Replica replica, Demand demand) {
-    return replica.role() instanceof Leader leader
-        && leader.mayEvict()
-        && replica.configuration().hasMember(demand.member);
+  private static boolean mayEvict(EvictableSegment segment, Demand demand) {
+    return segment.mayEvict() && segment.configuration().hasMember(demand.member);
   }
 
-  /** Makes one write, which counts for all members of its segment; false if it is not taken. */
-  private boolean remove(Replica owner, Demand demand, long nowNanos) {
+  /** Makes one write, which counts for all members of its segment; false if it is refused. */
+  private boolean remove(EvictableSegment owner, Demand demand, long nowNanos) {
     owner.wake();
-    WriteStream stream = owner.leader().orElseThrow().stream();
-    Removal removal = demand.pool.take(stream, demand.bytes, nowNanos);
+    RemovalWriter writer = owner.writer();
+    Removal removal = demand.pool.take(writer, demand.bytes, nowNanos);
     budget -= removal.cost();
     if (removal.isEmpty()) {
       return true;
     }
-    if (!stream.remove(removal.keys(), removal.freedBytes(), Removal.Cause.EVICTION)) {
+    if (!removal.write(writer, Removal.Cause.EVICTION)) {
       return false;
     }
     removing.add(owner);

@@ -1,4 +1,4 @@
-package io.starling.node.replication;
+package io.starling.node.cleanup;
 
 import io.starling.antientropy.copy.ScanCost;
 import io.starling.node.command.blocking.Receipts;
@@ -18,28 +18,26 @@ import java.util.Map;
 final class ReceiptSweep {
   private static final int BATCH = 256;
 
-  private final Replica replica;
-  private final WriteStream stream;
+  private final RemovalWriter writer;
   private Version through = Version.ZERO;
   private long notedNanos;
 
-  ReceiptSweep(Replica replica, WriteStream stream) {
-    this.replica = replica;
-    this.stream = stream;
+  ReceiptSweep(RemovalWriter writer) {
+    this.writer = writer;
   }
 
   void run(CleanupBudget budget, long nowNanos) {
-    Map<Key, Version> receipts = replica.ownCopy().census().receipts();
+    Map<Key, Version> receipts = writer.copy().census().receipts();
     boolean waiting =
         through.isAfter(Version.ZERO) && nowNanos - notedNanos < Receipts.LIFETIME.toNanos();
-    if (receipts.isEmpty() || waiting || !budget.admits(replica.segment(), nowNanos)) {
+    if (receipts.isEmpty() || waiting || !budget.admits(writer.segment(), nowNanos)) {
       return;
     }
     List<Key> old =
         receipts.entrySet().stream()
             .filter(receipt -> !receipt.getValue().isAfter(through))
             .map(Map.Entry::getKey)
-            .filter(key -> !stream.isQueued(key))
+            .filter(key -> !writer.isQueued(key))
             .limit(BATCH)
             .toList();
     if (old.isEmpty()) {
@@ -51,7 +49,7 @@ final class ReceiptSweep {
   }
 
   private void remove(List<Key> old, CleanupBudget budget) {
-    CommandView view = stream.maintenanceView();
+    CommandView view = writer.removalView();
     StoredEntries entries = view.storedEntries();
     for (Key key : old) {
       EntryHeader header = entries.header(key);
@@ -60,6 +58,6 @@ final class ReceiptSweep {
         entries.remove(key);
       }
     }
-    stream.maintain(view, 0, 0);
+    writer.writeRemovals(view, 0, 0);
   }
 }

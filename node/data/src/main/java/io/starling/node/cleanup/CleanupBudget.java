@@ -1,4 +1,4 @@
-package io.starling.node.replication;
+package io.starling.node.cleanup;
 
 import io.starling.antientropy.copy.ScanCost;
 import io.starling.antientropy.copy.SegmentCopy;
@@ -7,7 +7,7 @@ import io.starling.antientropy.copy.SegmentCopy;
  * Limits what the segments of one loop spend on expiry and purges in a tick. One segment may use
  * the whole budget; the next tick then begins with the first segment that got nothing.
  */
-final class CleanupBudget {
+public final class CleanupBudget {
   /** In units of {@link ScanCost}. A tick exceeds it by at most one slice. */
   static final long PER_TICK = 24_000;
 
@@ -45,7 +45,7 @@ final class CleanupBudget {
   }
 
   /** Continues the purge of a copy as far as the budget allows. */
-  void continuePurge(int segment, SegmentCopy copy, long nowNanos) {
+  public void continuePurge(int segment, SegmentCopy copy, long nowNanos) {
     while (copy.isPurging() && admits(segment, nowNanos)) {
       spend(copy.continuePurge());
     }

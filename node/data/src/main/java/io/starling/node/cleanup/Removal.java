@@ -1,7 +1,9 @@
-package io.starling.node.replication;
+package io.starling.node.cleanup;
 
 import io.starling.antientropy.copy.ScanCost;
 import io.starling.node.command.paged.PageExtent;
+import io.starling.node.keyspace.CommandView;
+import io.starling.node.keyspace.Maintenance;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.segment.EntrySize;
@@ -10,8 +12,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The expired, evicted or flushed heads that one write removes. */
-final class Removal {
-  enum Cause {
+public final class Removal {
+  /** Why keys are removed, which decides their keyspace events and counters. */
+  public enum Cause {
     EXPIRY,
     EVICTION,
     FLUSH
@@ -29,7 +32,7 @@ final class Removal {
   private long cost;
 
   /** Reads the value only if it is the head of pages. */
-  void add(Key key, EntryHeader header, Supplier<byte[]> value) {
+  public void add(Key key, EntryHeader header, Supplier<byte[]> value) {
     keys.add(key);
     keyBytes += key.length();
     freedBytes += EntrySize.of(key, header);
@@ -37,24 +40,43 @@ final class Removal {
     cost += ScanCost.ofRemoval(key, header);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return keys.isEmpty();
   }
 
-  boolean isFull() {
+  public boolean isFull() {
     return keys.size() >= KEYS_MAX || keyBytes >= KEY_BYTES_MAX || freedBytes >= FREED_BYTES_MAX;
   }
 
-  long freedBytes() {
+  public long freedBytes() {
     return freedBytes;
   }
 
   /** In units of {@link ScanCost}. */
-  long cost() {
+  public long cost() {
     return cost;
   }
 
-  List<Key> keys() {
-    return keys;
+  /**
+   * Removes the keys, except those that are {@linkplain RemovalWriter#isQueued about to change}.
+   *
+   * @return false if nothing was written or queued; the caller tries again later
+   */
+  public boolean write(RemovalWriter writer, Cause cause) {
+    CommandView view = writer.removalView();
+    Maintenance maintenance = view.maintenance();
+    int evicted = 0;
+    for (Key key : keys) {
+      if (writer.isQueued(key)) {
+        continue;
+      }
+      if (cause == Cause.EXPIRY) {
+        maintenance.expire(key);
+      } else if (maintenance.evict(key)) {
+        evicted++;
+      }
+    }
+    // Flushed heads already count as garbage.
+    return writer.writeRemovals(view, cause == Cause.FLUSH ? 0 : freedBytes, evicted);
   }
 }

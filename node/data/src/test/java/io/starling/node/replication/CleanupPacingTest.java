@@ -4,13 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.reply.Reply;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class CleanupBudgetTest {
+class CleanupPacingTest {
   private static final int KEYS = 30_000;
 
   @ParameterizedTest
@@ -33,23 +30,8 @@ class CleanupBudgetTest {
     assertEquals(0, entries(primary) + entries(backup));
   }
 
-  @Test
-  void segmentsThatCouldEachUseItAllTakeTurns() {
-    CleanupBudget budget = new CleanupBudget();
-    List<Integer> served = new ArrayList<>();
-    for (long tick = 1; tick <= 5; tick++) {
-      for (int segment = 0; segment < 3; segment++) {
-        while (budget.admits(segment, tick)) {
-          budget.spend(CleanupBudget.PER_TICK);
-          served.add(segment);
-        }
-      }
-    }
-    assertEquals(List.of(0, 1, 2, 0, 1), served);
-  }
-
   private static long keys(TestNode node) {
-    return node.shard.replicas().stream().mapToLong(each -> each.ownCopy().keyCount()).sum();
+    return node.shard.replicas().stream().mapToLong(each -> each.copy().keyCount()).sum();
   }
 
   private static long entries(TestNode node) {

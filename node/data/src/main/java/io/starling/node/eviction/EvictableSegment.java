@@ -1,0 +1,40 @@
+package io.starling.node.eviction;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.cleanup.RemovalWriter;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What eviction needs from this node's replica of a segment. There is one instance a segment. */
+public interface EvictableSegment {
+  /** The latest known configuration. */
+  Configuration configuration();
+
+  boolean isPrimary();
+
+  /** This node's copy; null if it has none, or is not a member. */
+  @Nullable SegmentCopy memberCopy();
+
+  /** Whether this node serves as the primary, and can take another write of removals now. */
+  boolean mayEvict();
+
+  /** The primary's writer. Call it only if {@link #mayEvict}. */
+  RemovalWriter writer();
+
+  /** The memory that queued removals will free, in bytes; 0 unless this node is the primary. */
+  long queuedRemovalBytes();
+
+  /** Asks the primary to evict so many bytes from the segments of which this node is a member. */
+  void requestEviction(long bytes);
+
+  /** Ends the replica's quiescence. Call it before a write. */
+  void wake();
+
+  /** Runs a step that reads the copy. A storage error ends it, and damage starts a repair. */
+  void tryRun(Runnable step);
+
+  /** Like {@link #tryRun}, with a result; empty if the step met damage. */
+  <T> Optional<T> tryRead(Supplier<T> read);
+}

@@ -1,0 +1,114 @@
+package io.starling.node.replication;
+
+import io.starling.node.command.KeyActivity;
+import io.starling.node.command.PrimaryState;
+import io.starling.node.command.SegmentCut;
+import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.command.observe.WaitQueues;
+import io.starling.node.command.observe.WaiterId;
+import io.starling.node.command.observe.WatchTable;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.observers.KeyObservers;
+import io.starling.node.observers.ObservedSegment;
+import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.transaction.participant.RecentChanges;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Key;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** What commands and {@link KeyObservers} may ask of a primary, besides its entries. */
+final class PrimaryServices implements PrimaryState, ObservedSegment {
+  private final ReplicaState replica;
+  private final ReplicaContext context;
+  private final WriteQueue queue;
+  private final RecentChanges recentChanges;
+  private final SpaceAdmission space;
+  private final KeyObservers observers;
+
+  PrimaryServices(
+      ReplicaState replica,
+      ReplicaContext context,
+      WriteQueue queue,
+      RecentChanges recentChanges,
+      SpaceAdmission space) {
+    this.replica = replica;
+    this.context = context;
+    this.queue = queue;
+    this.recentChanges = recentChanges;
+    this.space = space;
+    this.observers = new KeyObservers(this, replica.configuration().epoch());
+  }
+
+  KeyObservers observers() {
+    return observers;
+  }
+
+  @Override
+  public WatchTable watches() {
+    return observers.watches();
+  }
+
+  @Override
+  public WaitQueues waits() {
+    return observers.waits();
+  }
+
+  @Override
+  public @Nullable KeyActivity activityOf(Key stored) {
+    return context.eviction().activityOf(stored, context.nanos());
+  }
+
+  @Override
+  public long quietNanos(List<byte[]> keys) {
+    return recentChanges.quietNanos(keys, context.nanos());
+  }
+
+  @Override
+  public Reply beginSnapshot(long id) {
+    SegmentCut cut =
+        new SegmentCut(replica.segment(), replica.ownCopy(), context.now().wallMillis());
+    return context.output().commandServices().beginSnapshot(id, cut);
+  }
+
+  @Override
+  public @Nullable Reply memoryRefusal() {
+    return space.refusal(/* needsMemory= */ true, WriteLevel.QUORUM);
+  }
+
+  @Override
+  public boolean areBackupsFull() {
+    return space.backupsRefusal() != null;
+  }
+
+  @Override
+  public long nanos() {
+    return context.nanos();
+  }
+
+  @Override
+  public boolean mayHold(DatabaseKey key, Predicate<EntryHeader> matches) {
+    return replica
+        .damage()
+        .tryRead(
+            () -> {
+              EntryHeader header =
+                  replica
+                      .view(queue.changes(), context.now().wallMillis(), () -> false)
+                      .peek(key.database(), key.key());
+              return header != null && matches.test(header);
+            })
+        .orElse(true);
+  }
+
+  @Override
+  public void wake() {
+    replica.wake();
+  }
+
+  @Override
+  public void wakeClient(WaiterId client) {
+    context.output().commandServices().wake(client);
+  }
+}

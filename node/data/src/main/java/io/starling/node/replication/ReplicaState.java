@@ -1,0 +1,157 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.antientropy.sync.SyncMessage;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.agreement.ConfigurationChain;
+import io.starling.node.keyspace.ChangeSet;
+import io.starling.node.keyspace.CommandView;
+import io.starling.node.keyspace.ViewSource;
+import io.starling.node.load.DemandMeter;
+import io.starling.node.replication.protocol.CopyMarks;
+import io.starling.node.replication.protocol.ReplicaMessage;
+import io.starling.node.replication.throttle.Heat;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a {@link Replica} that outlasts its roles: the configuration chain, the durable
+ * record and the copy. The parts of a role work on this, so they can neither reach another role nor
+ * feed the replica an input.
+ */
+final class ReplicaState {
+  private final int segment;
+  private final ReplicaContext context;
+  private final ConfigurationChain chain;
+  private final DurableRecord record;
+  private final LocalCopy local;
+  private final CopyOrder order;
+  private final CopyDamage damage;
+  private final Heat heat;
+  private final DemandMeter demand;
+
+  /**
+   * @param copyChanged runs when the copy was dropped, or damaged entries were removed from it
+   */
+  ReplicaState(
+      ReplicaContext context,
+      ConfigurationChain chain,
+      DurableRecord record,
+      Runnable copyChanged) {
+    this.segment = chain.known().segment();
+    this.context = context;
+    this.chain = chain;
+    this.record = record;
+    this.local = new LocalCopy(this, context, copyChanged);
+    this.order = new CopyOrder(this);
+    this.damage = new CopyDamage(this, context);
+    this.heat = new Heat(context.nanos());
+    this.demand = new DemandMeter(segment, context.hotKeys());
+  }
+
+  int segment() {
+    return segment;
+  }
+
+  ConfigurationChain chain() {
+    return chain;
+  }
+
+  /** The latest decided configuration that is known here. */
+  Configuration configuration() {
+    return chain.known();
+  }
+
+  boolean isPrimary() {
+    return configuration().primary().equals(context.self());
+  }
+
+  boolean isMember() {
+    return chain.isMember();
+  }
+
+  /** Whether this node has promised or accepted a proposal for the next epoch. */
+  boolean isWedged() {
+    return chain.isWedged();
+  }
+
+  /**
+   * Whether the disk binds this node to the known epoch or a later one. Until then it must send
+   * nothing in the epoch that others rely on: after a crash it would take writes of the one before.
+   */
+  boolean isEpochDurable() {
+    return record.isBound(configuration());
+  }
+
+  /** What is on disk about this segment. {@link LocalCopy#markEqual} also syncs the copy. */
+  DurableRecord record() {
+    return record;
+  }
+
+  CopyMarks marks() {
+    return record.marks();
+  }
+
+  /** This node's copy; null if it has none. */
+  @Nullable SegmentCopy copy() {
+    return local.get();
+  }
+
+  /** This node's copy, which must exist. */
+  SegmentCopy ownCopy() {
+    SegmentCopy present = local.get();
+    if (present == null) {
+      throw new IllegalStateException("no copy of segment " + segment + " at " + configuration());
+    }
+    return present;
+  }
+
+  LocalCopy local() {
+    return local;
+  }
+
+  CopyOrder order() {
+    return order;
+  }
+
+  CopyDamage damage() {
+    return damage;
+  }
+
+  /** Whether this is a learner whose copy lacks only the writes that are still in flight. */
+  boolean isEqualLearner() {
+    return local.isEqualLearner();
+  }
+
+  /** A view of the copy with queued changes applied; see {@link CommandView}. */
+  CommandView view(List<ChangeSet> queued, long wallMillis, BooleanSupplier mayRemove) {
+    ViewSource source =
+        new ViewSource(
+            ownCopy(),
+            queued,
+            configuration().featureLevel(),
+            context.output().commandServices(),
+            context.random());
+    return new CommandView(source, wallMillis, mayRemove);
+  }
+
+  /** How much the segment was used recently, as far as this node knows. */
+  Heat heat() {
+    return heat;
+  }
+
+  DemandMeter demand() {
+    return demand;
+  }
+
+  /** Addresses a step of a synchronisation to this segment and its current epoch. */
+  ReplicaMessage syncMessage(SyncMessage step) {
+    return new ReplicaMessage.Sync(segment, configuration().epoch(), step);
+  }
+
+  /** Ends quiescence: see {@link TickSchedule}. */
+  void wake() {
+    context.schedule().wake(segment);
+  }
+}

@@ -1,0 +1,107 @@
+package io.starling.node.replication;
+
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.eviction.EvictableSegment;
+import io.starling.node.quota.SegmentSum;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Ticks the replicas of one loop, and then measures, evicts from and scrubs their copies. */
+public final class ReplicaTicker {
+  private final ReplicaContext context;
+  private final TickSchedule schedule;
+  private final Comparator<Replica> mostUrgentFirst;
+  private final Scrub scrub;
+  private final SegmentSum usedBytes = new SegmentSum();
+  private final SegmentSum garbageBytes = new SegmentSum();
+  private final SegmentSum reserveBytes = new SegmentSum();
+  private final Map<Integer, EvictableSegment> evictableBySegment = new TreeMap<>();
+  private List<EvictableSegment> evictable = List.of();
+
+  public ReplicaTicker(ReplicaContext context) {
+    this.context = context;
+    this.schedule = context.schedule();
+    this.mostUrgentFirst =
+        Comparator.comparing(Replica::isOpening)
+            .thenComparingLong(replica -> replica.state().heat().operations(context.nanos()))
+            .reversed();
+    this.scrub = new Scrub(context.settings().audit(), context.nanos());
+  }
+
+  /**
+   * Ticks the active replicas. If some wait for permits, those that are opening go first, the
+   * hottest before the others. An exception in one replica is rethrown after all were ticked.
+   *
+   * @param replicas in the order of their segments; none is ever removed
+   */
+  public void tick(List<Replica> replicas, IntFunction<@Nullable Replica> bySegment) {
+    context.moveBudget().tick(context.nanos());
+    if (context.peers().takeNewlyReachable(context.nanos())) {
+      schedule.wakeAll();
+    }
+    List<Replica> due = schedule.due(bySegment, context.nanos());
+    boolean someWait = context.permits().beginRound();
+    List<Replica> inOrder = new ArrayList<>(due);
+    inOrder.removeIf(replica -> schedule.skips(replica.segment()));
+    if (someWait) {
+      inOrder.sort(mostUrgentFirst);
+    }
+    try {
+      ReplicaContext.forEachDespiteErrors(inOrder, Replica::tick);
+    } finally {
+      context.permits().endRound();
+      context.loadTurns().endRound();
+      finishTick(replicas, due);
+    }
+  }
+
+  private void finishTick(List<Replica> replicas, List<Replica> due) {
+    for (Replica replica : due) {
+      int segment = replica.segment();
+      measure(segment, replica.copy(), replica.isMember());
+      if (!schedule.skips(segment)) {
+        reschedule(segment, replica);
+      }
+    }
+    context.quota().measured(usedBytes.total(), reserveBytes.total());
+    context.quota().garbageMeasured(garbageBytes.total());
+    context.handovers().outOf(replicas.size());
+    context.eviction().tick(evictable(replicas), context.nanos());
+    scrub.tick(replicas, context.nanos());
+  }
+
+  private void measure(int segment, @Nullable SegmentCopy copy, boolean member) {
+    usedBytes.set(segment, copy != null && member ? copy.usedBytes() : 0);
+    garbageBytes.set(segment, copy != null && member ? copy.census().garbageBytes() : 0);
+    reserveBytes.set(segment, copy != null && !member ? copy.usedBytes() : 0);
+  }
+
+  private void reschedule(int segment, Replica replica) {
+    schedule.ticked(segment, replica.isSteady(), replica.isPrimary(), replica.isMember());
+    if (replica.role() instanceof Leader leader && replica.copy() != null) {
+      schedule.setTimer(segment, leader.nextTimerNanos());
+    }
+    if (!schedule.takeInput(segment) && !replica.hasWork()) {
+      schedule.quiesce(segment);
+    }
+  }
+
+  /**
+   * Eviction remembers segments between ticks, so each keeps its instance when others are added.
+   */
+  private List<EvictableSegment> evictable(List<Replica> replicas) {
+    if (evictable.size() != replicas.size()) {
+      for (Replica replica : replicas) {
+        evictableBySegment.computeIfAbsent(
+            replica.segment(), unused -> new EvictableReplica(replica, context.output()));
+      }
+      evictable = List.copyOf(evictableBySegment.values());
+    }
+    return evictable;
+  }
+}
