@@ -69,16 +69,7 @@ final class BrokenCommands {
   static SegmentRequest evaluatedBy(SegmentCommand evaluator, SegmentRequest asked) {
     Command row = Objects.requireNonNull(asked.command());
     ExecutionScope scope = new ExecutionScope.BySegment(evaluator, ExecutionScope.Split.REFUSED);
-    Command broken =
-        new Command(
-            row.name(),
-            row.arity(),
-            row.flags(),
-            row.keys(),
-            scope,
-            row.description(),
-            row.subcommands(),
-            row.id());
+    Command broken = row.withScope(scope);
     return new SegmentRequest(
         asked.segment(),
         asked.arguments(),

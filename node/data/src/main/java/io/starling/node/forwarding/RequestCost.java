@@ -1,11 +1,11 @@
 package io.starling.node.forwarding;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RankRange;
 import io.starling.node.command.argument.RefusedException;
-import io.starling.node.command.transaction.TransactionRequests;
+import io.starling.node.command.argument.ValueOptions;
+import io.starling.node.command.spec.ReplyExtent;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Entry;
 import java.util.List;
@@ -45,7 +45,7 @@ public record RequestCost(long workBytes, long replyBytes, Kind kind) {
    */
   public static RequestCost of(SegmentRequest request, long storedBytes) {
     List<byte[]> arguments = request.arguments();
-    boolean pads = arguments.size() == 4 && nameOf(request).equals("setrange");
+    boolean pads = arguments.size() == 4 && has(request, Trait.PADS_STRING);
     return ofEntries(request, storedBytes, pads ? offset(arguments.get(2)) : 0);
   }
 
@@ -59,8 +59,8 @@ public record RequestCost(long workBytes, long replyBytes, Kind kind) {
             heads.workBytes + pagedReplyBytes, heads.replyBytes + pagedReplyBytes, Kind.OTHER);
   }
 
-  private static String nameOf(SegmentRequest request) {
-    return request.command() == null ? "" : request.command().name();
+  private static boolean has(SegmentRequest request, Trait trait) {
+    return request.command() != null && request.command().has(trait);
   }
 
   private static RequestCost ofEntries(
@@ -73,20 +73,19 @@ public record RequestCost(long workBytes, long replyBytes, Kind kind) {
     if (own + storedBytes < LARGE_BYTES) {
       return SMALL;
     }
-    String name = nameOf(request);
-    if (arguments.size() == 4 && (name.equals("getrange") || name.equals("substr"))) {
+    ReplyExtent extent =
+        request.command() == null ? ReplyExtent.SMALL : request.command().replyExtent();
+    if (arguments.size() == 4 && extent == ReplyExtent.STRING_RANGE) {
       long range = rangeBytes(arguments, (int) storedBytes);
       return new RequestCost(Math.max(own, range), range >= LARGE_BYTES ? range : 0, Kind.OTHER);
     }
     boolean returnsValues =
-        switch (name) {
-          case "get", "mget", "segment.mget", "getex", "getdel", "getset" -> true;
-          case "set" -> arguments.stream().skip(3).anyMatch(RequestCost::isGetOption);
-          default -> request.command() != null && TransactionRequests.isExec(request.command());
-        };
+        extent == ReplyExtent.WHOLE_STRING
+            || (extent == ReplyExtent.STRING_IF_GET && ValueOptions.setReturnsValue(arguments))
+            || has(request, Trait.CARRIES_TRANSACTION);
     long work = returnsValues || request.mayWrite() ? Math.max(own, storedBytes) : own;
     boolean edits =
-        (name.equals("append") || name.equals("setrange"))
+        has(request, Trait.EDITS_STRING)
             && own <= storedBytes
             && arguments.getLast().length < LARGE_BYTES;
     return new RequestCost(
@@ -103,10 +102,6 @@ public record RequestCost(long workBytes, long replyBytes, Kind kind) {
     } catch (RefusedException notANumber) {
       return 0;
     }
-  }
-
-  private static boolean isGetOption(byte[] option) {
-    return option.length == 3 && new String(option, US_ASCII).equalsIgnoreCase("get");
   }
 
   private static long offset(byte[] text) {

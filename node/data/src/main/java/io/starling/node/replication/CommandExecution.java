@@ -14,6 +14,7 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.participant.LockWait;
 import io.starling.storage.entry.Key;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -146,7 +147,7 @@ final class CommandExecution {
       receiver.receive(noRoom);
     } else if (changed
         && view.changedBytes() > Limits.WRITE_BYTES_MAX
-        && view.changedBytes() > Limits.writeBytesMax(request.arguments().getFirst())) {
+        && view.changedBytes() > Objects.requireNonNull(request.command()).writeBytesMax()) {
       receiver.receive(
           Reply.failure(
               ErrorCode.ERR, "batch exceeds the limit of " + Limits.WRITE_BYTES_MAX + " bytes"));

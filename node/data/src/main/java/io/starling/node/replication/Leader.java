@@ -2,9 +2,9 @@ package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.cleanup.SegmentCleanup;
+import io.starling.node.command.CommandErrors;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.command.table.LevelOneCommands;
 import io.starling.node.lease.HeldLease;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Evaluation.NotServed;
@@ -190,7 +190,7 @@ final class Leader implements Role, FollowerMessages.Listener {
       return new NotServed(Reason.EVICTING, null);
     }
     Reply denied =
-        levelSwitch.permits(request) ? execution.denial(request) : LevelOneCommands.REFUSAL;
+        levelSwitch.permits(request) ? execution.denial(request) : CommandErrors.NOT_FINALIZED;
     if (denied != null) {
       state.demand().turnedAway(request.arguments());
       receiver.receive(denied);

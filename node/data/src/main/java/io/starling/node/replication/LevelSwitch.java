@@ -2,7 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.Command;
-import io.starling.node.command.table.LevelOneCommands;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.routing.SegmentRequest;
@@ -71,8 +71,7 @@ final class LevelSwitch {
       return true;
     }
     Command command = request.command();
-    return request.context().database() == 0
-        && (command == null || LevelOneCommands.contains(command));
+    return request.context().database() == 0 && (command == null || command.has(Trait.LEVEL_ONE));
   }
 
   void tick() {

@@ -5,6 +5,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.keyspace.ReplyEstimate;
@@ -55,7 +56,7 @@ public final class ReplicaLoad {
   /** See {@link ReplyEstimate}; 0 if it is small for certain. */
   public static long pagedReplyBytes(Replica replica, SegmentRequest request) {
     Command command = request.command();
-    if (command == null || !TransactionRequests.isExec(command)) {
+    if (command == null || !command.has(Trait.CARRIES_TRANSACTION)) {
       return pagedReplyBytesOfOne(replica, request);
     }
     long bytes =

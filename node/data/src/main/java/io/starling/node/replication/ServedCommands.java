@@ -4,6 +4,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.blocking.WaitRequest;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.load.DemandMeter;
@@ -21,10 +22,10 @@ final class ServedCommands {
     Command command = request.command();
     if (command == null || command.id() >= 0) {
       demand.served(request.arguments(), reply, mayWrite);
-    } else if (TransactionRequests.isExec(command)) {
+    } else if (command.has(Trait.CARRIES_TRANSACTION)) {
       countTransaction(demand, request, reply);
 
-    } else if (WaitRequest.isAttempt(command)) {
+    } else if (command.has(Trait.CARRIES_BLOCKING_COMMAND)) {
       demand.served(WaitRequest.commandOf(request.arguments()), reply, mayWrite);
     } else if (!request.isMonitoring()) {
       demand.served(request.arguments(), reply, mayWrite);

@@ -3,6 +3,7 @@ package io.starling.node.routing;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.blocking.WaitRequest;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.table.NestedCommands;
 import io.starling.node.command.transaction.TransactionRequests;
@@ -56,11 +57,11 @@ final class RequestKinds {
       return READ;
     }
     int kind = READ;
-    if (TransactionRequests.isExec(command)) {
+    if (command.has(Trait.CARRIES_TRANSACTION)) {
       for (List<byte[]> inner : TransactionRequests.commandsOf(arguments).orElse(List.of())) {
         kind |= ofNested(inner);
       }
-    } else if (WaitRequest.isAttempt(command)) {
+    } else if (command.has(Trait.CARRIES_BLOCKING_COMMAND)) {
       kind = ofNested(WaitRequest.commandOf(arguments));
     }
     return kind == READ ? OTHER_WRITE : kind;
@@ -74,21 +75,12 @@ final class RequestKinds {
     if (command.isWritingScript()) {
       return SCRIPT;
     }
-    return switch (command.name()) {
-      case "lpush",
-          "rpush",
-          "lpushx",
-          "rpushx",
-          "linsert",
-          "lmove",
-          "blmove",
-          "rpoplpush",
-          "brpoplpush" ->
-          PUSH;
-      case "xadd" -> STREAM_ADD;
-      case "zadd" -> SORTED_SET_ADD;
-      case "publish", "spublish" -> PUBLICATION;
-      default -> command.is(CommandFlag.READONLY) ? READ : OTHER_WRITE;
+    return switch (command.writeKind()) {
+      case PUSH -> PUSH;
+      case STREAM_ADD -> STREAM_ADD;
+      case SORTED_SET_ADD -> SORTED_SET_ADD;
+      case PUBLICATION -> PUBLICATION;
+      case PLAIN -> command.is(CommandFlag.READONLY) ? READ : OTHER_WRITE;
     };
   }
 }

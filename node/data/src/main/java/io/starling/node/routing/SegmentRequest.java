@@ -6,12 +6,10 @@ import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.SegmentView;
-import io.starling.node.command.blocking.WaitRequest;
-import io.starling.node.command.keyspace.KeyspaceCommands;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
-import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.Levels.FollowerRead;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -114,15 +112,15 @@ public record SegmentRequest(
 
   /** Whether INFO or an idle waiter sent it. It then counts in no load, latency or error figure. */
   public boolean isMonitoring() {
-    return command != null && command.id() < 0 && (isStatistics() || WaitRequest.isUpkeep(command));
+    return command != null && command.has(Trait.UNMETERED);
   }
 
   public boolean isTransactionStep() {
-    return command != null && TransactionRequests.isStep(command);
+    return command != null && command.has(Trait.TRANSACTION_STEP);
   }
 
   /** Whether it only counts keys for INFO. */
   public boolean isStatistics() {
-    return command != null && command.name().equals(KeyspaceCommands.SEGMENT_STATS);
+    return command != null && command.has(Trait.STATISTICS);
   }
 }

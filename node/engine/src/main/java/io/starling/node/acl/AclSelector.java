@@ -7,6 +7,7 @@ import static io.starling.node.acl.NamePatterns.WRITE;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.spec.Channels;
 import io.starling.node.command.spec.KeyUsage;
 import java.util.List;
 import java.util.Locale;
@@ -93,7 +94,7 @@ public final class AclSelector {
     }
     List<byte[]> named = command.keys().keysOf(arguments);
     for (int i = 0; i < named.size(); i++) {
-      KeyUsage usage = KeyUsage.of(command, arguments, i);
+      KeyUsage usage = command.keys().usageOf(arguments, i);
       int needed = (usage.reads() ? READ : 0) | (usage.writes() ? WRITE : 0);
       if (!keys.allows(named.get(i), needed, budget)) {
         return new Denial(Denial.Reason.KEY, named.get(i), i);
@@ -105,13 +106,13 @@ public final class AclSelector {
   private @Nullable Denial checkChannels(
       Command command, List<byte[]> arguments, MatchBudget budget) {
     int last =
-        switch (command.name()) {
-          case "publish", "spublish" -> 1;
-          case "subscribe", "ssubscribe", "psubscribe" -> arguments.size() - 1;
-          default -> 0;
+        switch (command.channels()) {
+          case NONE -> 0;
+          case FIRST -> 1;
+          case ALL, PATTERNS -> arguments.size() - 1;
         };
     for (int i = 1; i <= last; i++) {
-      if (!allowsChannel(arguments.get(i), command.name().equals("psubscribe"), budget)) {
+      if (!allowsChannel(arguments.get(i), command.channels() == Channels.PATTERNS, budget)) {
         return new Denial(Denial.Reason.CHANNEL, arguments.get(i), i);
       }
     }

@@ -1,7 +1,6 @@
 package io.starling.node.acl;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.spec.AclCategory;
 import io.starling.node.command.table.CommandTable;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -39,7 +38,7 @@ final class CommandNames {
     ABSENT.forEach(name -> ids.put(name, new BitSet()));
     for (Command command : CommandTable.byId()) {
       List<String> names = new ArrayList<>(List.of("@all", command.name(), parent(command.name())));
-      AclCategory.of(command).forEach(category -> names.add("@" + category.redisName()));
+      command.categories().forEach(category -> names.add("@" + category.redisName()));
       names.forEach(name -> ids.computeIfAbsent(name, unused -> new BitSet()).set(command.id()));
     }
     return ids;

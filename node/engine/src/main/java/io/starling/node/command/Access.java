@@ -1,6 +1,11 @@
 package io.starling.node.command;
 
+import io.starling.node.command.spec.Keys;
+import io.starling.node.command.spec.ReplyExtent;
+import io.starling.node.command.spec.Tip;
+import io.starling.node.command.spec.Trait;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a request may do to a segment. An internal command that carries others has a row for each,
@@ -37,13 +42,24 @@ public enum Access {
     return internalCommand + suffix;
   }
 
-  /** The rows of an internal command, one for each access. */
+  /** The variants of an internal command, one for each access. */
   public static List<Command> rows(
-      String name, int arity, KeyRange keys, SegmentCommand evaluator) {
-    CommandGroup group = new CommandGroup("internal");
-    return List.of(
-        group.row(READ.nameOf(name), arity, CommandGroup.READ, keys, evaluator),
-        group.row(EDIT.nameOf(name), arity, CommandGroup.EDIT, keys, evaluator),
-        group.row(GROW.nameOf(name), arity, CommandGroup.GROW, keys, evaluator));
+      String name, int arity, Keys keys, SegmentCommand evaluator, Trait trait) {
+    return CommandGroup.INTERNAL.of(
+        Stream.of(values())
+            .map(
+                access ->
+                    Row.internal(access.nameOf(name), arity, access.flags(), keys, evaluator)
+                        .reply(ReplyExtent.UNKNOWN, Tip.NO_TIPS)
+                        .traits(trait))
+            .toArray(Row[]::new));
+  }
+
+  private CommandFlags flags() {
+    return switch (this) {
+      case READ -> CommandFlags.READ_SLOW;
+      case EDIT -> CommandFlags.EDIT_SLOW;
+      case GROW -> CommandFlags.GROW_SLOW;
+    };
   }
 }

@@ -2,22 +2,37 @@ package io.starling.node.command;
 
 import io.starling.node.command.ExecutionScope.BySegment;
 import io.starling.node.command.argument.Ascii;
+import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.AclCategory;
+import io.starling.node.command.spec.BlockingForm;
+import io.starling.node.command.spec.Channels;
+import io.starling.node.command.spec.ClusterPortRule;
+import io.starling.node.command.spec.HitRule;
+import io.starling.node.command.spec.Keys;
+import io.starling.node.command.spec.ReplyExtent;
+import io.starling.node.command.spec.Secrets;
+import io.starling.node.command.spec.Tip;
+import io.starling.node.command.spec.Trait;
+import io.starling.node.command.spec.WriteKind;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of the command table.
+ * Everything that is known of a command before it runs. It is declared by a {@link Row}.
  *
- * @param name in lower case; of a subcommand {@code container|name}
+ * @param name in lower case; of a subcommand {@code container|name}. For messages and look-ups: no
+ *     code outside the table may branch on it
  * @param arity number of arguments, names included; negative if it is the least number
- * @param flags what is known before it runs; iterated in the order of declaration
- * @param keys where its keys are
+ * @param flags iterated in the order of declaration
  * @param scope who evaluates it
- * @param description for COMMAND DOCS
+ * @param replyExtent how much of its keys' values it returns
+ * @param traitBits see {@link #has}
+ * @param blocking null unless it has the flag BLOCKING
+ * @param clusterPortRule null if both ports accept the same calls
  * @param subcommands of a container such as CLIENT; else empty
  * @param id its index in {@code CommandTable.byId}; -1 for an internal command
  */
@@ -25,31 +40,28 @@ public record Command(
     String name,
     int arity,
     CommandFlags flags,
-    KeyRange keys,
+    Keys keys,
     ExecutionScope scope,
     Description description,
+    Set<AclCategory> categories,
+    ReplyExtent replyExtent,
+    long traitBits,
+    HitRule hitRule,
+    WriteKind writeKind,
+    @Nullable BlockingForm blocking,
+    Channels channels,
+    Secrets secrets,
+    @Nullable ClusterPortRule clusterPortRule,
     List<Command> subcommands,
     int id) {
-
-  public Command(
-      String name,
-      int arity,
-      Set<CommandFlag> flags,
-      KeyRange keys,
-      ExecutionScope scope,
-      Description description,
-      List<Command> subcommands,
-      int id) {
-    this(name, arity, new CommandFlags(flags), keys, scope, description, subcommands, id);
-  }
-
   /**
-   * What COMMAND DOCS tells.
+   * What COMMAND and HELP tell clients.
    *
-   * @param group such as {@code string}
    * @param since the version of Redis that brought the command
+   * @param syntax the arguments of a subcommand, for HELP; may be empty
    */
-  public record Description(String group, String since, String summary) {}
+  public record Description(
+      CommandGroup group, String since, String summary, String syntax, List<Tip> tips) {}
 
   /** Whether so many arguments, the name included, are acceptable. */
   public boolean accepts(int argumentCount) {
@@ -60,12 +72,21 @@ public record Command(
     return flags.has(flag);
   }
 
+  public boolean has(Trait trait) {
+    return (traitBits & trait.bit()) != 0;
+  }
+
+  /** The size of the largest write that it may make. */
+  public long writeBytesMax() {
+    return has(Trait.LARGE_WRITE) ? Limits.REQUEST_BYTES_MAX : Limits.WRITE_BYTES_MAX;
+  }
+
   /** Whether it runs a script that may write. As in Redis, such a row lacks the flag WRITE. */
   public boolean isWritingScript() {
     return is(CommandFlag.NO_MANDATORY_KEYS) && !is(CommandFlag.READONLY);
   }
 
-  /** Whether other commands hang below this one. */
+  /** Whether it has subcommands. */
   public boolean isContainer() {
     return !subcommands.isEmpty();
   }
@@ -81,26 +102,40 @@ public record Command(
   }
 
   /** The name without that of the container. */
-  String ownName() {
+  public String ownName() {
     return name.substring(name.indexOf('|') + 1);
-  }
-
-  /** The same command with what is to be told about it. */
-  public Command since(String version, String summary) {
-    Description described = new Description(description.group(), version, summary);
-    return new Command(name, arity, flags, keys, scope, described, subcommands, id);
-  }
-
-  /** The same command as a container. */
-  public Command with(List<Command> rows) {
-    return new Command(name, arity, flags, keys, scope, description, rows, id);
   }
 
   /** The same command with the next id, and its subcommands with the following ones. */
   public Command numbered(IntSupplier ids) {
     int own = ids.getAsInt();
-    List<Command> rows = subcommands.stream().map(row -> row.numbered(ids)).toList();
-    return new Command(name, arity, flags, keys, scope, description, rows, own);
+    return copy(scope, subcommands.stream().map(row -> row.numbered(ids)).toList(), own);
+  }
+
+  /** The same command with another implementation. */
+  public Command withScope(ExecutionScope other) {
+    return copy(other, subcommands, id);
+  }
+
+  private Command copy(ExecutionScope newScope, List<Command> newSubcommands, int newId) {
+    return new Command(
+        name,
+        arity,
+        flags,
+        keys,
+        newScope,
+        description,
+        categories,
+        replyExtent,
+        traitBits,
+        hitRule,
+        writeKind,
+        blocking,
+        channels,
+        secrets,
+        clusterPortRule,
+        newSubcommands,
+        newId);
   }
 
   /** Evaluates the command in a segment; never throws because of the arguments. */

@@ -2,12 +2,16 @@ package io.starling.node.command;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.level.NodeLevel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 
 /** What Redis 7 answers to a command that cannot be evaluated at all, word for word. */
 public final class CommandErrors {
+  /** The answer at feature level 1 to a command that lacks the trait {@code LEVEL_ONE}. */
+  public static final Reply NOT_FINALIZED = Reply.failure(ErrorCode.ERR, NodeLevel.REFUSAL);
+
   private static final int ECHOED_BYTES_MAX = 128;
 
   private CommandErrors() {}

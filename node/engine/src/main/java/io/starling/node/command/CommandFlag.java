@@ -36,7 +36,7 @@ public enum CommandFlag {
   NO_ASYNC_LOADING,
   /** Refused inside a transaction. */
   NO_MULTI,
-  /** The positions of its keys depend on its arguments. */
+  /** The positions of its keys depend on its arguments. A row derives it from its keys. */
   MOVABLEKEYS,
   /** Allowed while the node is busy. */
   ALLOW_BUSY;

@@ -1,52 +1,52 @@
 package io.starling.node.command;
 
-import static io.starling.node.command.CommandFlag.DENYOOM;
-import static io.starling.node.command.CommandFlag.FAST;
-import static io.starling.node.command.CommandFlag.READONLY;
-import static io.starling.node.command.CommandFlag.WRITE;
-
-import io.starling.node.command.ExecutionScope.Split;
-import java.util.Collections;
-import java.util.EnumSet;
+import io.starling.node.command.spec.AclCategory;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the rows of one group of commands.
- *
- * @param name as in COMMAND DOCS, such as {@code sorted-set}
- */
-public record CommandGroup(String name) {
-  public static final Set<CommandFlag> READ = flags(READONLY);
-  public static final Set<CommandFlag> READ_FAST = flags(READONLY, FAST);
-  public static final Set<CommandFlag> EDIT = flags(WRITE);
-  public static final Set<CommandFlag> EDIT_FAST = flags(WRITE, FAST);
-  public static final Set<CommandFlag> GROW = flags(WRITE, DENYOOM);
-  public static final Set<CommandFlag> GROW_FAST = flags(WRITE, DENYOOM, FAST);
+/** The groups of COMMAND DOCS. Most imply the ACL category of their commands. */
+public enum CommandGroup {
+  STRING("string", List.of(AclCategory.STRING)),
+  BITMAP("bitmap", List.of(AclCategory.BITMAP)),
+  HYPERLOGLOG("hyperloglog", List.of(AclCategory.HYPERLOGLOG)),
+  HASH("hash", List.of(AclCategory.HASH)),
+  LIST("list", List.of(AclCategory.LIST)),
+  SET("set", List.of(AclCategory.SET)),
+  SORTED_SET("sorted-set", List.of(AclCategory.SORTEDSET)),
+  GEO("geo", List.of(AclCategory.GEO)),
+  STREAM("stream", List.of(AclCategory.STREAM)),
+  TRANSACTIONS("transactions", List.of(AclCategory.TRANSACTION)),
+  SCRIPTING("scripting", List.of(AclCategory.SCRIPTING)),
+  CONNECTION("connection", List.of(AclCategory.CONNECTION)),
+  /** The category follows from the flag PUBSUB. */
+  PUBSUB("pubsub", List.of()),
+  GENERIC("generic", null),
+  SERVER("server", null),
+  CLUSTER("cluster", null),
+  /** Commands that only nodes send. */
+  INTERNAL("internal", List.of());
 
-  /** A command whose keys must be in one segment. */
-  public Command row(
-      String command, int arity, Set<CommandFlag> flags, KeyRange keys, SegmentCommand evaluator) {
-    return row(command, arity, flags, keys, split(evaluator, Split.REFUSED));
+  private final String redisName;
+
+  @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
+  private final @Nullable List<AclCategory> categories;
+
+  CommandGroup(String redisName, @Nullable List<AclCategory> categories) {
+    this.redisName = redisName;
+    this.categories = categories;
   }
 
-  public Command row(
-      String command, int arity, Set<CommandFlag> flags, KeyRange keys, ExecutionScope scope) {
-    Command.Description undescribed = new Command.Description(name, "", "");
-    return new Command(command, arity, flags, keys, scope, undescribed, List.of(), -1);
+  public String redisName() {
+    return redisName;
   }
 
-  /** A command that only nodes send. */
-  public static Command internal(
-      String command, int arity, Set<CommandFlag> flags, SegmentCommand evaluator) {
-    return new CommandGroup("internal").row(command, arity, flags, KeyRange.NONE, evaluator);
-  }
-
-  public static ExecutionScope split(SegmentCommand evaluator, Split split) {
-    return new ExecutionScope.BySegment(evaluator, split);
-  }
-
-  public static Set<CommandFlag> flags(CommandFlag first, CommandFlag... rest) {
-    return Collections.unmodifiableSet(EnumSet.of(first, rest));
+  /**
+   * Builds commands of this group.
+   *
+   * @throws IllegalArgumentException if a row lacks a fact or contradicts itself
+   */
+  public List<Command> of(Row... rows) {
+    return Stream.of(rows).map(row -> row.build(this, categories)).toList();
   }
 }

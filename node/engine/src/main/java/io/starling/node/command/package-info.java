@@ -1,8 +1,9 @@
 /**
- * What clients can say, and what it does to the entries of a segment.
+ * The commands, and what they do to the entries of a segment.
  *
- * <p>This package defines what a command is. {@code table.CommandTable} has a row for each one, and
- * the other subpackages hold the evaluators, by data type.
+ * <p>This package defines what a command is. Each is declared by one {@link
+ * io.starling.node.command.Row}, next to its evaluator in the subpackage of its data type. {@code
+ * table.CommandTable} collects the rows.
  *
  * <p>An evaluator sees one segment through a {@link io.starling.node.command.SegmentView} and has
  * no clock, randomness or memory of its own. Its changes are rolled back if it refuses, so that an

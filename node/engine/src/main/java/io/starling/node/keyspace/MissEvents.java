@@ -3,8 +3,8 @@ package io.starling.node.keyspace;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.EventClass;
+import io.starling.node.command.spec.HitRule;
 import io.starling.storage.entry.Key;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,16 +13,14 @@ import org.jspecify.annotations.Nullable;
  * other reasons too, so there only a lookup counts that it reports as a keyspace miss.
  */
 final class MissEvents {
-  /** Writes that return the old value. Their misses are counted from the reply. */
-  private static final List<String> READING_WRITES = List.of("getex", "getdel", "getset");
-
   private final Heads heads;
   private final boolean reads;
   private @Nullable Key latest;
 
   MissEvents(Heads heads, Command command) {
     this.heads = heads;
-    this.reads = command.is(CommandFlag.READONLY) || READING_WRITES.contains(command.name());
+    // A write that returns the old value has its misses counted from the reply.
+    this.reads = command.is(CommandFlag.READONLY) || command.hitRule() == HitRule.VALUE;
   }
 
   void missed(Key stored) {

@@ -1,13 +1,11 @@
 package io.starling.node.keyspace;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.starling.node.command.Command;
+import io.starling.node.command.CommandGroup;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.argument.Limits;
-import io.starling.node.command.transaction.TransactionRequests;
-import java.util.List;
+import io.starling.node.command.spec.Trait;
 import org.jspecify.annotations.Nullable;
 
 /** Limits the work of one request and the size of its write. A unit of work is about 100 ns. */
@@ -22,27 +20,6 @@ final class RequestBudget {
   private static final int APPLY_UNITS = 20;
 
   private static final int APPLIED_BYTES_PER_UNIT = 32;
-
-  /**
-   * The size of the request and of the reply bounds the work of these. Release 8ebb6821 accepts
-   * them up to those limits, so they stay accepted outside transactions and scripts.
-   */
-  private static final List<String> BOUNDED_BY_SIZE =
-      List.of(
-          "mget",
-          "mset",
-          "msetnx",
-          "del",
-          "unlink",
-          "exists",
-          "touch",
-          "segment.mget",
-          "segment.exists",
-          "segment.touch",
-          "segment.scan",
-          "segment.keys-in-slot",
-          "segment.count-in-slot",
-          "segment.random");
 
   /** A request with less work has no deadline, so a pause of the JVM cannot fail it. */
   private static final long UNTIMED_UNITS = Limits.WORK_UNITS_MAX / 50;
@@ -78,7 +55,9 @@ final class RequestBudget {
 
   /** String commands have none: release 8ebb6821 accepts them however slow the node is. */
   private void checkDeadline() {
-    if (outermost != null && isLimited() && !outermost.description().group().equals("string")) {
+    if (outermost != null
+        && isLimited()
+        && outermost.description().group() != CommandGroup.STRING) {
       try {
         services.checkDeadline();
       } catch (LimitExceededException late) {
@@ -104,9 +83,7 @@ final class RequestBudget {
   }
 
   private long writeBytesMax() {
-    return outermost != null && isLimited()
-        ? Limits.writeBytesMax(outermost.name().getBytes(US_ASCII))
-        : Limits.REQUEST_BYTES_MAX;
+    return outermost != null && isLimited() ? outermost.writeBytesMax() : Limits.REQUEST_BYTES_MAX;
   }
 
   /** Repeats work that has passed the limits once, where no exception may be thrown. */
@@ -128,8 +105,8 @@ final class RequestBudget {
   /** A transaction's driver has checked its steps, and a committed one must not fail. */
   private boolean isLimited() {
     return outermost != null
-        && !TransactionRequests.isStep(outermost)
-        && !BOUNDED_BY_SIZE.contains(outermost.name());
+        && !outermost.has(Trait.TRANSACTION_STEP)
+        && !outermost.has(Trait.BOUNDED_BY_SIZE);
   }
 
   private LimitExceededException exceed(String message) {

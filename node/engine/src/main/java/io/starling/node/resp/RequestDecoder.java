@@ -1,8 +1,10 @@
 package io.starling.node.resp;
 
 import io.netty.buffer.ByteBuf;
-import io.starling.node.command.argument.Ascii;
+import io.starling.node.command.Command;
 import io.starling.node.command.argument.Limits;
+import io.starling.node.command.spec.Trait;
+import io.starling.node.command.table.CommandTable;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,7 @@ public final class RequestDecoder {
 
   private static final int ARGUMENTS_AT_FIRST = 16;
   private static final int PARTIAL_BYTES_AT_FIRST = 16 * 1024;
-  private static final int RESTORE_PAYLOAD_INDEX = 3;
+  private static final int PAYLOAD_INDEX = 3;
   private static final int CRLF_LENGTH = 2;
   private static final int NO_LENGTH = -1;
   private static final byte[] EMPTY = {};
@@ -215,7 +217,7 @@ public final class RequestDecoder {
       }
       length = takeLine(in, end);
     }
-    boolean kept = length <= limits.argumentLengthMax() || isPayloadOfRestore(length, limits);
+    boolean kept = length <= limits.argumentLengthMax() || isPayload(length, limits);
     checkLength(length, kept, limits);
     if (!kept) {
       tooLong = (int) length;
@@ -274,11 +276,14 @@ public final class RequestDecoder {
   }
 
   /** A payload is longer than the value in it, so it may fill a whole request. */
-  private boolean isPayloadOfRestore(long length, RequestLimits limits) {
-    return limits.authenticated()
-        && length <= Limits.REQUEST_BYTES_MAX
-        && argumentCount == RESTORE_PAYLOAD_INDEX
-        && Ascii.spells(arguments[0], "restore");
+  private boolean isPayload(long length, RequestLimits limits) {
+    if (!limits.authenticated()
+        || length > Limits.REQUEST_BYTES_MAX
+        || argumentCount != PAYLOAD_INDEX) {
+      return false;
+    }
+    Command command = CommandTable.find(arguments[0]);
+    return command != null && command.has(Trait.LARGE_PAYLOAD);
   }
 
   private void checkLength(long length, boolean kept, RequestLimits limits)

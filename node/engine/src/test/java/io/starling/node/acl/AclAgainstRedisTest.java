@@ -104,7 +104,7 @@ class AclAgainstRedisTest {
 
   private static String rule(List<Command> rows, Random random) {
     Command row = rows.get(random.nextInt(rows.size()));
-    List<AclCategory> categories = List.copyOf(AclCategory.of(row));
+    List<AclCategory> categories = List.copyOf(row.categories());
     String sign = random.nextBoolean() ? "+" : "-";
     return switch (random.nextInt(6)) {
       case 0 -> sign + row.name();

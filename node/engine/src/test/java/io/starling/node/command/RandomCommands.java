@@ -1,7 +1,7 @@
 package io.starling.node.command;
 
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
-import io.starling.node.command.table.LevelOneCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -62,7 +62,7 @@ final class RandomCommands {
 
   private static final List<String> ON_STRINGS =
       NAMES.stream()
-          .filter(name -> LevelOneCommands.contains(CommandTable.find(Words.bytes(name))))
+          .filter(name -> CommandTable.find(Words.bytes(name)).has(Trait.LEVEL_ONE))
           .toList();
 
   /** Far enough away that no key expires while a test runs. */

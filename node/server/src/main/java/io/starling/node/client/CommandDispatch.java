@@ -16,14 +16,15 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.ConnectionOrder;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,10 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out what a request is, and who answers it. One for each port; any event loop. */
+/** Finds a request's command and passes it to its evaluator. One for each port; any event loop. */
 final class CommandDispatch {
-  /**
-   * Whoever queues a transaction without waiting for an answer takes this for that of all of it.
-   */
-  private static final Reply CARRIED_OUT =
+  /** A client that pipelines a transaction takes this reply to EXEC as the outcome of all of it. */
+  private static final Reply RAN_INDIVIDUALLY =
       Reply.failure(
           ErrorCode.UNKNOWN,
           "transactions are not supported; the commands after MULTI were executed individually");
@@ -86,7 +85,10 @@ final class CommandDispatch {
     extensions.forEach(extension -> byName.putAll(extension.commands(mode)));
     this.evaluatorsById = new ConnectionCommand[CommandTable.byId().size()];
     for (Command command : CommandTable.byId()) {
-      evaluatorsById[command.id()] = byName.get(command.name());
+      evaluatorsById[command.id()] = byName.remove(command.name());
+    }
+    if (!byName.isEmpty()) {
+      throw new IllegalArgumentException("commands without a row in the table: " + byName.keySet());
     }
     this.keys = keys;
     this.keyspace = keyspace;
@@ -112,16 +114,16 @@ final class CommandDispatch {
     return extensions.stream().anyMatch(extension -> extension.keepsOpen(connection));
   }
 
-  /** Has a request answered, at once or later. */
+  /** Starts a request. Its reply may come at once or later. */
   void dispatch(List<byte[]> arguments, ClientConnection connection, PendingReply reply) {
-    if (connection.session().refuses() && !endsTransaction(arguments.get(0))) {
+    Command command = CommandTable.find(arguments.get(0));
+    if (connection.session().refuses() && !has(command, Trait.ENDS_TRANSACTION)) {
       reply.receive(IN_TRANSACTION);
       return;
     }
-    Command command = CommandTable.find(arguments.get(0));
     if (command == null || lacksTransactions(command, connection.session())) {
       connection.session().failTransaction();
-      refuseUnknown(arguments, connection, reply);
+      refuseUnknown(command, arguments, connection, reply);
       return;
     }
     if (command.isContainer() && arguments.size() > 1) {
@@ -141,11 +143,9 @@ final class CommandDispatch {
     if (level.hasDataTypes() && !session.wasMultiRefused()) {
       return false;
     }
-    return switch (command.name()) {
-      case "multi" -> !level.hasDataTypes();
-      case "exec", "discard" -> true;
-      default -> false;
-    };
+    return command.has(Trait.MULTI)
+        ? !level.hasDataTypes()
+        : command.has(Trait.EXEC) || command.has(Trait.DISCARD);
   }
 
   private void admit(
@@ -168,7 +168,7 @@ final class CommandDispatch {
       connection.activity().publish(command, arguments, reply.reply());
     } else {
       connection.session().failTransaction();
-      reply.receive(command.name().equals("exec") ? Transactions.abort(handle, refusal) : refusal);
+      reply.receive(command.has(Trait.EXEC) ? Transactions.abort(handle, refusal) : refusal);
     }
   }
 
@@ -231,16 +231,22 @@ final class CommandDispatch {
     keys.submit(command, arguments, session, reply);
   }
 
-  /** A browser that was lured into talking to this port begins with lines of HTTP. */
+  /**
+   * Refuses a command that does not exist, or not at this feature level. HTTP ends the connection,
+   * since a web page may have made a browser connect to this port.
+   */
   private static void refuseUnknown(
-      List<byte[]> arguments, ClientConnection connection, PendingReply reply) {
-    if (isWord(arguments.get(0), "post") || isWord(arguments.get(0), "host:")) {
+      @Nullable Command command,
+      List<byte[]> arguments,
+      ClientConnection connection,
+      PendingReply reply) {
+    if (Ascii.spells(arguments.get(0), "post") || Ascii.spells(arguments.get(0), "host:")) {
       connection.abort("received an HTTP request, possibly a cross-protocol attack");
-    } else if (isWord(arguments.get(0), "exec") && connection.session().takeMultiCarriedOut()) {
-      reply.receive(CARRIED_OUT);
+    } else if (has(command, Trait.EXEC) && connection.session().takeMultiCarriedOut()) {
+      reply.receive(RAN_INDIVIDUALLY);
     } else {
-      // Who sends a whole transaction at once would be told that it failed, and yet it was applied.
-      boolean transaction = isWord(arguments.get(0), "multi");
+      // Refuse the rest of a pipelined transaction, or it would be applied and reported as failed.
+      boolean transaction = has(command, Trait.MULTI);
       if (transaction) {
         connection.session().noteMulti();
       }
@@ -249,13 +255,8 @@ final class CommandDispatch {
     }
   }
 
-  private static boolean endsTransaction(byte[] name) {
-    return Stream.of("exec", "discard", "reset", "quit").anyMatch(word -> isWord(name, word));
-  }
-
-  private static boolean isWord(byte[] bytes, String word) {
-    return bytes.length == word.length()
-        && new String(bytes, StandardCharsets.US_ASCII).equalsIgnoreCase(word);
+  private static boolean has(@Nullable Command command, Trait trait) {
+    return command != null && command.has(trait);
   }
 
   /** Dispatches the commands of one connection's transaction. */

@@ -2,6 +2,7 @@ package io.starling.node.client;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.spec.Trait;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,6 @@ final class ConnectionDrain {
     return wanted
         && requested
         && last != null
-        && (!(last.scope() instanceof ExecutionScope.ByConnection) || last.name().equals("exec"));
+        && (!(last.scope() instanceof ExecutionScope.ByConnection) || last.has(Trait.EXEC));
   }
 }

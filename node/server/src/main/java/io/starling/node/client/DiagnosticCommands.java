@@ -35,42 +35,6 @@ final class DiagnosticCommands {
   private static final int FIRST = 2;
   private static final int SLOWLOG_COUNT_DEFAULT = 10;
   private static final int ECHOED_BYTES_MAX = 128;
-  private static final Map<String, String> HELP_ARGUMENTS =
-      Map.ofEntries(
-          Map.entry("script|load", " <source>"),
-          Map.entry("script|exists", " <digest> [<digest> ...]"),
-          Map.entry("script|flush", " [ASYNC|SYNC]"),
-          Map.entry("script|debug", " NO"),
-          Map.entry("function|load", " [REPLACE] <source>"),
-          Map.entry("function|list", " [LIBRARYNAME <pattern>] [WITHCODE]"),
-          Map.entry("function|delete", " <library>"),
-          Map.entry("function|flush", " [ASYNC|SYNC]"),
-          Map.entry("function|restore", " <payload> [APPEND|REPLACE|FLUSH]"),
-          Map.entry("slowlog|get", " [<count>]"),
-          Map.entry("latency|history", " <event>"),
-          Map.entry("latency|graph", " <event>"),
-          Map.entry("latency|reset", " [<event> ...]"),
-          Map.entry("latency|histogram", " [<command> ...]"),
-          Map.entry("xgroup|create", " <key> <group> <id|$> [MKSTREAM] [ENTRIESREAD <count>]"),
-          Map.entry("xgroup|setid", " <key> <group> <id|$> [ENTRIESREAD <count>]"),
-          Map.entry("xgroup|destroy", " <key> <group>"),
-          Map.entry("xgroup|createconsumer", " <key> <group> <consumer>"),
-          Map.entry("xgroup|delconsumer", " <key> <group> <consumer>"),
-          Map.entry("xinfo|stream", " <key> [FULL [COUNT <count>]]"),
-          Map.entry("xinfo|groups", " <key>"),
-          Map.entry("xinfo|consumers", " <key> <group>"),
-          Map.entry("acl|setuser", " <user> [<rule> ...]"),
-          Map.entry("acl|deluser", " <user> [<user> ...]"),
-          Map.entry("acl|getuser", " <user>"),
-          Map.entry("acl|cat", " [<category>]"),
-          Map.entry("acl|genpass", " [<bits>]"),
-          Map.entry("acl|log", " [<count> | RESET]"),
-          Map.entry("acl|dryrun", " <user> <command> [<arg> ...]"),
-          Map.entry("command|docs", " [<command> ...]"),
-          Map.entry("command|info", " [<command> ...]"),
-          Map.entry("command|list", " [FILTERBY ACLCAT <category> | PATTERN <pattern>]"),
-          Map.entry("command|getkeys", " <command> <arg> ..."),
-          Map.entry("command|getkeysandflags", " <command> <arg> ..."));
 
   private final CommandStatistics statistics;
 
@@ -216,10 +180,8 @@ final class DiagnosticCommands {
             container.name().toUpperCase(Locale.ROOT)
                 + " <subcommand> [<arg> ...]. Subcommands are:"));
     for (Command command : container.subcommands()) {
-      String name = command.name().substring(container.name().length() + 1);
-      lines.add(
-          new Reply.Status(
-              name.toUpperCase(Locale.ROOT) + HELP_ARGUMENTS.getOrDefault(command.name(), "")));
+      String name = command.ownName().toUpperCase(Locale.ROOT);
+      lines.add(new Reply.Status((name + " " + command.description().syntax()).strip()));
       lines.add(new Reply.Status("    " + command.description().summary()));
     }
     return new Reply.Array(lines);

@@ -1,12 +1,24 @@
 package io.starling.node.server;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.admin.StatusReport;
+import io.starling.node.command.Command;
+import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.table.CommandTable;
 import io.starling.node.settings.Setting;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,6 +44,35 @@ class NodeTest {
       assertEquals(
           Map.of("replicas", "1", "write-level", "all", "read-level", "primary"),
           client.configGet("replicas", "write-level", "read-level"));
+    }
+  }
+
+  /** The table cannot check this, since the server registers these implementations by name. */
+  @Test
+  void everyConnectionCommandOfTheTableHasAnImplementation() throws Exception {
+    try (RealNode node = RealNode.found(data, Map.of(Setting.SEGMENTS, "1"))) {
+      node.await(StatusReport::ready);
+      for (Command command : CommandTable.byId()) {
+        if (command.scope() instanceof ExecutionScope.ByConnection) {
+          List<String> words = new ArrayList<>(List.of(command.name().split("\\|")));
+          while (!command.accepts(words.size())) {
+            words.add("x");
+          }
+          for (int port : List.of(node.port(), node.clusterPort())) {
+            String reply = firstLineOfReply(port, String.join(" ", words));
+            assertFalse(reply.startsWith("-ERR unknown command"), reply);
+          }
+        }
+      }
+    }
+  }
+
+  private static String firstLineOfReply(int port, String request) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout(RealNode.CLIENT_MILLIS);
+      socket.getOutputStream().write((request + "\r\n").getBytes(US_ASCII));
+      return new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII))
+          .readLine();
     }
   }
 

@@ -10,7 +10,6 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.dump.StoredValues;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.sort.SortCommands;
-import io.starling.node.command.spec.KeyUsage;
 import io.starling.node.command.table.NestedCommands;
 import io.starling.node.importing.Omission;
 import io.starling.node.importing.live.CommandReader;
@@ -193,7 +192,7 @@ final class Replay implements AutoCloseable {
   private static List<byte[]> writtenKeys(Command row, List<byte[]> words) {
     List<byte[]> keys = row.keys().keysOf(words);
     return IntStream.range(0, keys.size())
-        .filter(i -> KeyUsage.of(row, words, i).writes())
+        .filter(i -> row.keys().usageOf(words, i).writes())
         .mapToObj(keys::get)
         .toList();
   }

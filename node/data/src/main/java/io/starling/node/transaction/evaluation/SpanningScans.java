@@ -3,6 +3,7 @@ package io.starling.node.transaction.evaluation;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.command.Command;
+import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.SegmentView;
@@ -37,12 +38,15 @@ record SpanningScans(
 
   /** The evaluator of one of these commands; null for any other. */
   @Nullable SegmentCommand evaluatorOf(Command command) {
-    return switch (command.name()) {
-      case "keys" -> (unused, arguments) -> keys(arguments.get(1));
-      case "scan" -> (unused, arguments) -> scan(arguments);
-      case "dbsize" -> (unused, arguments) -> count();
-      case "randomkey" -> (unused, arguments) -> randomKey();
-      default -> null;
+    if (!(command.scope() instanceof ExecutionScope.ByEverySegment every)) {
+      return null;
+    }
+    return switch (every.sweep()) {
+      case KEYS -> (unused, arguments) -> keys(arguments.get(1));
+      case SCAN -> (unused, arguments) -> scan(arguments);
+      case COUNT -> (unused, arguments) -> count();
+      case RANDOM_KEY -> (unused, arguments) -> randomKey();
+      case FLUSH_DATABASE, FLUSH_ALL, SWAP_DATABASES -> null;
     };
   }
 

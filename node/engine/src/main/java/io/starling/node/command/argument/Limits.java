@@ -36,14 +36,6 @@ public final class Limits {
         "an argument is " + length + " bytes; the limit is " + Entry.VALUE_LENGTH_MAX);
   }
 
-  /**
-   * The largest write of a command. A piece of a restored value has more room, since it writes its
-   * progress besides an element that may have filled a write of its own.
-   */
-  public static long writeBytesMax(byte[] commandName) {
-    return Ascii.spells(commandName, "loadpiece") ? REQUEST_BYTES_MAX : WRITE_BYTES_MAX;
-  }
-
   /** What a command counts towards {@link #REQUEST_BYTES_MAX}. */
   public static long requestBytes(List<byte[]> arguments) {
     long bytes = 0;

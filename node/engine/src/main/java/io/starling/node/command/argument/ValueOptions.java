@@ -28,6 +28,7 @@ public final class ValueOptions {
       Collections.unmodifiableSet(
           EnumSet.of(Option.PERSIST, Option.EX, Option.PX, Option.EXAT, Option.PXAT));
 
+  private static final int FIRST_OF_SET = 3;
   private static final Set<Option> CONDITIONS = EnumSet.of(Option.NX, Option.XX);
   private static final Set<Option> LIFETIMES =
       EnumSet.of(Option.KEEPTTL, Option.PERSIST, Option.EX, Option.PX, Option.EXAT, Option.PXAT);
@@ -51,6 +52,16 @@ public final class ValueOptions {
       }
     }
     return options;
+  }
+
+  /** Whether a call of SET has the option GET, without parsing its options. */
+  public static boolean setReturnsValue(List<byte[]> arguments) {
+    for (int i = FIRST_OF_SET; i < arguments.size(); i++) {
+      if (Ascii.spells(arguments.get(i), "get")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public boolean has(Option option) {

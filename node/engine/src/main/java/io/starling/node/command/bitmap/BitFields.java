@@ -5,6 +5,7 @@ import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.KeyUsage;
 import io.starling.node.command.string.StringValue;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
@@ -104,5 +105,20 @@ final class BitFields {
       at += 1 + verb.operands;
     }
     return operations;
+  }
+
+  /** A call only reads if it has no operation but GET and OVERFLOW. */
+  static KeyUsage usageOf(List<byte[]> arguments) {
+    int at = 2;
+    while (at < arguments.size()) {
+      if (Ascii.spells(arguments.get(at), "get")) {
+        at += 3;
+      } else if (Ascii.spells(arguments.get(at), "overflow")) {
+        at += 2;
+      } else {
+        break;
+      }
+    }
+    return at == arguments.size() ? KeyUsage.READ : KeyUsage.READ_AND_UPDATE;
   }
 }

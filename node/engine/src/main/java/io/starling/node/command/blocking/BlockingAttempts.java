@@ -1,12 +1,18 @@
 package io.starling.node.command.blocking;
 
+import static io.starling.node.command.CommandFlags.EDIT_SLOW;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.spec.Keys.NO_KEYS;
+import static io.starling.node.command.spec.Trait.CARRIES_BLOCKING_COMMAND;
+import static io.starling.node.command.spec.Trait.UNMETERED;
+
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.Effect;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.NestedEvaluator;
+import io.starling.node.command.Row;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
@@ -18,6 +24,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates {@link WaitRequest}s at the primary. Finding nothing and registering are one step. */
@@ -36,16 +43,16 @@ public final class BlockingAttempts {
 
   public List<Command> internal() {
     int arity = -(WaitRequest.HEADER_ARGUMENTS + 1);
-    List<Command> rows =
-        new ArrayList<>(Access.rows(WaitRequest.ATTEMPT, arity, KeyRange.NONE, this::attempt));
-    rows.add(CommandGroup.internal(WaitRequest.RENEW, arity, CommandGroup.READ, this::renew));
-    rows.add(
-        CommandGroup.internal(
-            WaitRequest.CANCEL, arity, CommandGroup.READ, BlockingAttempts::cancel));
-    rows.add(
-        CommandGroup.internal(
-            WaitRequest.RECALL, arity, CommandGroup.EDIT, BlockingAttempts::recall));
-    return rows;
+    return Stream.of(
+            Access.rows(
+                WaitRequest.ATTEMPT, arity, NO_KEYS, this::attempt, CARRIES_BLOCKING_COMMAND),
+            CommandGroup.INTERNAL.of(
+                Row.internal(WaitRequest.RENEW, arity, READ_SLOW, this::renew).traits(UNMETERED),
+                Row.internal(WaitRequest.CANCEL, arity, READ_SLOW, BlockingAttempts::cancel)
+                    .traits(UNMETERED),
+                Row.internal(WaitRequest.RECALL, arity, EDIT_SLOW, BlockingAttempts::recall)))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private Reply attempt(SegmentView view, List<byte[]> arguments) {

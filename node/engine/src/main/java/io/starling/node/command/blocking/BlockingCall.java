@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.starling.node.command.Command;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.Integers;
+import io.starling.node.command.spec.BlockingForm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A call of a command with the BLOCKING flag, and where in it the awaited keys are.
@@ -24,12 +26,11 @@ public record BlockingCall(
     boolean mayBlock) {
   /** Reads as many arguments as the command accepts. */
   public static BlockingCall of(Command command, List<byte[]> arguments) {
-    return switch (command.name()) {
-      case "xread", "xreadgroup" -> streamRead(command, arguments);
-      case "blmove", "brpoplpush" -> pop(command, arguments, 1, 1);
-      case "blmpop", "bzmpop" ->
-          pop(command, arguments, 3, command.keys().keysOf(arguments).size());
-      default -> pop(command, arguments, 1, arguments.size() - 2);
+    return switch (Objects.requireNonNull(command.blocking(), "not a blocking command")) {
+      case POP -> pop(command, arguments, 1, arguments.size() - 2);
+      case COUNTED_POP -> pop(command, arguments, 3, command.keys().keysOf(arguments).size());
+      case MOVE -> pop(command, arguments, 1, 1);
+      case STREAM_READ, GROUP_READ -> streamRead(command, arguments);
     };
   }
 
@@ -63,7 +64,7 @@ public record BlockingCall(
   }
 
   boolean readsStreams() {
-    return command.name().startsWith("xread");
+    return Objects.requireNonNull(command.blocking()).readsStreams();
   }
 
   /** A stream keeps what was read from it, so only pops and moves have {@link Receipts}. */
@@ -72,7 +73,7 @@ public record BlockingCall(
   }
 
   boolean readsAsGroup() {
-    return command.name().equals("xreadgroup");
+    return command.blocking() == BlockingForm.GROUP_READ;
   }
 
   /** The arguments of the same call for the keys with these indices in {@link #keys}. */
@@ -87,7 +88,7 @@ public record BlockingCall(
       indices.forEach(index -> narrowed.add(rest.get(index)));
       return narrowed;
     }
-    if (command.name().endsWith("mpop")) {
+    if (command.blocking() == BlockingForm.COUNTED_POP) {
       narrowed.set(firstKey - 1, Integers.format(indices.size()));
     }
     narrowed.addAll(rest);

@@ -2,7 +2,6 @@ package io.starling.node.command.blocking;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.starling.node.command.Command;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.Reply;
@@ -63,15 +62,6 @@ public record WaitRequest(
           ((Reply.Number) items.getFirst()).value(),
           decode(items.stream().skip(1).map(item -> ((Reply.Bulk) item).bytes()).toList()));
     }
-  }
-
-  public static boolean isAttempt(Command command) {
-    return command.name().startsWith(ATTEMPT);
-  }
-
-  /** Whether it only maintains a registration, and is no demand of a client. */
-  public static boolean isUpkeep(Command command) {
-    return command.name().equals(RENEW) || command.name().equals(CANCEL);
   }
 
   /** The client's command in an encoded request. */

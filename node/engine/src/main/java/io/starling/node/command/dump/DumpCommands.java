@@ -1,9 +1,22 @@
 package io.starling.node.command.dump;
 
+import static io.starling.node.command.CommandFlags.GROW_SLOW;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.AclCategory.DANGEROUS;
+import static io.starling.node.command.spec.AclCategory.KEYSPACE;
+import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
+import static io.starling.node.command.spec.KeyUsage.READ;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.ReplyExtent.ALL_ELEMENTS;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Tip.OUTPUT_VARIES;
+import static io.starling.node.command.spec.Trait.LARGE_PAYLOAD;
+
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.EventClass;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Limits;
@@ -25,16 +38,17 @@ import java.util.function.Consumer;
 
 /** DUMP and RESTORE. */
 public final class DumpCommands {
-  private static final CommandGroup GENERIC = new CommandGroup("generic");
-
   public static final List<Command> ROWS =
-      List.of(
-          GENERIC
-              .row("dump", 2, CommandGroup.READ, KeyRange.ONE, DumpCommands::dump)
-              .since("2.6.0", "Returns a value as a payload for RESTORE."),
-          GENERIC
-              .row("restore", -4, CommandGroup.GROW, KeyRange.ONE, DumpCommands::restore)
-              .since("2.6.0", "Sets a key to the value in a payload of DUMP."));
+      CommandGroup.GENERIC.of(
+          row("dump", 2, READ_SLOW, key(READ), DumpCommands::dump)
+              .since("2.6.0", "Returns a value as a payload for RESTORE.")
+              .reply(ALL_ELEMENTS, OUTPUT_VARIES)
+              .acl(KEYSPACE),
+          row("restore", -4, GROW_SLOW, key(OVERWRITE), DumpCommands::restore)
+              .since("2.6.0", "Sets a key to the value in a payload of DUMP.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE, DANGEROUS)
+              .traits(LARGE_PAYLOAD));
 
   /** To copy bytes into the payload and checksum them. */
   private static final int BYTES_PER_UNIT = 24;

@@ -4,12 +4,21 @@ import static io.starling.node.command.CommandFlag.DENYOOM;
 import static io.starling.node.command.CommandFlag.NOSCRIPT;
 import static io.starling.node.command.CommandFlag.NO_MULTI;
 import static io.starling.node.command.CommandFlag.WRITE;
+import static io.starling.node.command.CommandFlags.flags;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.AclCategory.DANGEROUS;
+import static io.starling.node.command.spec.AclCategory.KEYSPACE;
+import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.Keys.keyRange;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Trait.LARGE_WRITE;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.EventClass;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Ascii;
@@ -31,7 +40,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,33 +48,30 @@ import org.jspecify.annotations.Nullable;
  * be repeated.
  */
 public final class LoadCommands {
-  private static final CommandGroup GENERIC = new CommandGroup("generic");
-  private static final Set<CommandFlag> ADDS =
-      CommandGroup.flags(WRITE, DENYOOM, NOSCRIPT, NO_MULTI);
+  private static final CommandFlags ADDS = flags(WRITE, DENYOOM, NOSCRIPT, NO_MULTI);
 
   public static final List<Command> ROWS =
-      List.of(
-          GENERIC
-              .row(
+      CommandGroup.GENERIC.of(
+          row(
                   "loadkeys",
                   -4,
                   ADDS,
-                  new KeyRange(2, -1, 2),
+                  keyRange(2, -1, 2, OVERWRITE),
                   refusingDamage(LoadCommands::loadKeys))
-              .since("7.0.0", "Stores a batch of imported keys."),
-          GENERIC
-              .row("loadpiece", -7, ADDS, KeyRange.ONE, refusingDamage(LoadCommands::loadPiece))
+              .since("7.0.0", "Stores a batch of imported keys.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE, DANGEROUS),
+          row("loadpiece", -7, ADDS, key(OVERWRITE), refusingDamage(LoadCommands::loadPiece))
               .since(
                   "7.0.0",
-                  "Adds a piece to an imported value, which stays hidden until its last piece."),
-          GENERIC
-              .row(
-                  "loadend",
-                  3,
-                  CommandGroup.flags(WRITE, NOSCRIPT, NO_MULTI),
-                  KeyRange.ONE,
-                  LoadCommands::loadEnd)
-              .since("7.0.0", "Frees the hidden state of LOADPIECE."));
+                  "Adds a piece to an imported value, which stays hidden until its last piece.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE, DANGEROUS)
+              .traits(LARGE_WRITE),
+          row("loadend", 3, flags(WRITE, NOSCRIPT, NO_MULTI), key(OVERWRITE), LoadCommands::loadEnd)
+              .since("7.0.0", "Frees the hidden state of LOADPIECE.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE, DANGEROUS));
 
   private LoadCommands() {}
 
@@ -113,7 +118,10 @@ public final class LoadCommands {
     loader.save(deadline);
   }
 
-  /** {@code LOADPIECE key id KEEP|REPLACE position MORE|LAST payload...} */
+  /**
+   * {@code LOADPIECE key id KEEP|REPLACE position MORE|LAST payload...}. Its write may be large,
+   * since it stores its progress besides an element that may have filled a write of its own.
+   */
   private static Reply loadPiece(SegmentView view, List<byte[]> arguments) {
     Key key = Key.of(arguments.get(1));
     Limits.check(key, 0);

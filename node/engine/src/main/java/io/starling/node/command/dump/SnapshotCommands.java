@@ -7,51 +7,54 @@ import static io.starling.node.command.CommandFlag.NOSCRIPT;
 import static io.starling.node.command.CommandFlag.NO_ASYNC_LOADING;
 import static io.starling.node.command.CommandFlag.NO_MULTI;
 import static io.starling.node.command.CommandFlag.STALE;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.CommandFlags.flags;
+import static io.starling.node.command.Row.connection;
+import static io.starling.node.command.Row.internal;
+import static io.starling.node.command.spec.Keys.NO_KEYS;
+import static io.starling.node.command.spec.Trait.LEVEL_ONE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
-import io.starling.node.command.ExecutionScope;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.FeatureLevel;
 import java.util.List;
-import java.util.Set;
 
 /** The rows of the RDB export. */
 public final class SnapshotCommands {
   private static final String BEGIN = "segment.snapshot";
-  private static final CommandGroup GROUP = new CommandGroup("server");
-  private static final ExecutionScope CONNECTION = new ExecutionScope.ByConnection();
-  private static final Set<CommandFlag> STREAMING =
-      CommandGroup.flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI);
+  private static final CommandFlags STREAMING = flags(ADMIN, NOSCRIPT, NO_ASYNC_LOADING, NO_MULTI);
 
   public static final List<Command> ROWS =
-      List.of(
-          GROUP
-              .row("sync", 1, STREAMING, KeyRange.NONE, CONNECTION)
-              .since("1.0.0", "Sends a snapshot of the cluster as an RDB file."),
-          GROUP
-              .row("psync", -3, STREAMING, KeyRange.NONE, CONNECTION)
-              .since("2.8.0", "Is refused: a cluster cannot feed a Redis replica."),
-          GROUP
-              .row(
-                  "replconf",
-                  -1,
-                  CommandGroup.flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY),
-                  KeyRange.NONE,
-                  CONNECTION)
-              .since("3.0.0", "Chooses what SYNC sends."),
-          GROUP
-              .row("loadhistory", 3, STREAMING, KeyRange.NONE, CONNECTION)
-              .since("7.0.0", "Restores the announced events or a load history of a backup."));
+      CommandGroup.SERVER.of(
+          connection("sync", 1, STREAMING, NO_KEYS)
+              .since("1.0.0", "Sends a snapshot of the cluster as an RDB file.")
+              .noTips()
+              .aclFromFlags()
+              .traits(LEVEL_ONE),
+          connection("psync", -3, STREAMING, NO_KEYS)
+              .since("2.8.0", "Is refused: a cluster cannot feed a Redis replica.")
+              .noTips()
+              .aclFromFlags()
+              .traits(LEVEL_ONE),
+          connection("replconf", -1, flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY), NO_KEYS)
+              .since("3.0.0", "Chooses what SYNC sends.")
+              .noTips()
+              .aclFromFlags()
+              .traits(LEVEL_ONE),
+          connection("loadhistory", 3, STREAMING, NO_KEYS)
+              .since("7.0.0", "Restores the announced events or a load history of a backup.")
+              .noTips()
+              .aclFromFlags()
+              .traits(LEVEL_ONE));
 
   public static final List<Command> INTERNAL =
-      List.of(CommandGroup.internal(BEGIN, 2, CommandGroup.READ, SnapshotCommands::evaluate));
+      CommandGroup.INTERNAL.of(internal(BEGIN, 2, READ_SLOW, SnapshotCommands::evaluate));
 
   private SnapshotCommands() {}
 

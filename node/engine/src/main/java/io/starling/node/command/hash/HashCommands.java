@@ -1,10 +1,26 @@
 package io.starling.node.command.hash;
 
-import static io.starling.node.command.CommandGroup.EDIT_FAST;
-import static io.starling.node.command.CommandGroup.GROW_FAST;
-import static io.starling.node.command.CommandGroup.READ;
-import static io.starling.node.command.CommandGroup.READ_FAST;
-import static io.starling.node.command.KeyRange.ONE;
+import static io.starling.node.command.CommandFlags.EDIT_FAST;
+import static io.starling.node.command.CommandFlags.GROW_FAST;
+import static io.starling.node.command.CommandFlags.READ_FAST;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.KeyUsage.INSERT;
+import static io.starling.node.command.spec.KeyUsage.INSPECT;
+import static io.starling.node.command.spec.KeyUsage.READ;
+import static io.starling.node.command.spec.KeyUsage.READ_AND_UPDATE;
+import static io.starling.node.command.spec.KeyUsage.TRIM;
+import static io.starling.node.command.spec.KeyUsage.UPDATE;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.ReplyExtent.ALL_ELEMENTS;
+import static io.starling.node.command.spec.ReplyExtent.COUNT_ARGUMENT;
+import static io.starling.node.command.spec.ReplyExtent.COUNT_OR_ONE;
+import static io.starling.node.command.spec.ReplyExtent.ELEMENT_PER_ARGUMENT;
+import static io.starling.node.command.spec.ReplyExtent.ONE_ELEMENT;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Tip.ORDER_VARIES;
+import static io.starling.node.command.spec.Tip.OUTPUT_VARIES;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
@@ -12,50 +28,56 @@ import java.util.List;
 
 /** The rows of the command table for hashes. */
 public final class HashCommands {
-  private static final CommandGroup GROUP = new CommandGroup("hash");
-
   public static final List<Command> ROWS =
-      List.of(
-          GROUP.row("hset", -4, GROW_FAST, ONE, HashWrites::hset).since("2.0.0", "Sets fields."),
-          GROUP
-              .row("hmset", -4, GROW_FAST, ONE, HashWrites::hmset)
-              .since("2.0.0", "Sets fields and answers OK."),
-          GROUP
-              .row("hsetnx", 4, GROW_FAST, ONE, HashWrites::hsetnx)
-              .since("2.0.0", "Sets a field if it does not exist."),
-          GROUP.row("hdel", -3, EDIT_FAST, ONE, HashWrites::hdel).since("2.0.0", "Deletes fields."),
-          GROUP
-              .row("hincrby", 4, GROW_FAST, ONE, HashWrites::hincrby)
-              .since("2.0.0", "Adds an integer to a field."),
-          GROUP
-              .row("hincrbyfloat", 4, GROW_FAST, ONE, HashWrites::hincrbyfloat)
-              .since("2.6.0", "Adds a floating-point number to a field."),
-          GROUP
-              .row("hget", 3, READ_FAST, ONE, HashReads::hget)
-              .since("2.0.0", "Returns a field's value."),
-          GROUP
-              .row("hmget", -3, READ_FAST, ONE, HashReads::hmget)
-              .since("2.0.0", "Returns the values of several fields."),
-          GROUP
-              .row("hexists", 3, READ_FAST, ONE, HashReads::hexists)
-              .since("2.0.0", "Tells whether a field exists."),
-          GROUP
-              .row("hstrlen", 3, READ_FAST, ONE, HashReads::hstrlen)
-              .since("3.2.0", "Returns the length of a field's value."),
-          GROUP
-              .row("hlen", 2, READ_FAST, ONE, HashReads::hlen)
-              .since("2.0.0", "Counts the fields."),
-          GROUP.row("hkeys", 2, READ, ONE, HashReads::hkeys).since("2.0.0", "Returns all fields."),
-          GROUP.row("hvals", 2, READ, ONE, HashReads::hvals).since("2.0.0", "Returns all values."),
-          GROUP
-              .row("hgetall", 2, READ, ONE, HashReads::hgetall)
-              .since("2.0.0", "Returns all fields with their values."),
-          GROUP
-              .row("hrandfield", -2, READ, ONE, HashReads::hrandfield)
-              .since("6.2.0", "Returns random fields."),
-          GROUP
-              .row("hscan", -3, READ, ONE, HashReads::hscan)
-              .since("2.8.0", "Iterates over the fields with a cursor."));
+      CommandGroup.HASH.of(
+          row("hset", -4, GROW_FAST, key(UPDATE), HashWrites::hset)
+              .since("2.0.0", "Sets fields.")
+              .reply(SMALL, NO_TIPS),
+          row("hmset", -4, GROW_FAST, key(UPDATE), HashWrites::hmset)
+              .since("2.0.0", "Sets fields and answers OK.")
+              .reply(SMALL, NO_TIPS),
+          row("hsetnx", 4, GROW_FAST, key(INSERT), HashWrites::hsetnx)
+              .since("2.0.0", "Sets a field if it does not exist.")
+              .reply(SMALL, NO_TIPS),
+          row("hdel", -3, EDIT_FAST, key(TRIM), HashWrites::hdel)
+              .since("2.0.0", "Deletes fields.")
+              .reply(SMALL, NO_TIPS),
+          row("hincrby", 4, GROW_FAST, key(READ_AND_UPDATE), HashWrites::hincrby)
+              .since("2.0.0", "Adds an integer to a field.")
+              .reply(SMALL, NO_TIPS),
+          row("hincrbyfloat", 4, GROW_FAST, key(READ_AND_UPDATE), HashWrites::hincrbyfloat)
+              .since("2.6.0", "Adds a floating-point number to a field.")
+              .reply(SMALL, NO_TIPS),
+          row("hget", 3, READ_FAST, key(READ), HashReads::hget)
+              .since("2.0.0", "Returns a field's value.")
+              .reply(ONE_ELEMENT, NO_TIPS),
+          row("hmget", -3, READ_FAST, key(READ), HashReads::hmget)
+              .since("2.0.0", "Returns the values of several fields.")
+              .reply(ELEMENT_PER_ARGUMENT, NO_TIPS),
+          row("hexists", 3, READ_FAST, key(INSPECT), HashReads::hexists)
+              .since("2.0.0", "Tells whether a field exists.")
+              .reply(SMALL, NO_TIPS),
+          row("hstrlen", 3, READ_FAST, key(INSPECT), HashReads::hstrlen)
+              .since("3.2.0", "Returns the length of a field's value.")
+              .reply(SMALL, NO_TIPS),
+          row("hlen", 2, READ_FAST, key(INSPECT), HashReads::hlen)
+              .since("2.0.0", "Counts the fields.")
+              .reply(SMALL, NO_TIPS),
+          row("hkeys", 2, READ_SLOW, key(READ), HashReads::hkeys)
+              .since("2.0.0", "Returns all fields.")
+              .reply(ALL_ELEMENTS, ORDER_VARIES),
+          row("hvals", 2, READ_SLOW, key(READ), HashReads::hvals)
+              .since("2.0.0", "Returns all values.")
+              .reply(ALL_ELEMENTS, ORDER_VARIES),
+          row("hgetall", 2, READ_SLOW, key(READ), HashReads::hgetall)
+              .since("2.0.0", "Returns all fields with their values.")
+              .reply(ALL_ELEMENTS, ORDER_VARIES),
+          row("hrandfield", -2, READ_SLOW, key(READ), HashReads::hrandfield)
+              .since("6.2.0", "Returns random fields.")
+              .reply(COUNT_ARGUMENT, OUTPUT_VARIES),
+          row("hscan", -3, READ_SLOW, key(READ), HashReads::hscan)
+              .since("2.8.0", "Iterates over the fields with a cursor.")
+              .reply(COUNT_OR_ONE, OUTPUT_VARIES));
 
   private HashCommands() {}
 }

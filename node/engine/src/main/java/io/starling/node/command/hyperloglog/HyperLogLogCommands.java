@@ -1,8 +1,20 @@
 package io.starling.node.command.hyperloglog;
 
+import static io.starling.node.command.CommandFlags.GROW_FAST;
+import static io.starling.node.command.CommandFlags.GROW_SLOW;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.KeyUsage.INSERT;
+import static io.starling.node.command.spec.KeyUsage.READ_AND_CACHE;
+import static io.starling.node.command.spec.KeyUsage.READ_AND_INSERT;
+import static io.starling.node.command.spec.Keys.allKeys;
+import static io.starling.node.command.spec.Keys.destinationAndSources;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
@@ -10,19 +22,22 @@ import java.util.List;
 
 /** PFADD, PFCOUNT and PFMERGE. */
 public final class HyperLogLogCommands {
-  private static final CommandGroup GROUP = new CommandGroup("hyperloglog");
-
   public static final List<Command> ROWS =
-      List.of(
-          GROUP
-              .row("pfadd", -2, CommandGroup.GROW_FAST, KeyRange.ONE, HyperLogLogCommands::pfadd)
-              .since("2.8.9", "Adds elements to a HyperLogLog."),
-          GROUP
-              .row("pfcount", -2, CommandGroup.READ, KeyRange.ALL, HyperLogLogCommands::pfcount)
-              .since("2.8.9", "Estimates the number of distinct elements."),
-          GROUP
-              .row("pfmerge", -2, CommandGroup.GROW, KeyRange.ALL, HyperLogLogCommands::pfmerge)
-              .since("2.8.9", "Stores a union of HyperLogLogs."));
+      CommandGroup.HYPERLOGLOG.of(
+          row("pfadd", -2, GROW_FAST, key(INSERT), HyperLogLogCommands::pfadd)
+              .since("2.8.9", "Adds elements to a HyperLogLog.")
+              .reply(SMALL, NO_TIPS),
+          row("pfcount", -2, READ_SLOW, allKeys(READ_AND_CACHE), HyperLogLogCommands::pfcount)
+              .since("2.8.9", "Estimates the number of distinct elements.")
+              .reply(SMALL, NO_TIPS),
+          row(
+                  "pfmerge",
+                  -2,
+                  GROW_SLOW,
+                  destinationAndSources(1, READ_AND_INSERT),
+                  HyperLogLogCommands::pfmerge)
+              .since("2.8.9", "Stores a union of HyperLogLogs.")
+              .reply(SMALL, NO_TIPS));
 
   private HyperLogLogCommands() {}
 

@@ -31,11 +31,6 @@ public final class Databases {
     return List.of(checkRange(first), checkRange(second));
   }
 
-  /** The database that COPY writes to. */
-  public static int targetOfCopy(List<byte[]> arguments, int selected) {
-    return Transfers.CopyOptions.parse(arguments, selected).database();
-  }
-
   /** A flush is one small write for each segment, so ASYNC and SYNC are the same. */
   public static void checkFlushMode(List<byte[]> arguments) {
     byte[] mode = arguments.getLast();

@@ -1,24 +1,49 @@
 package io.starling.node.command.keyspace;
 
-import static io.starling.node.command.CommandGroup.EDIT;
-import static io.starling.node.command.CommandGroup.EDIT_FAST;
-import static io.starling.node.command.CommandGroup.READ;
-import static io.starling.node.command.CommandGroup.READ_FAST;
-import static io.starling.node.command.CommandGroup.internal;
-import static io.starling.node.command.CommandGroup.split;
-import static io.starling.node.command.KeyRange.ALL;
-import static io.starling.node.command.KeyRange.NONE;
-import static io.starling.node.command.KeyRange.ONE;
+import static io.starling.node.command.CommandFlags.ANY_TIME;
+import static io.starling.node.command.CommandFlags.EDIT_FAST;
+import static io.starling.node.command.CommandFlags.EDIT_SLOW;
+import static io.starling.node.command.CommandFlags.GROW_SLOW;
+import static io.starling.node.command.CommandFlags.READ_FAST;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.Row.container;
+import static io.starling.node.command.Row.internal;
+import static io.starling.node.command.Row.local;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.Row.sweep;
+import static io.starling.node.command.spec.AclCategory.DANGEROUS;
+import static io.starling.node.command.spec.AclCategory.KEYSPACE;
+import static io.starling.node.command.spec.KeyUsage.CREATE;
+import static io.starling.node.command.spec.KeyUsage.INSPECT;
+import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
+import static io.starling.node.command.spec.KeyUsage.READ;
+import static io.starling.node.command.spec.KeyUsage.READ_AND_UPDATE;
+import static io.starling.node.command.spec.KeyUsage.REMOVE;
+import static io.starling.node.command.spec.KeyUsage.TAKE;
+import static io.starling.node.command.spec.KeyUsage.UPDATE;
+import static io.starling.node.command.spec.Keys.allKeys;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.Keys.keyAt;
+import static io.starling.node.command.spec.Keys.twoKeys;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.Tip.ALL_SUCCEEDED;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Tip.ORDER_VARIES;
+import static io.starling.node.command.spec.Tip.OUTPUT_VARIES;
+import static io.starling.node.command.spec.Tip.SPECIAL_REQUEST;
+import static io.starling.node.command.spec.Tip.SUM_OF_REPLIES;
+import static io.starling.node.command.spec.Tip.TO_ALL_SHARDS;
+import static io.starling.node.command.spec.Trait.BOUNDED_BY_SIZE;
+import static io.starling.node.command.spec.Trait.LEVEL_ONE;
+import static io.starling.node.command.spec.Trait.STATISTICS;
+import static io.starling.node.command.spec.Trait.UNMETERED;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandGroup;
-import io.starling.node.command.ExecutionScope;
-import io.starling.node.command.ExecutionScope.ByConnection;
-import io.starling.node.command.ExecutionScope.ByEverySegment;
 import io.starling.node.command.ExecutionScope.Split;
-import io.starling.node.command.KeyRange;
-import java.util.Collections;
+import io.starling.node.command.ExecutionScope.Sweep;
+import io.starling.node.command.Row;
+import io.starling.node.command.spec.HitRule;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,156 +55,205 @@ public final class KeyspaceCommands {
   public static final String SEGMENT_SCAN = "segment.scan";
   public static final String SEGMENT_COUNT = "segment.count";
 
-  private static final CommandGroup GENERIC = new CommandGroup("generic");
-  private static final CommandGroup SERVER = new CommandGroup("server");
-  private static final ExecutionScope EVERY_SEGMENT = new ByEverySegment();
-
-  private static final List<Command> KEYS =
-      List.of(
-          GENERIC
-              .row("del", -2, EDIT, ALL, split(Keyspace::del, Split.SUM))
-              .since("1.0.0", "Deletes keys."),
-          GENERIC
-              .row("unlink", -2, EDIT_FAST, ALL, split(Keyspace::del, Split.SUM))
-              .since("4.0.0", "Deletes keys; same as DEL."),
-          GENERIC
-              .row("exists", -2, READ_FAST, ALL, split(Keyspace::exists, Split.SUM))
-              .since("1.0.0", "Counts the keys that exist."),
-          GENERIC
-              .row("touch", -2, READ_FAST, ALL, split(Keyspace::exists, Split.SUM))
-              .since("3.2.1", "Marks keys as accessed and counts those that exist."),
-          GENERIC
-              .row("type", 2, READ_FAST, ONE, Keyspace::type)
-              .since("1.0.0", "Returns the type of a value."),
-          GENERIC
-              .row("expire", -3, EDIT_FAST, ONE, Expiry::expire)
-              .since("1.0.0", "Sets a key's time to live in seconds."),
-          GENERIC
-              .row("pexpire", -3, EDIT_FAST, ONE, Expiry::pexpire)
-              .since("2.6.0", "Sets a key's time to live in milliseconds."),
-          GENERIC
-              .row("expireat", -3, EDIT_FAST, ONE, Expiry::expireat)
-              .since("1.2.0", "Sets a key's expiry as Unix time in seconds."),
-          GENERIC
-              .row("pexpireat", -3, EDIT_FAST, ONE, Expiry::pexpireat)
-              .since("2.6.0", "Sets a key's expiry as Unix time in milliseconds."),
-          GENERIC
-              .row("persist", 2, EDIT_FAST, ONE, Expiry::persist)
-              .since("2.2.0", "Removes a key's expiry."),
-          GENERIC
-              .row("ttl", 2, READ_FAST, ONE, Lifetimes::ttl)
-              .since("1.0.0", "Returns the time to live in seconds."),
-          GENERIC
-              .row("pttl", 2, READ_FAST, ONE, Lifetimes::pttl)
-              .since("2.6.0", "Returns the time to live in milliseconds."),
-          GENERIC
-              .row("expiretime", 2, READ_FAST, ONE, Lifetimes::expiretime)
-              .since("7.0.0", "Returns the expiry as Unix time in seconds."),
-          GENERIC
-              .row("pexpiretime", 2, READ_FAST, ONE, Lifetimes::pexpiretime)
-              .since("7.0.0", "Returns the expiry as Unix time in milliseconds."));
-
-  private static final List<Command> TRANSFERS =
-      List.of(
-          GENERIC
-              .row("rename", 3, EDIT, KeyRange.TWO, Transfers::rename)
-              .since("1.0.0", "Gives a value another key."),
-          GENERIC
-              .row("renamenx", 3, EDIT_FAST, KeyRange.TWO, Transfers::renamenx)
-              .since("1.0.0", "Gives a value another key, unless that exists."),
-          GENERIC
-              .row("move", 3, EDIT_FAST, ONE, Transfers::move)
-              .since("1.0.0", "Moves a key to another database."),
-          GENERIC
-              .row("copy", -3, CommandGroup.GROW, KeyRange.TWO, Transfers::copy)
-              .since("6.2.0", "Copies a value to another key or database."));
-
-  private static final KeyRange SECOND = new KeyRange(2, 2, 1);
-
-  private static final List<Command> OBJECT =
-      List.of(
-          GENERIC
-              .row("object|encoding", 3, READ, SECOND, Inspection::encoding)
-              .since("2.2.3", "Tells whether a value is raw, packed or paged."),
-          GENERIC
-              .row("object|refcount", 3, READ, SECOND, Inspection::refcount)
-              .since("2.2.3", "Counts the keys that hold a value, which is always 1."),
-          GENERIC
-              .row("object|idletime", 3, READ, SECOND, Inspection::idletime)
-              .since("2.2.3", "Estimates the seconds since a key was used."),
-          GENERIC
-              .row("object|freq", 3, READ, SECOND, Inspection::freq)
-              .since("4.0.0", "Estimates how often a key is used."),
-          GENERIC
-              .row(
-                  "object|help",
-                  2,
-                  CommandGroup.flags(CommandFlag.LOADING, CommandFlag.STALE),
-                  NONE,
-                  new ByConnection())
-              .since("6.2.0", "Lists the subcommands."));
-
-  private static final List<Command> SIZES =
-      List.of(
-          GENERIC
-              .row("object", -2, Collections.emptySet(), NONE, new ByConnection())
+  private static final List<Command> ON_KEYS =
+      CommandGroup.GENERIC.of(
+          row("del", -2, EDIT_SLOW, allKeys(REMOVE), Keyspace::del)
+              .since("1.0.0", "Deletes keys.")
+              .reply(SMALL, NO_TIPS)
+              .split(Split.SUM)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          row("unlink", -2, EDIT_FAST, allKeys(REMOVE), Keyspace::del)
+              .since("4.0.0", "Deletes keys; same as DEL.")
+              .reply(SMALL, NO_TIPS)
+              .split(Split.SUM)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          row("exists", -2, READ_FAST, allKeys(INSPECT), Keyspace::exists)
+              .since("1.0.0", "Counts the keys that exist.")
+              .reply(SMALL, NO_TIPS)
+              .split(Split.SUM)
+              .acl(KEYSPACE)
+              .hits(HitRule.COUNT)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          row("touch", -2, READ_FAST, allKeys(INSPECT), Keyspace::exists)
+              .since("3.2.1", "Marks keys as accessed and counts those that exist.")
+              .reply(SMALL, NO_TIPS)
+              .split(Split.SUM)
+              .acl(KEYSPACE)
+              .hits(HitRule.COUNT)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          row("type", 2, READ_FAST, key(INSPECT), Keyspace::type)
+              .since("1.0.0", "Returns the type of a value.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .hits(HitRule.TYPE)
+              .traits(LEVEL_ONE),
+          row("expire", -3, EDIT_FAST, key(UPDATE), Expiry::expire)
+              .since("1.0.0", "Sets a key's time to live in seconds.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE),
+          row("pexpire", -3, EDIT_FAST, key(UPDATE), Expiry::pexpire)
+              .since("2.6.0", "Sets a key's time to live in milliseconds.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE),
+          row("expireat", -3, EDIT_FAST, key(UPDATE), Expiry::expireat)
+              .since("1.2.0", "Sets a key's expiry as Unix time in seconds.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE),
+          row("pexpireat", -3, EDIT_FAST, key(UPDATE), Expiry::pexpireat)
+              .since("2.6.0", "Sets a key's expiry as Unix time in milliseconds.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE),
+          row("persist", 2, EDIT_FAST, key(UPDATE), Expiry::persist)
+              .since("2.2.0", "Removes a key's expiry.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE),
+          row("ttl", 2, READ_FAST, key(READ), Lifetimes::ttl)
+              .since("1.0.0", "Returns the time to live in seconds.")
+              .reply(SMALL, OUTPUT_VARIES)
+              .acl(KEYSPACE)
+              .hits(HitRule.TTL)
+              .traits(LEVEL_ONE),
+          row("pttl", 2, READ_FAST, key(READ), Lifetimes::pttl)
+              .since("2.6.0", "Returns the time to live in milliseconds.")
+              .reply(SMALL, OUTPUT_VARIES)
+              .acl(KEYSPACE)
+              .hits(HitRule.TTL)
+              .traits(LEVEL_ONE),
+          row("expiretime", 2, READ_FAST, key(READ), Lifetimes::expiretime)
+              .since("7.0.0", "Returns the expiry as Unix time in seconds.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .hits(HitRule.TTL)
+              .traits(LEVEL_ONE),
+          row("pexpiretime", 2, READ_FAST, key(READ), Lifetimes::pexpiretime)
+              .since("7.0.0", "Returns the expiry as Unix time in milliseconds.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .hits(HitRule.TTL)
+              .traits(LEVEL_ONE),
+          row("rename", 3, EDIT_SLOW, twoKeys(TAKE, OVERWRITE), Transfers::rename)
+              .since("1.0.0", "Gives a value another key.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE),
+          row("renamenx", 3, EDIT_FAST, twoKeys(TAKE, CREATE), Transfers::renamenx)
+              .since("1.0.0", "Gives a value another key, unless that exists.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE),
+          row("move", 3, EDIT_FAST, key(READ_AND_UPDATE), Transfers::move)
+              .since("1.0.0", "Moves a key to another database.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .onClusterPort(arguments -> "MOVE is not allowed in cluster mode"),
+          row("copy", -3, GROW_SLOW, twoKeys(READ, OVERWRITE), Transfers::copy)
+              .since("6.2.0", "Copies a value to another key or database.")
+              .reply(SMALL, NO_TIPS)
+              .acl(KEYSPACE)
+              .onClusterPort(Transfers::refusalInCluster),
+          container("object", objectSubcommands())
               .since("2.2.3", "Commands that inspect a value.")
-              .with(OBJECT),
-          SERVER
-              .row("memory", -2, Collections.emptySet(), NONE, new ByConnection())
-              .since("4.0.0", "Memory usage commands.")
-              .with(
-                  List.of(
-                      SERVER
-                          .row("memory|usage", -3, READ, SECOND, MemoryUsage::usage)
-                          .since("4.0.0", "Returns a key's size in bytes."))));
+              .acl(KEYSPACE));
 
-  private static final List<Command> WHOLE_CLUSTER =
-      List.of(
-          GENERIC
-              .row("scan", -2, READ, NONE, EVERY_SEGMENT)
-              .since("2.8.0", "Iterates over all keys with a cursor."),
-          GENERIC
-              .row("keys", 2, READ, NONE, EVERY_SEGMENT)
-              .since("1.0.0", "Returns all keys that match a pattern."),
-          GENERIC
-              .row("randomkey", 1, READ, NONE, EVERY_SEGMENT)
-              .since("1.0.0", "Returns a random key."),
-          SERVER
-              .row("dbsize", 1, READ_FAST, NONE, EVERY_SEGMENT)
-              .since("1.0.0", "Counts the keys of the selected database."),
-          SERVER.row("flushall", -1, EDIT, NONE, EVERY_SEGMENT).since("1.0.0", "Deletes all keys."),
-          SERVER
-              .row("flushdb", -1, EDIT, NONE, EVERY_SEGMENT)
-              .since("1.0.0", "Deletes the keys of the selected database."),
-          SERVER
-              .row("swapdb", 3, EDIT_FAST, NONE, EVERY_SEGMENT)
-              .since("4.0.0", "Exchanges the keys of two databases."));
+  private static final List<Command> ON_SIZES =
+      CommandGroup.SERVER.of(
+          container("memory", memorySubcommands())
+              .since("4.0.0", "Memory usage commands.")
+              .aclFromFlags());
+
+  private static final List<Command> SEARCHES =
+      CommandGroup.GENERIC.of(
+          sweep("scan", -2, READ_SLOW, Sweep.SCAN, WholeSegment::scan)
+              .since("2.8.0", "Iterates over all keys with a cursor.")
+              .tips(OUTPUT_VARIES, SPECIAL_REQUEST)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE),
+          sweep("keys", 2, READ_SLOW, Sweep.KEYS, SingleSegment::keys)
+              .since("1.0.0", "Returns all keys that match a pattern.")
+              .tips(TO_ALL_SHARDS, ORDER_VARIES)
+              .acl(KEYSPACE, DANGEROUS)
+              .traits(LEVEL_ONE),
+          sweep("randomkey", 1, READ_SLOW, Sweep.RANDOM_KEY, SingleSegment::randomKey)
+              .since("1.0.0", "Returns a random key.")
+              .tips(TO_ALL_SHARDS, OUTPUT_VARIES)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE));
+
+  private static final List<Command> ON_DATABASES =
+      CommandGroup.SERVER.of(
+          sweep("dbsize", 1, READ_FAST, Sweep.COUNT, WholeSegment::count)
+              .since("1.0.0", "Counts the keys of the selected database.")
+              .tips(TO_ALL_SHARDS, SUM_OF_REPLIES)
+              .acl(KEYSPACE)
+              .traits(LEVEL_ONE),
+          sweep("flushall", -1, EDIT_SLOW, Sweep.FLUSH_ALL, Databases::flushAll)
+              .since("1.0.0", "Deletes all keys.")
+              .tips(TO_ALL_SHARDS, ALL_SUCCEEDED)
+              .acl(KEYSPACE, DANGEROUS)
+              .traits(LEVEL_ONE),
+          sweep("flushdb", -1, EDIT_SLOW, Sweep.FLUSH_DATABASE, Databases::flushDatabase)
+              .since("1.0.0", "Deletes the keys of the selected database.")
+              .tips(TO_ALL_SHARDS, ALL_SUCCEEDED)
+              .acl(KEYSPACE, DANGEROUS)
+              .traits(LEVEL_ONE),
+          sweep("swapdb", 3, EDIT_FAST, Sweep.SWAP_DATABASES, Databases::swap)
+              .since("4.0.0", "Exchanges the keys of two databases.")
+              .noTips()
+              .acl(KEYSPACE, DANGEROUS)
+              .onClusterPort(arguments -> "SWAPDB is not allowed in cluster mode"));
+
+  public static final List<Command> ROWS =
+      Stream.of(ON_KEYS, ON_SIZES, SEARCHES, ON_DATABASES).flatMap(List::stream).toList();
 
   /** What is asked of one segment on behalf of a command for the whole cluster. */
   public static final List<Command> INTERNAL =
-      List.of(
-          internal(SEGMENT_SCAN, -2, READ, WholeSegment::scan)
-              .since("", "Returns a page of keys and the next cursor."),
-          internal("segment.keys-in-slot", 3, READ, WholeSegment::keysInSlot)
-              .since("", "Returns a page of a slot's keys and the next cursor."),
-          internal("segment.count-in-slot", 3, READ, WholeSegment::countInSlot)
-              .since("", "Counts a page of a slot's keys and returns the next cursor."),
-          internal("segment.random", 2, READ, WholeSegment::random)
-              .since("", "Returns a key near a scan position."),
-          internal(SEGMENT_COUNT, 1, READ_FAST, WholeSegment::count)
-              .since("", "Counts the segment's keys."),
+      CommandGroup.INTERNAL.of(
+          internal(SEGMENT_SCAN, -2, READ_SLOW, WholeSegment::scan)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          internal("segment.keys-in-slot", 3, READ_SLOW, WholeSegment::keysInSlot)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          internal("segment.count-in-slot", 3, READ_SLOW, WholeSegment::countInSlot)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          internal("segment.random", 2, READ_SLOW, WholeSegment::random)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          internal(SEGMENT_COUNT, 1, READ_FAST, WholeSegment::count).traits(LEVEL_ONE),
           internal(SEGMENT_STATS, 1, READ_FAST, WholeSegment::stats)
-              .since("", "Counts the segment's keys and expiries."),
-          internal("segment.swapdb", 3, EDIT, Databases::swap)
-              .since("", "Exchanges two databases in the segment."),
-          internal("segment.flush", 1, EDIT, Databases::flushDatabase)
-              .since("", "Deletes the segment's keys of one database."),
-          internal("segment.flushall", 1, EDIT, Databases::flushAll)
-              .since("", "Deletes the segment's keys."));
-
-  public static final List<Command> ROWS =
-      Stream.of(KEYS, TRANSFERS, SIZES, WHOLE_CLUSTER).flatMap(List::stream).toList();
+              .traits(LEVEL_ONE, UNMETERED, STATISTICS),
+          internal("segment.swapdb", 3, EDIT_SLOW, Databases::swap),
+          internal("segment.flush", 1, EDIT_SLOW, Databases::flushDatabase).traits(LEVEL_ONE),
+          internal("segment.flushall", 1, EDIT_SLOW, Databases::flushAll).traits(LEVEL_ONE));
 
   private KeyspaceCommands() {}
+
+  private static Row[] objectSubcommands() {
+    return new Row[] {
+      row("object|encoding", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::encoding)
+          .since("2.2.3", "Tells whether a value is raw, packed or paged.")
+          .reply(SMALL, OUTPUT_VARIES),
+      row("object|refcount", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::refcount)
+          .since("2.2.3", "Counts the keys that hold a value, which is always 1.")
+          .reply(SMALL, OUTPUT_VARIES),
+      row("object|idletime", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::idletime)
+          .since("2.2.3", "Estimates the seconds since a key was used.")
+          .reply(SMALL, OUTPUT_VARIES),
+      row("object|freq", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::freq)
+          .since("4.0.0", "Estimates how often a key is used.")
+          .reply(SMALL, OUTPUT_VARIES),
+      local("object|help", 2, ANY_TIME).since("6.2.0", "Lists the subcommands.").noTips()
+    };
+  }
+
+  private static Row[] memorySubcommands() {
+    return new Row[] {
+      row("memory|usage", -3, READ_SLOW, keyAt(2, INSPECT), MemoryUsage::usage)
+          .since("4.0.0", "Returns a key's size in bytes.")
+          .reply(SMALL, NO_TIPS)
+          .traits(LEVEL_ONE)
+    };
+  }
 }

@@ -13,6 +13,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import java.util.Iterator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Commands that give a value another key or database. Only COPY reads its pages. */
 final class Transfers {
@@ -134,5 +135,11 @@ final class Transfers {
       }
       return new CopyOptions(database, replace);
     }
+  }
+
+  static @Nullable String refusalInCluster(List<byte[]> copy) {
+    return CopyOptions.parse(copy, 0).database() == 0
+        ? null
+        : "Copying to another database is not allowed in cluster mode";
   }
 }

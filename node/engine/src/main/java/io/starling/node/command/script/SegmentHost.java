@@ -114,7 +114,7 @@ final class SegmentHost implements ScriptHost {
     if (!mayWrite && (command.is(CommandFlag.WRITE) || command.is(CommandFlag.PUBSUB))) {
       return "Write commands are not allowed from read-only scripts.";
     }
-    return command.name().startsWith("xread") && StreamCommands.hasBlockOption(arguments)
+    return StreamCommands.hasBlockOption(command, arguments)
         ? new String(arguments.getFirst(), ISO_8859_1)
             + " command is not allowed with BLOCK option from scripts"
         : null;

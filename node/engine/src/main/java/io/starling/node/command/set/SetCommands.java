@@ -1,17 +1,31 @@
 package io.starling.node.command.set;
 
-import static io.starling.node.command.CommandFlag.MOVABLEKEYS;
-import static io.starling.node.command.CommandFlag.READONLY;
-import static io.starling.node.command.CommandGroup.EDIT_FAST;
-import static io.starling.node.command.CommandGroup.GROW;
-import static io.starling.node.command.CommandGroup.GROW_FAST;
-import static io.starling.node.command.CommandGroup.READ;
-import static io.starling.node.command.CommandGroup.READ_FAST;
-import static io.starling.node.command.CommandGroup.flags;
-import static io.starling.node.command.KeyRange.ALL;
-import static io.starling.node.command.KeyRange.NONE;
-import static io.starling.node.command.KeyRange.ONE;
-import static io.starling.node.command.KeyRange.TWO;
+import static io.starling.node.command.CommandFlags.EDIT_FAST;
+import static io.starling.node.command.CommandFlags.GROW_FAST;
+import static io.starling.node.command.CommandFlags.GROW_SLOW;
+import static io.starling.node.command.CommandFlags.READ_FAST;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.KeyUsage.INSERT;
+import static io.starling.node.command.spec.KeyUsage.INSPECT;
+import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
+import static io.starling.node.command.spec.KeyUsage.READ;
+import static io.starling.node.command.spec.KeyUsage.TAKE;
+import static io.starling.node.command.spec.KeyUsage.TRIM;
+import static io.starling.node.command.spec.KeyUsage.UPDATE;
+import static io.starling.node.command.spec.Keys.allKeys;
+import static io.starling.node.command.spec.Keys.countedKeys;
+import static io.starling.node.command.spec.Keys.destinationAndSources;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.Keys.twoKeys;
+import static io.starling.node.command.spec.ReplyExtent.ALL_ELEMENTS;
+import static io.starling.node.command.spec.ReplyExtent.COUNT_ARGUMENT;
+import static io.starling.node.command.spec.ReplyExtent.COUNT_OR_ONE;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.ReplyExtent.UNKNOWN;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Tip.ORDER_VARIES;
+import static io.starling.node.command.spec.Tip.OUTPUT_VARIES;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
@@ -19,64 +33,74 @@ import java.util.List;
 
 /** The rows of the command table for sets. */
 public final class SetCommands {
-  private static final CommandGroup GROUP = new CommandGroup("set");
-
   public static final List<Command> ROWS =
-      List.of(
-          GROUP.row("sadd", -3, GROW_FAST, ONE, SetMembers::sadd).since("1.0.0", "Adds members."),
-          GROUP
-              .row("srem", -3, EDIT_FAST, ONE, SetMembers::srem)
-              .since("1.0.0", "Removes members."),
-          GROUP
-              .row("smove", 4, EDIT_FAST, TWO, SetMembers::smove)
-              .since("1.0.0", "Moves a member to another set."),
-          GROUP
-              .row("spop", -2, EDIT_FAST, ONE, SetMembers::spop)
-              .since("1.0.0", "Removes and returns random members."),
-          GROUP
-              .row("scard", 2, READ_FAST, ONE, SetMembers::scard)
-              .since("1.0.0", "Counts the members."),
-          GROUP
-              .row("sismember", 3, READ_FAST, ONE, SetMembers::sismember)
-              .since("1.0.0", "Tests for a member."),
-          GROUP
-              .row("smismember", -3, READ_FAST, ONE, SetMembers::smismember)
-              .since("6.2.0", "Tests for several members."),
-          GROUP
-              .row("srandmember", -2, READ, ONE, SetMembers::srandmember)
-              .since("1.0.0", "Returns random members."),
-          GROUP
-              .row("sscan", -3, READ, ONE, SetMembers::sscan)
-              .since("2.8.0", "Iterates over the members with a cursor."),
-          GROUP
-              .row("smembers", 2, READ, ONE, SetOperation.INTERSECTION::answer)
-              .since("1.0.0", "Returns all members."),
-          GROUP
-              .row("sinter", -2, READ, ALL, SetOperation.INTERSECTION::answer)
-              .since("1.0.0", "Returns an intersection."),
-          GROUP
-              .row("sunion", -2, READ, ALL, SetOperation.UNION::answer)
-              .since("1.0.0", "Returns a union."),
-          GROUP
-              .row("sdiff", -2, READ, ALL, SetOperation.DIFFERENCE::answer)
-              .since("1.0.0", "Returns a difference."),
-          GROUP
-              .row("sinterstore", -3, GROW, ALL, SetOperation.INTERSECTION::store)
-              .since("1.0.0", "Stores an intersection."),
-          GROUP
-              .row("sunionstore", -3, GROW, ALL, SetOperation.UNION::store)
-              .since("1.0.0", "Stores a union."),
-          GROUP
-              .row("sdiffstore", -3, GROW, ALL, SetOperation.DIFFERENCE::store)
-              .since("1.0.0", "Stores a difference."),
-          GROUP
-              .row(
-                  "sintercard",
+      CommandGroup.SET.of(
+          row("sadd", -3, GROW_FAST, key(INSERT), SetMembers::sadd)
+              .since("1.0.0", "Adds members.")
+              .reply(SMALL, NO_TIPS),
+          row("srem", -3, EDIT_FAST, key(TRIM), SetMembers::srem)
+              .since("1.0.0", "Removes members.")
+              .reply(SMALL, NO_TIPS),
+          row("smove", 4, EDIT_FAST, twoKeys(TAKE, INSERT), SetMembers::smove)
+              .since("1.0.0", "Moves a member to another set.")
+              .reply(SMALL, NO_TIPS),
+          row("spop", -2, EDIT_FAST, key(TAKE), SetMembers::spop)
+              .since("1.0.0", "Removes and returns random members.")
+              .reply(COUNT_ARGUMENT, OUTPUT_VARIES),
+          row("scard", 2, READ_FAST, key(INSPECT), SetMembers::scard)
+              .since("1.0.0", "Counts the members.")
+              .reply(SMALL, NO_TIPS),
+          row("sismember", 3, READ_FAST, key(INSPECT), SetMembers::sismember)
+              .since("1.0.0", "Tests for a member.")
+              .reply(SMALL, NO_TIPS),
+          row("smismember", -3, READ_FAST, key(READ), SetMembers::smismember)
+              .since("6.2.0", "Tests for several members.")
+              .reply(SMALL, NO_TIPS),
+          row("srandmember", -2, READ_SLOW, key(READ), SetMembers::srandmember)
+              .since("1.0.0", "Returns random members.")
+              .reply(COUNT_ARGUMENT, OUTPUT_VARIES),
+          row("sscan", -3, READ_SLOW, key(READ), SetMembers::sscan)
+              .since("2.8.0", "Iterates over the members with a cursor.")
+              .reply(COUNT_OR_ONE, OUTPUT_VARIES),
+          row("smembers", 2, READ_SLOW, key(READ), SetOperation.INTERSECTION::answer)
+              .since("1.0.0", "Returns all members.")
+              .reply(ALL_ELEMENTS, ORDER_VARIES),
+          row("sinter", -2, READ_SLOW, allKeys(READ), SetOperation.INTERSECTION::answer)
+              .since("1.0.0", "Returns an intersection.")
+              .reply(UNKNOWN, ORDER_VARIES),
+          row("sunion", -2, READ_SLOW, allKeys(READ), SetOperation.UNION::answer)
+              .since("1.0.0", "Returns a union.")
+              .reply(ALL_ELEMENTS, ORDER_VARIES),
+          row("sdiff", -2, READ_SLOW, allKeys(READ), SetOperation.DIFFERENCE::answer)
+              .since("1.0.0", "Returns a difference.")
+              .reply(UNKNOWN, ORDER_VARIES),
+          row(
+                  "sinterstore",
                   -3,
-                  flags(READONLY, MOVABLEKEYS),
-                  NONE.andCountedAt(1),
-                  SetOperation::sintercard)
-              .since("7.0.0", "Counts the members of an intersection."));
+                  GROW_SLOW,
+                  destinationAndSources(1, UPDATE),
+                  SetOperation.INTERSECTION::store)
+              .since("1.0.0", "Stores an intersection.")
+              .reply(SMALL, NO_TIPS),
+          row(
+                  "sunionstore",
+                  -3,
+                  GROW_SLOW,
+                  destinationAndSources(1, OVERWRITE),
+                  SetOperation.UNION::store)
+              .since("1.0.0", "Stores a union.")
+              .reply(SMALL, NO_TIPS),
+          row(
+                  "sdiffstore",
+                  -3,
+                  GROW_SLOW,
+                  destinationAndSources(1, OVERWRITE),
+                  SetOperation.DIFFERENCE::store)
+              .since("1.0.0", "Stores a difference.")
+              .reply(SMALL, NO_TIPS),
+          row("sintercard", -3, READ_SLOW, countedKeys(1, READ), SetOperation::sintercard)
+              .since("7.0.0", "Counts the members of an intersection.")
+              .reply(SMALL, NO_TIPS));
 
   private SetCommands() {}
 }

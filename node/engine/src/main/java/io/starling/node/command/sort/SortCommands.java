@@ -1,35 +1,48 @@
 package io.starling.node.command.sort;
 
-import static io.starling.node.command.CommandFlag.DENYOOM;
-import static io.starling.node.command.CommandFlag.MOVABLEKEYS;
-import static io.starling.node.command.CommandFlag.READONLY;
-import static io.starling.node.command.CommandFlag.WRITE;
-import static io.starling.node.command.CommandGroup.flags;
+import static io.starling.node.command.CommandFlags.GROW_SLOW;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.AclCategory.DANGEROUS;
+import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
+import static io.starling.node.command.spec.KeyUsage.READ;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.ReplyExtent.COUNT_OR_ALL;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.spec.AclCategory;
+import io.starling.node.command.spec.KeySpec;
+import io.starling.node.command.spec.Keys;
+import io.starling.node.command.spec.WriteKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of the command table for sorting. */
 public final class SortCommands {
-  private static final CommandGroup GENERIC = new CommandGroup("generic");
+  private static final Keys SOURCE =
+      key(READ).andPatterns(arguments -> patternOption(arguments) != null);
 
   public static final List<Command> ROWS =
-      List.of(
-          GENERIC
-              .row(
+      CommandGroup.GENERIC.of(
+          row(
                   "sort",
                   -2,
-                  flags(WRITE, DENYOOM, MOVABLEKEYS),
-                  new KeyRange(1, 1, 1, SortCommands::keysOf),
+                  GROW_SLOW,
+                  SOURCE.andParsed(SortCommands::keysOf, KeySpec.unknown(OVERWRITE)),
                   Sort::sort)
-              .since("1.0.0", "Sorts a list, set or sorted set, and may store the result."),
-          GENERIC
-              .row("sort_ro", -2, flags(READONLY, MOVABLEKEYS), KeyRange.ONE, Sort::sortReadOnly)
-              .since("7.0.0", "Sorts a list, set or sorted set."));
+              .since("1.0.0", "Sorts a list, set or sorted set, and may store the result.")
+              .reply(COUNT_OR_ALL, NO_TIPS)
+              .acl(AclCategory.SET, AclCategory.SORTEDSET, AclCategory.LIST, DANGEROUS)
+              .writeKind(WriteKind.PLAIN)
+              .onClusterPort(SortCommands::refusalInCluster),
+          row("sort_ro", -2, READ_SLOW, SOURCE, Sort::sortReadOnly)
+              .since("7.0.0", "Sorts a list, set or sorted set.")
+              .reply(COUNT_OR_ALL, NO_TIPS)
+              .acl(AclCategory.SET, AclCategory.SORTEDSET, AclCategory.LIST, DANGEROUS)
+              .onClusterPort(SortCommands::refusalInCluster));
 
   private SortCommands() {}
 
@@ -39,6 +52,11 @@ public final class SortCommands {
    */
   public static @Nullable String patternOption(List<byte[]> arguments) {
     return SortOptions.parse(arguments, /* mayStore= */ true).patternOption();
+  }
+
+  private static @Nullable String refusalInCluster(List<byte[]> arguments) {
+    String option = patternOption(arguments);
+    return option == null ? null : option + " option of SORT denied in Cluster mode.";
   }
 
   private static List<byte[]> keysOf(List<byte[]> arguments) {

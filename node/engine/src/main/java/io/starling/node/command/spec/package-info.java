@@ -1,6 +1,7 @@
 /**
- * What COMMAND reports and ACLs check beyond a row of the command table: categories and key
- * specifications. Derived from the rows, and equal to those of Redis 7.0. Immutable.
+ * The terms in which a row of the command table describes its command: keys, ACL categories, tips,
+ * the size of the reply and so on. Nothing here knows a command by name. What {@code COMMAND}
+ * reports equals what Redis 7.0 reports. Immutable.
  */
 @NullMarked
 package io.starling.node.command.spec;

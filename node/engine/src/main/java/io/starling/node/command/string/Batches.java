@@ -1,7 +1,6 @@
 package io.starling.node.command.string;
 
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
@@ -22,8 +21,8 @@ final class Batches {
 
   static Reply msetnx(SegmentView view, List<byte[]> arguments) {
     check("msetnx", arguments);
-    for (byte[] key : KeyRange.PAIRS.keysOf(arguments)) {
-      if (view.header(Key.of(key)) != null) {
+    for (int i = 1; i < arguments.size(); i += 2) {
+      if (view.header(Key.of(arguments.get(i))) != null) {
         return Reply.number(0);
       }
     }

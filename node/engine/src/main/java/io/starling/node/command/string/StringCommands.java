@@ -1,89 +1,140 @@
 package io.starling.node.command.string;
 
-import static io.starling.node.command.CommandGroup.EDIT_FAST;
-import static io.starling.node.command.CommandGroup.GROW;
-import static io.starling.node.command.CommandGroup.GROW_FAST;
-import static io.starling.node.command.CommandGroup.READ;
-import static io.starling.node.command.CommandGroup.READ_FAST;
-import static io.starling.node.command.CommandGroup.split;
-import static io.starling.node.command.KeyRange.ALL;
-import static io.starling.node.command.KeyRange.ONE;
-import static io.starling.node.command.KeyRange.PAIRS;
+import static io.starling.node.command.CommandFlags.EDIT_FAST;
+import static io.starling.node.command.CommandFlags.GROW_FAST;
+import static io.starling.node.command.CommandFlags.GROW_SLOW;
+import static io.starling.node.command.CommandFlags.READ_FAST;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.KeyUsage.CREATE;
+import static io.starling.node.command.spec.KeyUsage.INSERT;
+import static io.starling.node.command.spec.KeyUsage.INSPECT;
+import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
+import static io.starling.node.command.spec.KeyUsage.READ;
+import static io.starling.node.command.spec.KeyUsage.READ_AND_UPDATE;
+import static io.starling.node.command.spec.KeyUsage.TAKE;
+import static io.starling.node.command.spec.KeyUsage.UPDATE;
+import static io.starling.node.command.spec.Keys.allKeys;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.Keys.keyRange;
+import static io.starling.node.command.spec.Keys.twoKeys;
+import static io.starling.node.command.spec.Keys.variableKey;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.ReplyExtent.STRING_IF_GET;
+import static io.starling.node.command.spec.ReplyExtent.STRING_RANGE;
+import static io.starling.node.command.spec.ReplyExtent.UNKNOWN;
+import static io.starling.node.command.spec.ReplyExtent.WHOLE_STRING;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Trait.BOUNDED_BY_SIZE;
+import static io.starling.node.command.spec.Trait.EDITS_STRING;
+import static io.starling.node.command.spec.Trait.LEVEL_ONE;
+import static io.starling.node.command.spec.Trait.PADS_STRING;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.ExecutionScope.Split;
-import io.starling.node.command.KeyRange;
+import io.starling.node.command.spec.HitRule;
 import java.util.List;
 
 /** The rows of the command table for strings. */
 public final class StringCommands {
-  private static final CommandGroup STRING = new CommandGroup("string");
-
   public static final List<Command> ROWS =
-      List.of(
-          STRING.row("get", 2, READ_FAST, ONE, StringReads::get).since("1.0.0", "Returns a value."),
-          STRING.row("set", -3, GROW, ONE, StringWrites::set).since("1.0.0", "Sets a value."),
-          STRING
-              .row("getex", -2, EDIT_FAST, ONE, StringWrites::getex)
-              .since("6.2.0", "Returns a value and changes its expiry."),
-          STRING
-              .row("getdel", 2, EDIT_FAST, ONE, StringWrites::getdel)
-              .since("6.2.0", "Returns a value and deletes its key."),
-          STRING
-              .row("getset", 3, GROW_FAST, ONE, StringWrites::getset)
-              .since("1.0.0", "Sets a value and returns the old one."),
-          STRING
-              .row("mget", -2, READ_FAST, ALL, split(StringReads::mget, Split.IN_ORDER))
-              .since("1.0.0", "Returns several values."),
-          STRING
-              .row("mset", -3, GROW, PAIRS, split(Batches::mset, Split.ALL_OK))
-              .since("1.0.1", "Sets several values, atomically within each segment."),
-          STRING
-              .row("msetnx", -3, GROW, PAIRS, Batches::msetnx)
-              .since("1.0.1", "Sets several values if none of the keys exists."),
-          STRING
-              .row("setnx", 3, GROW_FAST, ONE, StringWrites::setnx)
-              .since("1.0.0", "Sets a value if the key does not exist."),
-          STRING
-              .row("setex", 4, GROW, ONE, StringWrites::setex)
-              .since("2.0.0", "Sets a value with a time to live in seconds."),
-          STRING
-              .row("psetex", 4, GROW, ONE, StringWrites::psetex)
-              .since("2.6.0", "Sets a value with a time to live in milliseconds."),
-          STRING
-              .row("append", 3, GROW_FAST, ONE, Ranges::append)
-              .since("2.0.0", "Appends to a value."),
-          STRING
-              .row("lcs", -3, READ, KeyRange.TWO, CommonSubsequence::lcs)
-              .since("7.0.0", "Returns the longest common subsequence of two values."),
-          STRING
-              .row("strlen", 2, READ_FAST, ONE, StringReads::strlen)
-              .since("2.2.0", "Returns the length of a value."),
-          STRING
-              .row("getrange", 4, READ, ONE, Ranges::getrange)
-              .since("2.4.0", "Returns a part of a value."),
-          STRING
-              .row("substr", 4, READ, ONE, Ranges::getrange)
-              .since("1.0.0", "Returns a part of a value; the old name of GETRANGE."),
-          STRING
-              .row("setrange", 4, GROW, ONE, Ranges::setrange)
-              .since("2.2.0", "Overwrites a part of a value."),
-          STRING
-              .row("incr", 2, GROW_FAST, ONE, Counters::incr)
-              .since("1.0.0", "Increments an integer by one."),
-          STRING
-              .row("decr", 2, GROW_FAST, ONE, Counters::decr)
-              .since("1.0.0", "Decrements an integer by one."),
-          STRING
-              .row("incrby", 3, GROW_FAST, ONE, Counters::incrby)
-              .since("1.0.0", "Increments an integer by an amount."),
-          STRING
-              .row("decrby", 3, GROW_FAST, ONE, Counters::decrby)
-              .since("1.0.0", "Decrements an integer by an amount."),
-          STRING
-              .row("incrbyfloat", 3, GROW_FAST, ONE, Counters::incrbyfloat)
-              .since("2.6.0", "Increments a floating-point number."));
+      CommandGroup.STRING.of(
+          row("get", 2, READ_FAST, key(READ), StringReads::get)
+              .since("1.0.0", "Returns a value.")
+              .reply(WHOLE_STRING, NO_TIPS)
+              .hits(HitRule.VALUE)
+              .traits(LEVEL_ONE),
+          row("set", -3, GROW_SLOW, variableKey(StringWrites::usageOfSet), StringWrites::set)
+              .since("1.0.0", "Sets a value.")
+              .reply(STRING_IF_GET, NO_TIPS)
+              .hits(HitRule.VALUE_IF_GET)
+              .traits(LEVEL_ONE),
+          row("getex", -2, EDIT_FAST, key(READ_AND_UPDATE), StringWrites::getex)
+              .since("6.2.0", "Returns a value and changes its expiry.")
+              .reply(WHOLE_STRING, NO_TIPS)
+              .hits(HitRule.VALUE)
+              .traits(LEVEL_ONE),
+          row("getdel", 2, EDIT_FAST, key(TAKE), StringWrites::getdel)
+              .since("6.2.0", "Returns a value and deletes its key.")
+              .reply(WHOLE_STRING, NO_TIPS)
+              .hits(HitRule.VALUE)
+              .traits(LEVEL_ONE),
+          row("getset", 3, GROW_FAST, key(READ_AND_UPDATE), StringWrites::getset)
+              .since("1.0.0", "Sets a value and returns the old one.")
+              .reply(WHOLE_STRING, NO_TIPS)
+              .hits(HitRule.VALUE)
+              .traits(LEVEL_ONE),
+          row("mget", -2, READ_FAST, allKeys(READ), StringReads::mget)
+              .since("1.0.0", "Returns several values.")
+              .reply(WHOLE_STRING, NO_TIPS)
+              .split(Split.IN_ORDER)
+              .hits(HitRule.VALUES)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          row("mset", -3, GROW_SLOW, keyRange(1, -1, 2, OVERWRITE), Batches::mset)
+              .since("1.0.1", "Sets several values, atomically within each segment.")
+              .reply(SMALL, NO_TIPS)
+              .split(Split.ALL_OK)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          row("msetnx", -3, GROW_SLOW, keyRange(1, -1, 2, CREATE), Batches::msetnx)
+              .since("1.0.1", "Sets several values if none of the keys exists.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+          row("setnx", 3, GROW_FAST, key(CREATE), StringWrites::setnx)
+              .since("1.0.0", "Sets a value if the key does not exist.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("setex", 4, GROW_SLOW, key(OVERWRITE), StringWrites::setex)
+              .since("2.0.0", "Sets a value with a time to live in seconds.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("psetex", 4, GROW_SLOW, key(OVERWRITE), StringWrites::psetex)
+              .since("2.6.0", "Sets a value with a time to live in milliseconds.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("append", 3, GROW_FAST, key(INSERT), Ranges::append)
+              .since("2.0.0", "Appends to a value.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE, EDITS_STRING),
+          row("lcs", -3, READ_SLOW, twoKeys(READ, READ), CommonSubsequence::lcs)
+              .since("7.0.0", "Returns the longest common subsequence of two values.")
+              .reply(UNKNOWN, NO_TIPS),
+          row("strlen", 2, READ_FAST, key(INSPECT), StringReads::strlen)
+              .since("2.2.0", "Returns the length of a value.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("getrange", 4, READ_SLOW, key(READ), Ranges::getrange)
+              .since("2.4.0", "Returns a part of a value.")
+              .reply(STRING_RANGE, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("substr", 4, READ_SLOW, key(READ), Ranges::getrange)
+              .since("1.0.0", "Returns a part of a value; the old name of GETRANGE.")
+              .reply(STRING_RANGE, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("setrange", 4, GROW_SLOW, key(UPDATE), Ranges::setrange)
+              .since("2.2.0", "Overwrites a part of a value.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE, EDITS_STRING, PADS_STRING),
+          row("incr", 2, GROW_FAST, key(READ_AND_UPDATE), Counters::incr)
+              .since("1.0.0", "Increments an integer by one.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("decr", 2, GROW_FAST, key(READ_AND_UPDATE), Counters::decr)
+              .since("1.0.0", "Decrements an integer by one.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("incrby", 3, GROW_FAST, key(READ_AND_UPDATE), Counters::incrby)
+              .since("1.0.0", "Increments an integer by an amount.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("decrby", 3, GROW_FAST, key(READ_AND_UPDATE), Counters::decrby)
+              .since("1.0.0", "Decrements an integer by an amount.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE),
+          row("incrbyfloat", 3, GROW_FAST, key(READ_AND_UPDATE), Counters::incrbyfloat)
+              .since("2.6.0", "Increments a floating-point number.")
+              .reply(SMALL, NO_TIPS)
+              .traits(LEVEL_ONE));
 
   private StringCommands() {}
 }

@@ -7,6 +7,7 @@ import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.ValueOptions;
 import io.starling.node.command.argument.ValueOptions.Option;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.KeyUsage;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -130,5 +131,9 @@ final class StringWrites {
 
   private static boolean hasPassed(SegmentView view, long deadline) {
     return deadline != EntryHeader.NEVER && deadline <= view.nowMillis();
+  }
+
+  static KeyUsage usageOfSet(List<byte[]> arguments) {
+    return ValueOptions.setReturnsValue(arguments) ? KeyUsage.READ_AND_UPDATE : KeyUsage.OVERWRITE;
   }
 }

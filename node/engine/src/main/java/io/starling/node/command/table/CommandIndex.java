@@ -3,6 +3,7 @@ package io.starling.node.command.table;
 import io.starling.node.command.Command;
 import io.starling.node.command.argument.Ascii;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ final class CommandIndex {
   private void insert(byte[] name, Command row) {
     int at = hash(name) & mask;
     while (names[at] != null) {
+      if (Arrays.equals(names[at], name)) {
+        throw new IllegalArgumentException("command '" + row.name() + "' is declared twice");
+      }
       at = (at + 1) & mask;
     }
     names[at] = name;

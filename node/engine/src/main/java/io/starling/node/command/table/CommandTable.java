@@ -3,6 +3,7 @@ package io.starling.node.command.table;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.ExecutionScope.BySegment;
+import io.starling.node.command.Row;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.bitmap.BitmapCommands;
 import io.starling.node.command.blocking.BlockingAttempts;
@@ -18,6 +19,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.script.ScriptCommands;
 import io.starling.node.command.set.SetCommands;
 import io.starling.node.command.sort.SortCommands;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.stream.StreamCommands;
 import io.starling.node.command.string.StringCommands;
 import io.starling.node.command.transaction.CheckedReads;
@@ -30,9 +32,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All commands, a row each: what a client can say, and where it is evaluated. A good place to start
- * a tour of this package. Commands that concern the connection and not its keys are the rows of
- * {@link ConnectionCommands}.
+ * All commands, collected from the {@linkplain Row rows} that declare them.
  *
  * <p>Thread rule: immutable, any thread.
  */
@@ -57,7 +57,10 @@ public final class CommandTable {
               SnapshotCommands.ROWS,
               TransactionCommands.ROWS,
               ScriptCommands.rows(NestedCommands.EVALUATOR),
-              ConnectionCommands.ROWS));
+              ConnectionRows.ROWS,
+              ServerRows.ROWS,
+              ClusterRows.REPLICATION,
+              ClusterRows.ROWS));
 
   /** What nodes ask of a segment on behalf of a client's command. */
   private static final List<Command> INTERNAL =
@@ -83,7 +86,7 @@ public final class CommandTable {
 
   private CommandTable() {}
 
-  /** Every command that a client may send, in the order of the tour. */
+  /** Every command that a client may send, in the order in which COMMAND reports them. */
   public static List<Command> all() {
     return FOR_CLIENTS;
   }
@@ -102,8 +105,7 @@ public final class CommandTable {
   }
 
   /**
-   * The command that a segment is asked to evaluate, an internal one perhaps; null if there is
-   * none.
+   * The command that a segment is asked to evaluate, which may be internal; null if there is none.
    *
    * @param arguments the command's name first, and then that of its subcommand
    */
@@ -119,7 +121,7 @@ public final class CommandTable {
   public static boolean runsWritingScript(List<byte[]> arguments) {
     Command command = forSegment(arguments);
     List<List<byte[]>> commands =
-        command != null && TransactionRequests.isExec(command)
+        command != null && command.has(Trait.CARRIES_TRANSACTION)
             ? TransactionRequests.commandsOf(arguments).orElse(List.of())
             : List.of(arguments);
     return commands.stream()

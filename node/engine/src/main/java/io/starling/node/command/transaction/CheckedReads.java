@@ -1,11 +1,15 @@
 package io.starling.node.command.transaction;
 
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Trait.BOUNDED_BY_SIZE;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandGroup;
 import io.starling.node.command.ExecutionScope.BySegment;
 import io.starling.node.command.ExecutionScope.Split;
+import io.starling.node.command.Row;
 import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.reply.Reply;
 import java.util.List;
@@ -22,17 +26,18 @@ public final class CheckedReads {
 
   /** The rows for those of these commands that read and can be split by segment. */
   public static List<Command> internal(List<Command> forClients) {
-    return forClients.stream()
-        .filter(
-            row ->
-                row.is(CommandFlag.READONLY)
-                    && row.scope() instanceof BySegment scope
-                    && scope.split() != Split.REFUSED)
-        .map(CheckedReads::checked)
-        .toList();
+    return CommandGroup.INTERNAL.of(
+        forClients.stream()
+            .filter(
+                row ->
+                    row.is(CommandFlag.READONLY)
+                        && row.scope() instanceof BySegment scope
+                        && scope.split() != Split.REFUSED)
+            .map(CheckedReads::checked)
+            .toArray(Row[]::new));
   }
 
-  private static Command checked(Command read) {
+  private static Row checked(Command read) {
     SegmentCommand plain = ((BySegment) read.scope()).command();
     SegmentCommand evaluator =
         (view, arguments) ->
@@ -40,15 +45,10 @@ public final class CheckedReads {
                 List.of(
                     plain.evaluate(view, arguments),
                     Reply.number(view.quietNanos(arguments.subList(1, arguments.size())))));
-    return new Command(
-        PREFIX + read.name(),
-        read.arity(),
-        read.flags(),
-        read.keys(),
-        new BySegment(evaluator, Split.REFUSED),
-        read.description(),
-        List.of(),
-        -1);
+    Row row =
+        Row.internal(PREFIX + read.name(), read.arity(), read.flags(), read.keys(), evaluator)
+            .reply(read.replyExtent(), NO_TIPS);
+    return read.has(BOUNDED_BY_SIZE) ? row.traits(BOUNDED_BY_SIZE) : row;
   }
 
   public static byte[] nameOf(Command read) {

@@ -6,16 +6,30 @@ import static io.starling.node.command.CommandFlag.LOADING;
 import static io.starling.node.command.CommandFlag.NOSCRIPT;
 import static io.starling.node.command.CommandFlag.SKIP_SLOWLOG;
 import static io.starling.node.command.CommandFlag.STALE;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.CommandFlags.flags;
+import static io.starling.node.command.Row.connection;
+import static io.starling.node.command.Row.local;
+import static io.starling.node.command.spec.KeyUsage.INSPECT;
+import static io.starling.node.command.spec.KeyUsage.READ_AND_UPDATE;
+import static io.starling.node.command.spec.Keys.allKeys;
+import static io.starling.node.command.spec.Keys.parsedKeys;
+import static io.starling.node.command.spec.Trait.CARRIES_TRANSACTION;
+import static io.starling.node.command.spec.Trait.ENDS_TRANSACTION;
+import static io.starling.node.command.spec.Trait.NEVER_QUEUED;
+import static io.starling.node.command.spec.Trait.TRANSACTION_STEP;
 
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.ExecutionScope;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.NestedEvaluator;
+import io.starling.node.command.Row;
+import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
@@ -23,12 +37,15 @@ import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.reply.ReplySize;
+import io.starling.node.command.spec.KeySpec;
+import io.starling.node.command.spec.Keys;
+import io.starling.node.command.spec.Trait;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /** The rows of the transaction commands, and the evaluators of {@link TransactionRequests}. */
 public final class TransactionCommands {
@@ -36,33 +53,27 @@ public final class TransactionCommands {
   private static final long ITEM_BYTES_MAX = 11L << 20;
 
   private static final int COMMAND_WORK_UNITS = 3;
-  private static final CommandGroup GROUP = new CommandGroup("transactions");
-  private static final ExecutionScope CONNECTION = new ExecutionScope.ByConnection();
-  private static final Set<CommandFlag> CONTROL =
-      CommandGroup.flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY);
+  private static final CommandFlags CONTROL = flags(NOSCRIPT, LOADING, STALE, FAST, ALLOW_BUSY);
 
   public static final List<Command> ROWS =
-      List.of(
-          GROUP
-              .row("multi", 1, CONTROL, KeyRange.NONE, CONNECTION)
-              .since("1.2.0", "Begins to queue commands."),
-          GROUP
-              .row(
-                  "exec",
-                  1,
-                  CommandGroup.flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG),
-                  KeyRange.NONE,
-                  CONNECTION)
-              .since("1.2.0", "Runs the queued commands as one write."),
-          GROUP
-              .row("discard", 1, CONTROL, KeyRange.NONE, CONNECTION)
-              .since("2.0.0", "Drops the queued commands."),
-          GROUP
-              .row("watch", -2, CONTROL, KeyRange.ALL, CONNECTION)
-              .since("2.2.0", "Makes the next EXEC abort if a key changes."),
-          GROUP
-              .row("unwatch", 1, CONTROL, KeyRange.NONE, CONNECTION)
-              .since("2.2.0", "Stops watching all keys."));
+      CommandGroup.TRANSACTIONS.of(
+          local("multi", 1, CONTROL)
+              .since("1.2.0", "Begins to queue commands.")
+              .noTips()
+              .traits(Trait.MULTI, NEVER_QUEUED),
+          local("exec", 1, flags(NOSCRIPT, LOADING, STALE, SKIP_SLOWLOG))
+              .since("1.2.0", "Runs the queued commands as one write.")
+              .noTips()
+              .traits(Trait.EXEC, NEVER_QUEUED, ENDS_TRANSACTION),
+          local("discard", 1, CONTROL)
+              .since("2.0.0", "Drops the queued commands.")
+              .noTips()
+              .traits(Trait.DISCARD, NEVER_QUEUED, ENDS_TRANSACTION),
+          connection("watch", -2, CONTROL, allKeys(INSPECT))
+              .since("2.2.0", "Makes the next EXEC abort if a key changes.")
+              .noTips()
+              .traits(NEVER_QUEUED),
+          local("unwatch", 1, CONTROL).since("2.2.0", "Stops watching all keys.").noTips());
 
   private final NestedEvaluator nested;
 
@@ -71,23 +82,19 @@ public final class TransactionCommands {
   }
 
   public List<Command> internal() {
-    List<Command> rows =
-        new ArrayList<>(
-            Access.rows(
-                TransactionRequests.EXEC, -2, new KeyRange(0, 0, 0, this::keysOf), this::exec));
-    rows.add(
-        CommandGroup.internal(
-            TransactionRequests.WATCH, -2, CommandGroup.READ, TransactionCommands::watch));
-    rows.add(
-        CommandGroup.internal(
-            TransactionRequests.UNWATCH, 2, CommandGroup.READ, TransactionCommands::unwatch));
-    rows.addAll(
-        Access.rows(
-            TransactionRequests.STEP,
-            -2,
-            new KeyRange(0, 0, 0, request -> request.subList(2, request.size())),
-            (view, request) -> view.takeStep(request.get(1))));
-    return rows;
+    KeySpec anyUse = KeySpec.unknown(READ_AND_UPDATE);
+    Keys ofCommands = parsedKeys(this::keysOf, anyUse);
+    Keys afterMessage = parsedKeys(request -> request.subList(2, request.size()), anyUse);
+    SegmentCommand step = (view, request) -> view.takeStep(request.get(1));
+    return Stream.of(
+            Access.rows(TransactionRequests.EXEC, -2, ofCommands, this::exec, CARRIES_TRANSACTION),
+            CommandGroup.INTERNAL.of(
+                Row.internal(TransactionRequests.WATCH, -2, READ_SLOW, TransactionCommands::watch),
+                Row.internal(
+                    TransactionRequests.UNWATCH, 2, READ_SLOW, TransactionCommands::unwatch)),
+            Access.rows(TransactionRequests.STEP, -2, afterMessage, step, TRANSACTION_STEP))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private List<byte[]> keysOf(List<byte[]> request) {

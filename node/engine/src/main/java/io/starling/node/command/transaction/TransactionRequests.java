@@ -3,7 +3,6 @@ package io.starling.node.command.transaction;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.starling.node.command.Access;
-import io.starling.node.command.Command;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
 import java.util.ArrayList;
@@ -54,14 +53,6 @@ public final class TransactionRequests {
   /** A step of a transaction across segments. */
   public static List<byte[]> step(Access access, byte[] message) {
     return List.of(access.nameOf(STEP).getBytes(US_ASCII), message);
-  }
-
-  public static boolean isStep(Command command) {
-    return command.id() < 0 && command.name().startsWith(STEP);
-  }
-
-  public static boolean isExec(Command command) {
-    return command.id() < 0 && command.name().startsWith(EXEC);
   }
 
   /** The commands of an {@link #exec} request; empty if it is malformed. */

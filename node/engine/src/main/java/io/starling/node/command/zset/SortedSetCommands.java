@@ -1,153 +1,181 @@
 package io.starling.node.command.zset;
 
 import static io.starling.node.command.CommandFlag.BLOCKING;
-import static io.starling.node.command.CommandFlag.DENYOOM;
 import static io.starling.node.command.CommandFlag.FAST;
-import static io.starling.node.command.CommandFlag.MOVABLEKEYS;
 import static io.starling.node.command.CommandFlag.NOSCRIPT;
-import static io.starling.node.command.CommandFlag.READONLY;
 import static io.starling.node.command.CommandFlag.WRITE;
-import static io.starling.node.command.CommandGroup.EDIT;
-import static io.starling.node.command.CommandGroup.EDIT_FAST;
-import static io.starling.node.command.CommandGroup.GROW;
-import static io.starling.node.command.CommandGroup.GROW_FAST;
-import static io.starling.node.command.CommandGroup.READ;
-import static io.starling.node.command.CommandGroup.READ_FAST;
-import static io.starling.node.command.CommandGroup.flags;
-import static io.starling.node.command.KeyRange.NONE;
-import static io.starling.node.command.KeyRange.ONE;
-import static io.starling.node.command.KeyRange.TWO;
+import static io.starling.node.command.CommandFlags.EDIT_FAST;
+import static io.starling.node.command.CommandFlags.EDIT_SLOW;
+import static io.starling.node.command.CommandFlags.GROW_FAST;
+import static io.starling.node.command.CommandFlags.GROW_SLOW;
+import static io.starling.node.command.CommandFlags.READ_FAST;
+import static io.starling.node.command.CommandFlags.READ_SLOW;
+import static io.starling.node.command.CommandFlags.flags;
+import static io.starling.node.command.Row.row;
+import static io.starling.node.command.spec.KeyUsage.INSPECT;
+import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
+import static io.starling.node.command.spec.KeyUsage.READ;
+import static io.starling.node.command.spec.KeyUsage.READ_AND_UPDATE;
+import static io.starling.node.command.spec.KeyUsage.TAKE;
+import static io.starling.node.command.spec.KeyUsage.TRIM;
+import static io.starling.node.command.spec.KeyUsage.UPDATE;
+import static io.starling.node.command.spec.Keys.countedKeys;
+import static io.starling.node.command.spec.Keys.key;
+import static io.starling.node.command.spec.Keys.keyRange;
+import static io.starling.node.command.spec.Keys.twoKeys;
+import static io.starling.node.command.spec.ReplyExtent.ALL_ELEMENTS;
+import static io.starling.node.command.spec.ReplyExtent.BOUNDED_RANGE;
+import static io.starling.node.command.spec.ReplyExtent.COUNT_ARGUMENT;
+import static io.starling.node.command.spec.ReplyExtent.COUNT_OR_ONE;
+import static io.starling.node.command.spec.ReplyExtent.RANK_OR_BOUNDED_RANGE;
+import static io.starling.node.command.spec.ReplyExtent.RANK_RANGE;
+import static io.starling.node.command.spec.ReplyExtent.SMALL;
+import static io.starling.node.command.spec.ReplyExtent.UNKNOWN;
+import static io.starling.node.command.spec.Tip.NO_TIPS;
+import static io.starling.node.command.spec.Tip.OUTPUT_VARIES;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.CommandFlag;
+import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
-import io.starling.node.command.KeyRange;
+import io.starling.node.command.spec.BlockingForm;
+import io.starling.node.command.spec.WriteKind;
 import java.util.List;
-import java.util.Set;
 
 /** The rows of the command table for sorted sets. */
 public final class SortedSetCommands {
-  private static final CommandGroup GROUP = new CommandGroup("sorted-set");
-  private static final KeyRange ALL_BUT_LAST = new KeyRange(1, -2, 1);
-  private static final KeyRange COUNTED = NONE.andCountedAt(1);
-  private static final KeyRange ONE_AND_COUNTED = ONE.andCountedAt(2);
-  private static final Set<CommandFlag> COMBINE = flags(READONLY, MOVABLEKEYS);
-  private static final Set<CommandFlag> STORE = flags(WRITE, DENYOOM, MOVABLEKEYS);
-  private static final Set<CommandFlag> BLOCKING_POP = flags(WRITE, NOSCRIPT, BLOCKING, FAST);
+  private static final CommandFlags BLOCKING_POP = flags(WRITE, NOSCRIPT, BLOCKING, FAST);
 
   public static final List<Command> ROWS =
-      List.of(
-          GROUP
-              .row("zadd", -4, GROW_FAST, ONE, ScoreUpdate::zadd)
-              .since("1.2.0", "Adds members or changes their scores."),
-          GROUP
-              .row("zincrby", 4, GROW_FAST, ONE, ScoreUpdate::zincrby)
-              .since("1.2.0", "Adds a number to a member's score."),
-          GROUP
-              .row("zrem", -3, EDIT_FAST, ONE, MemberCommands::zrem)
-              .since("1.2.0", "Removes members."),
-          GROUP
-              .row("zcard", 2, READ_FAST, ONE, MemberCommands::zcard)
-              .since("1.2.0", "Counts the members."),
-          GROUP
-              .row("zscore", 3, READ_FAST, ONE, MemberCommands::zscore)
-              .since("1.2.0", "Returns a member's score."),
-          GROUP
-              .row("zmscore", -3, READ_FAST, ONE, MemberCommands::zmscore)
-              .since("6.2.0", "Returns the scores of several members."),
-          GROUP
-              .row("zrank", 3, READ_FAST, ONE, MemberCommands::zrank)
-              .since("2.0.0", "Returns a member's rank, from the lowest score."),
-          GROUP
-              .row("zrevrank", 3, READ_FAST, ONE, MemberCommands::zrevrank)
-              .since("2.0.0", "Returns a member's rank, from the highest score."),
-          GROUP
-              .row("zrandmember", -2, READ, ONE, MemberCommands::zrandmember)
-              .since("6.2.0", "Returns random members."),
-          GROUP
-              .row("zscan", -3, READ, ONE, MemberCommands::zscan)
-              .since("2.8.0", "Iterates over members and scores with a cursor."),
-          GROUP
-              .row("zcount", 4, READ_FAST, ONE, RangeKind.SCORE::count)
-              .since("2.0.0", "Counts the members between two scores."),
-          GROUP
-              .row("zlexcount", 4, READ_FAST, ONE, RangeKind.LEX::count)
-              .since("2.8.9", "Counts the members between two strings."),
-          GROUP
-              .row("zrange", -4, READ, ONE, RangeQuery::zrange)
-              .since("1.2.0", "Returns the members between two ranks, scores or strings."),
-          GROUP
-              .row("zrangestore", -5, GROW, TWO, RangeQuery::zrangestore)
-              .since("6.2.0", "Copies a range of members to a key."),
-          GROUP
-              .row("zrangebyscore", -4, READ, ONE, RangeQuery.ascending(RangeKind.SCORE))
-              .since("1.0.5", "Returns the members between two scores."),
-          GROUP
-              .row("zrangebylex", -4, READ, ONE, RangeQuery.ascending(RangeKind.LEX))
-              .since("2.8.9", "Returns the members between two strings."),
-          GROUP
-              .row("zrevrange", -4, READ, ONE, RangeQuery.descending(RangeKind.RANK))
-              .since("1.2.0", "Returns the members between two ranks, highest first."),
-          GROUP
-              .row("zrevrangebyscore", -4, READ, ONE, RangeQuery.descending(RangeKind.SCORE))
-              .since("2.2.0", "Returns the members between two scores, highest first."),
-          GROUP
-              .row("zrevrangebylex", -4, READ, ONE, RangeQuery.descending(RangeKind.LEX))
-              .since("2.8.9", "Returns the members between two strings, highest first."),
-          GROUP
-              .row("zremrangebyrank", 4, EDIT, ONE, RangeKind.RANK::remove)
-              .since("2.0.0", "Removes the members between two ranks."),
-          GROUP
-              .row("zremrangebyscore", 4, EDIT, ONE, RangeKind.SCORE::remove)
-              .since("1.2.0", "Removes the members between two scores."),
-          GROUP
-              .row("zremrangebylex", 4, EDIT, ONE, RangeKind.LEX::remove)
-              .since("2.8.9", "Removes the members between two strings."),
-          GROUP
-              .row("zpopmin", -2, EDIT_FAST, ONE, ScoreEnd.MIN::pop)
-              .since("5.0.0", "Takes the members with the lowest scores."),
-          GROUP
-              .row("zpopmax", -2, EDIT_FAST, ONE, ScoreEnd.MAX::pop)
-              .since("5.0.0", "Takes the members with the highest scores."),
-          GROUP
-              .row("zmpop", -4, flags(WRITE, MOVABLEKEYS), COUNTED, ScoreEnd::zmpop)
-              .since("7.0.0", "Takes members from the first sorted set that has any."),
-          GROUP
-              .row("bzpopmin", -3, BLOCKING_POP, ALL_BUT_LAST, ScoreEnd.MIN::blockingPop)
-              .since("5.0.0", "Takes the member with the lowest score, or waits for one."),
-          GROUP
-              .row("bzpopmax", -3, BLOCKING_POP, ALL_BUT_LAST, ScoreEnd.MAX::blockingPop)
-              .since("5.0.0", "Takes the member with the highest score, or waits for one."),
-          GROUP
-              .row(
-                  "bzmpop",
-                  -5,
-                  flags(WRITE, BLOCKING, MOVABLEKEYS),
-                  NONE.andCountedAt(2),
-                  ScoreEnd::bzmpop)
-              .since("7.0.0", "Takes members from the first sorted set that has any, or waits."),
-          GROUP
-              .row("zunion", -3, COMBINE, COUNTED, SortedSetOperation.UNION::read)
-              .since("6.2.0", "Returns the members that are in any input."),
-          GROUP
-              .row("zinter", -3, COMBINE, COUNTED, SortedSetOperation.INTERSECTION::read)
-              .since("6.2.0", "Returns the members that are in every input."),
-          GROUP
-              .row("zdiff", -3, COMBINE, COUNTED, SortedSetOperation.DIFFERENCE::read)
-              .since("6.2.0", "Returns the members that are only in the first input."),
-          GROUP
-              .row("zintercard", -3, COMBINE, COUNTED, SortedSetOperation::zintercard)
-              .since("7.0.0", "Counts the members that are in every input."),
-          GROUP
-              .row("zunionstore", -4, STORE, ONE_AND_COUNTED, SortedSetOperation.UNION::store)
-              .since("2.0.0", "Stores the members that are in any input."),
-          GROUP
-              .row(
-                  "zinterstore", -4, STORE, ONE_AND_COUNTED, SortedSetOperation.INTERSECTION::store)
-              .since("2.0.0", "Stores the members that are in every input."),
-          GROUP
-              .row("zdiffstore", -4, STORE, ONE_AND_COUNTED, SortedSetOperation.DIFFERENCE::store)
-              .since("6.2.0", "Stores the members that are only in the first input."));
+      CommandGroup.SORTED_SET.of(
+          row("zadd", -4, GROW_FAST, key(UPDATE), ScoreUpdate::zadd)
+              .since("1.2.0", "Adds members or changes their scores.")
+              .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.SORTED_SET_ADD),
+          row("zincrby", 4, GROW_FAST, key(READ_AND_UPDATE), ScoreUpdate::zincrby)
+              .since("1.2.0", "Adds a number to a member's score.")
+              .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.PLAIN),
+          row("zrem", -3, EDIT_FAST, key(TRIM), MemberCommands::zrem)
+              .since("1.2.0", "Removes members.")
+              .reply(SMALL, NO_TIPS),
+          row("zcard", 2, READ_FAST, key(INSPECT), MemberCommands::zcard)
+              .since("1.2.0", "Counts the members.")
+              .reply(SMALL, NO_TIPS),
+          row("zscore", 3, READ_FAST, key(READ), MemberCommands::zscore)
+              .since("1.2.0", "Returns a member's score.")
+              .reply(SMALL, NO_TIPS),
+          row("zmscore", -3, READ_FAST, key(READ), MemberCommands::zmscore)
+              .since("6.2.0", "Returns the scores of several members.")
+              .reply(SMALL, NO_TIPS),
+          row("zrank", 3, READ_FAST, key(READ), MemberCommands::zrank)
+              .since("2.0.0", "Returns a member's rank, from the lowest score.")
+              .reply(SMALL, NO_TIPS),
+          row("zrevrank", 3, READ_FAST, key(READ), MemberCommands::zrevrank)
+              .since("2.0.0", "Returns a member's rank, from the highest score.")
+              .reply(SMALL, NO_TIPS),
+          row("zrandmember", -2, READ_SLOW, key(READ), MemberCommands::zrandmember)
+              .since("6.2.0", "Returns random members.")
+              .reply(COUNT_ARGUMENT, OUTPUT_VARIES),
+          row("zscan", -3, READ_SLOW, key(READ), MemberCommands::zscan)
+              .since("2.8.0", "Iterates over members and scores with a cursor.")
+              .reply(COUNT_OR_ONE, OUTPUT_VARIES),
+          row("zcount", 4, READ_FAST, key(READ), RangeKind.SCORE::count)
+              .since("2.0.0", "Counts the members between two scores.")
+              .reply(SMALL, NO_TIPS),
+          row("zlexcount", 4, READ_FAST, key(READ), RangeKind.LEX::count)
+              .since("2.8.9", "Counts the members between two strings.")
+              .reply(SMALL, NO_TIPS),
+          row("zrange", -4, READ_SLOW, key(READ), RangeQuery::zrange)
+              .since("1.2.0", "Returns the members between two ranks, scores or strings.")
+              .reply(RANK_OR_BOUNDED_RANGE, NO_TIPS),
+          row("zrangestore", -5, GROW_SLOW, twoKeys(OVERWRITE, READ), RangeQuery::zrangestore)
+              .since("6.2.0", "Copies a range of members to a key.")
+              .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.PLAIN),
+          row("zrangebyscore", -4, READ_SLOW, key(READ), RangeQuery.ascending(RangeKind.SCORE))
+              .since("1.0.5", "Returns the members between two scores.")
+              .reply(BOUNDED_RANGE, NO_TIPS),
+          row("zrangebylex", -4, READ_SLOW, key(READ), RangeQuery.ascending(RangeKind.LEX))
+              .since("2.8.9", "Returns the members between two strings.")
+              .reply(BOUNDED_RANGE, NO_TIPS),
+          row("zrevrange", -4, READ_SLOW, key(READ), RangeQuery.descending(RangeKind.RANK))
+              .since("1.2.0", "Returns the members between two ranks, highest first.")
+              .reply(RANK_RANGE, NO_TIPS),
+          row("zrevrangebyscore", -4, READ_SLOW, key(READ), RangeQuery.descending(RangeKind.SCORE))
+              .since("2.2.0", "Returns the members between two scores, highest first.")
+              .reply(BOUNDED_RANGE, NO_TIPS),
+          row("zrevrangebylex", -4, READ_SLOW, key(READ), RangeQuery.descending(RangeKind.LEX))
+              .since("2.8.9", "Returns the members between two strings, highest first.")
+              .reply(BOUNDED_RANGE, NO_TIPS),
+          row("zremrangebyrank", 4, EDIT_SLOW, key(TRIM), RangeKind.RANK::remove)
+              .since("2.0.0", "Removes the members between two ranks.")
+              .reply(SMALL, NO_TIPS),
+          row("zremrangebyscore", 4, EDIT_SLOW, key(TRIM), RangeKind.SCORE::remove)
+              .since("1.2.0", "Removes the members between two scores.")
+              .reply(SMALL, NO_TIPS),
+          row("zremrangebylex", 4, EDIT_SLOW, key(TRIM), RangeKind.LEX::remove)
+              .since("2.8.9", "Removes the members between two strings.")
+              .reply(SMALL, NO_TIPS),
+          row("zpopmin", -2, EDIT_FAST, key(TAKE), ScoreEnd.MIN::pop)
+              .since("5.0.0", "Takes the members with the lowest scores.")
+              .reply(COUNT_ARGUMENT, NO_TIPS),
+          row("zpopmax", -2, EDIT_FAST, key(TAKE), ScoreEnd.MAX::pop)
+              .since("5.0.0", "Takes the members with the highest scores.")
+              .reply(COUNT_ARGUMENT, NO_TIPS),
+          row("zmpop", -4, EDIT_SLOW, countedKeys(1, TAKE), ScoreEnd::zmpop)
+              .since("7.0.0", "Takes members from the first sorted set that has any.")
+              .reply(COUNT_OR_ONE, NO_TIPS),
+          row("bzpopmin", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ScoreEnd.MIN::blockingPop)
+              .since("5.0.0", "Takes the member with the lowest score, or waits for one.")
+              .reply(UNKNOWN, NO_TIPS)
+              .blocks(BlockingForm.POP),
+          row("bzpopmax", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ScoreEnd.MAX::blockingPop)
+              .since("5.0.0", "Takes the member with the highest score, or waits for one.")
+              .reply(UNKNOWN, NO_TIPS)
+              .blocks(BlockingForm.POP),
+          row("bzmpop", -5, flags(WRITE, BLOCKING), countedKeys(2, TAKE), ScoreEnd::bzmpop)
+              .since("7.0.0", "Takes members from the first sorted set that has any, or waits.")
+              .reply(COUNT_OR_ONE, NO_TIPS)
+              .blocks(BlockingForm.COUNTED_POP),
+          row("zunion", -3, READ_SLOW, countedKeys(1, READ), SortedSetOperation.UNION::read)
+              .since("6.2.0", "Returns the members that are in any input.")
+              .reply(ALL_ELEMENTS, NO_TIPS),
+          row("zinter", -3, READ_SLOW, countedKeys(1, READ), SortedSetOperation.INTERSECTION::read)
+              .since("6.2.0", "Returns the members that are in every input.")
+              .reply(UNKNOWN, NO_TIPS),
+          row("zdiff", -3, READ_SLOW, countedKeys(1, READ), SortedSetOperation.DIFFERENCE::read)
+              .since("6.2.0", "Returns the members that are only in the first input.")
+              .reply(UNKNOWN, NO_TIPS),
+          row("zintercard", -3, READ_SLOW, countedKeys(1, READ), SortedSetOperation::zintercard)
+              .since("7.0.0", "Counts the members that are in every input.")
+              .reply(SMALL, NO_TIPS),
+          row(
+                  "zunionstore",
+                  -4,
+                  GROW_SLOW,
+                  key(OVERWRITE).andCounted(2, READ),
+                  SortedSetOperation.UNION::store)
+              .since("2.0.0", "Stores the members that are in any input.")
+              .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.PLAIN),
+          row(
+                  "zinterstore",
+                  -4,
+                  GROW_SLOW,
+                  key(OVERWRITE).andCounted(2, READ),
+                  SortedSetOperation.INTERSECTION::store)
+              .since("2.0.0", "Stores the members that are in every input.")
+              .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.PLAIN),
+          row(
+                  "zdiffstore",
+                  -4,
+                  GROW_SLOW,
+                  key(OVERWRITE).andCounted(2, READ),
+                  SortedSetOperation.DIFFERENCE::store)
+              .since("6.2.0", "Stores the members that are only in the first input.")
+              .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.PLAIN));
 
   private SortedSetCommands() {}
 }

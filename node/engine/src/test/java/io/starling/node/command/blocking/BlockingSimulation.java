@@ -16,6 +16,7 @@ import io.starling.node.command.observe.WakeChain;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
@@ -288,7 +289,8 @@ final class BlockingSimulation {
     @Override
     public void submit(int segment, List<byte[]> arguments, Consumer<Reply> receiver) {
       boolean attempt =
-          WaitRequest.isAttempt(Objects.requireNonNull(CommandTable.forSegment(arguments)));
+          Objects.requireNonNull(CommandTable.forSegment(arguments))
+              .has(Trait.CARRIES_BLOCKING_COMMAND);
       assertFalse(attempt && (attempting || owed != null), "a second pop");
       attempting |= attempt;
       arrivalNanos = Math.max(arrivalNanos, now + random.nextInt(5) * MILLI);

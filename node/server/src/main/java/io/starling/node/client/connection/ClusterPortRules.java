@@ -2,10 +2,9 @@ package io.starling.node.client.connection;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.argument.RefusedException;
-import io.starling.node.command.keyspace.Databases;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.command.sort.SortCommands;
+import io.starling.node.command.spec.ClusterPortRule;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,20 +20,9 @@ public final class ClusterPortRules implements ConnectionExtension {
   }
 
   private static @Nullable String refusal(Command command, List<byte[]> arguments) {
+    ClusterPortRule rule = command.clusterPortRule();
     try {
-      return switch (command.name()) {
-        case "move" -> "MOVE is not allowed in cluster mode";
-        case "swapdb" -> "SWAPDB is not allowed in cluster mode";
-        case "copy" ->
-            Databases.targetOfCopy(arguments, 0) == 0
-                ? null
-                : "Copying to another database is not allowed in cluster mode";
-        case "sort", "sort_ro" -> {
-          String option = SortCommands.patternOption(arguments);
-          yield option == null ? null : option + " option of SORT denied in Cluster mode.";
-        }
-        default -> null;
-      };
+      return rule == null ? null : rule.refusal(arguments);
     } catch (RefusedException reportedAtEvaluation) {
       return null;
     }

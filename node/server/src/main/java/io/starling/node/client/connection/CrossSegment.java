@@ -5,11 +5,10 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.ForeignKey;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.command.sort.SortCommands;
+import io.starling.node.command.spec.Keys;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Runs the plain port's requests that span segments. Adds the multi-key commands that may do so.
@@ -81,9 +81,10 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
 
   /** Whether a command may use keys that it does not declare. */
   public static boolean mayUseOtherKeys(Command command, List<byte[]> arguments) {
+    Predicate<List<byte[]>> patterns = command.keys().patterns();
     try {
       return command.is(CommandFlag.NO_MANDATORY_KEYS)
-          || (command.name().startsWith("sort") && SortCommands.patternOption(arguments) != null);
+          || (patterns != null && patterns.test(arguments));
     } catch (RefusedException reportedAtEvaluation) {
       return false;
     }
@@ -112,12 +113,10 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
 
   /** Scripts and blocking commands have extensions of their own. */
   private static boolean isIndivisible(Command command) {
-    KeyRange keys = command.keys();
+    Keys keys = command.keys();
     return command.scope() instanceof ExecutionScope.BySegment scope
         && scope.split() == ExecutionScope.Split.REFUSED
-        && (keys.finder() != null
-            || keys.first() != keys.last()
-            || command.name().equals("sort_ro"))
+        && (keys.areMovable() || keys.first() != keys.last())
         && !command.is(CommandFlag.BLOCKING)
         && !command.is(CommandFlag.NO_MANDATORY_KEYS);
   }

@@ -1,7 +1,8 @@
 package io.starling.node.client.connection;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.table.LevelOneCommands;
+import io.starling.node.command.CommandErrors;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.level.NodeLevel;
 import java.util.Arrays;
 import java.util.List;
@@ -14,12 +15,14 @@ public record LevelGate(NodeLevel level) implements ConnectionExtension {
   public List<Check> checks() {
     return List.of(
         (connection, command, arguments) ->
-            level.hasDataTypes() || permits(command, arguments) ? null : LevelOneCommands.REFUSAL);
+            level.hasDataTypes() || permits(command, arguments)
+                ? null
+                : CommandErrors.NOT_FINALIZED);
   }
 
   private static boolean permits(Command command, List<byte[]> arguments) {
-    return command.name().equals("select")
+    return command.has(Trait.SELECT)
         ? Arrays.equals(arguments.get(1), FIRST_DATABASE)
-        : LevelOneCommands.contains(command);
+        : command.has(Trait.LEVEL_ONE);
   }
 }

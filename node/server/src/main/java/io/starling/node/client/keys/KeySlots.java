@@ -1,6 +1,6 @@
 package io.starling.node.client.keys;
 
-import io.starling.node.command.KeyRange;
+import io.starling.node.command.spec.Keys;
 import io.starling.storage.id.HashSlot;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -17,7 +17,7 @@ final class KeySlots {
    *
    * @param placeOfSlot from a slot to what is to be the same
    */
-  static int common(KeyRange keys, List<byte[]> arguments, IntUnaryOperator placeOfSlot) {
+  static int common(Keys keys, List<byte[]> arguments, IntUnaryOperator placeOfSlot) {
     if (keys.finder() != null || keys.isEmpty()) {
       return common(keys.keysOf(arguments), placeOfSlot);
     }

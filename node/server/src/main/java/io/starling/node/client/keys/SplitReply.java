@@ -4,11 +4,11 @@ import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope.Split;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Keys;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.routing.Levels;
@@ -52,7 +52,7 @@ final class SplitReply {
 
   /** The parts, in the order of their segments; each must be sent once. */
   Collection<Part> plan(List<byte[]> arguments, SegmentLayout layout, IntConsumer accessed) {
-    KeyRange keys = command.keys();
+    Keys keys = command.keys();
     TreeMap<Integer, Part> parts = new TreeMap<>();
     int keyCount = 0;
     for (int i = keys.first(); i <= keys.lastIndex(arguments.size()); i += keys.step()) {

@@ -2,6 +2,7 @@ package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
+import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.keyspace.Databases;
 import io.starling.node.command.keyspace.ScanCursor;
@@ -53,16 +54,24 @@ public final class WholeKeyspace {
   public void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
     Levels levels = caller.levels();
     SegmentRouter selected = router.in(caller.context());
-    switch (command.name()) {
-      case "scan" -> scan(arguments, caller, reply);
-      case "keys" ->
-          new KeysSearch(selected, coveredSegments(), levels, reply).start(arguments.get(1));
-      case "randomkey" ->
-          new RandomKeySearch(selected, coveredSegments(), levels, reply).start(random);
-      case "dbsize" -> count(caller, reply);
-      case "flushall", "flushdb" -> change(command, arguments, caller, reply);
-      default -> reply.receive(CommandErrors.unknownCommand(arguments));
-    }
+    Runnable answer =
+        switch (((ExecutionScope.ByEverySegment) command.scope()).sweep()) {
+          case SCAN -> () -> scan(arguments, caller, reply);
+          case KEYS ->
+              () ->
+                  new KeysSearch(selected, coveredSegments(), levels, reply)
+                      .start(arguments.get(1));
+          case RANDOM_KEY ->
+              () -> new RandomKeySearch(selected, coveredSegments(), levels, reply).start(random);
+          case COUNT -> () -> count(caller, reply);
+          case FLUSH_DATABASE -> () -> flush(FLUSH, arguments, caller, reply);
+          // Level 1 has one database, and its primaries know only the flush of one.
+          case FLUSH_ALL ->
+              () -> flush(level.hasDataTypes() ? FLUSH_ALL : FLUSH, arguments, caller, reply);
+          // The plain port runs it as a transaction, and the cluster port refuses it.
+          case SWAP_DATABASES -> () -> reply.receive(CommandErrors.unknownCommand(arguments));
+        };
+    answer.run();
   }
 
   /** Number of keys in a slot; the slot exists. */
@@ -97,28 +106,22 @@ public final class WholeKeyspace {
   }
 
   /**
-   * Changes the whole cluster on either port: a client may not know every primary, and roles move
+   * Flushes the whole cluster on either port: a client may not know every primary, and roles move
    * while it asks them.
    */
-  private void change(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    List<byte[]> request;
+  private void flush(
+      byte[] internalCommand, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
     try {
-      request = forSegment(command, arguments);
+      Databases.checkFlushMode(arguments);
     } catch (RefusedException refused) {
       reply.receive(Reply.failure(refused.code(), refused.text()));
       return;
     }
     sweep(
-        request,
+        List.of(internalCommand),
         segments(segment -> true),
         caller,
         (failures, sum) -> reply.receive(failures.any() ? failures.merged(true) : Reply.OK));
-  }
-
-  private List<byte[]> forSegment(Command command, List<byte[]> arguments) {
-    Databases.checkFlushMode(arguments);
-    // Level 1 has one database, and primaries that know no other flush.
-    return List.of(command.name().equals("flushall") && level.hasDataTypes() ? FLUSH_ALL : FLUSH);
   }
 
   private void sweep(

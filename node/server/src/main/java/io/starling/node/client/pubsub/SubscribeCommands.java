@@ -10,6 +10,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.Effect.Publication;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.pubsub.NameFilter;
 import io.starling.node.pubsub.SubscriptionKind;
 import io.starling.node.pubsub.Subscriptions;
@@ -18,23 +19,11 @@ import io.starling.storage.id.HashSlot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** The SUBSCRIBE and UNSUBSCRIBE commands. They answer with pushes, in line with the messages. */
 final class SubscribeCommands implements ConnectionExtension {
-  private static final Set<String> ALLOWED_IN_RESP2 =
-      Set.of(
-          "subscribe",
-          "psubscribe",
-          "ssubscribe",
-          "unsubscribe",
-          "punsubscribe",
-          "sunsubscribe",
-          "ping",
-          "quit",
-          "reset");
   private static final Reply MONITOR =
       Arguments.error("a connection cannot both monitor and subscribe");
 
@@ -78,14 +67,14 @@ final class SubscribeCommands implements ConnectionExtension {
     if (Subscriber.of(connection) == null) {
       return null;
     }
-    if (Subscriber.isRestricted(connection) && !ALLOWED_IN_RESP2.contains(command.name())) {
+    if (Subscriber.isRestricted(connection) && !command.has(Trait.ALLOWED_WHILE_SUBSCRIBED)) {
       return Arguments.error(
           "Can't execute '"
               + command.name()
               + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET"
               + " are allowed in this context");
     }
-    return command.name().equals("monitor") ? MONITOR : null;
+    return command.has(Trait.MONITOR) ? MONITOR : null;
   }
 
   @Override

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope;
-import io.starling.node.command.KeyRange;
+import io.starling.node.command.spec.Keys;
 import io.starling.node.command.table.CommandTable;
 import java.util.Arrays;
 import java.util.List;
@@ -107,14 +107,14 @@ final class KeyAnalysis {
     }
     Command command =
         CommandTable.find(literal.substring(1, literal.length() - 1).getBytes(ISO_8859_1));
-    if (command == null || command.isContainer() || command.name().startsWith("sort")) {
+    if (command == null || command.isContainer() || command.keys().patterns() != null) {
       return false;
     }
     return command.scope() instanceof ExecutionScope.ByConnection
         || passesDeclaredKeys(command.keys(), nameAt + 1);
   }
 
-  private boolean passesDeclaredKeys(KeyRange range, int afterName) {
+  private boolean passesDeclaredKeys(Keys range, int afterName) {
     if (range.finder() != null || range.first() != 1) {
       return false;
     }

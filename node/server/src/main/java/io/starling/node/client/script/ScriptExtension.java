@@ -13,6 +13,7 @@ import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.engine.Digest;
 import io.starling.node.command.engine.ScriptEngine;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.script.Scripting;
 import io.starling.storage.id.SegmentLayout;
@@ -82,10 +83,10 @@ public final class ScriptExtension implements ConnectionExtension {
   @Override
   public List<byte[]> rewriteQueued(
       Connection connection, Command command, List<byte[]> arguments) {
-    if (command.name().startsWith("evalsha")) {
+    if (command.has(Trait.NAMES_SCRIPT_BY_DIGEST)) {
       return withSource(arguments);
     }
-    if (command.name().startsWith("eval")) {
+    if (command.has(Trait.CARRIES_SCRIPT_SOURCE)) {
       scripting.scripts().remember(arguments.get(1));
     }
     return arguments;

@@ -3,12 +3,11 @@ package io.starling.node.client.server;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.Glob;
-import io.starling.node.command.KeyRange;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.AclCategory;
-import io.starling.node.command.spec.KeySpecs;
-import io.starling.node.command.spec.KeyUsage;
+import io.starling.node.command.spec.KeySpec;
+import io.starling.node.command.spec.Keys;
 import io.starling.node.command.table.CommandTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -96,7 +95,7 @@ public final class CommandCatalogue {
     if (command == null) {
       return error("Invalid command specified");
     }
-    if (!KeySpecs.hasKeys(command)) {
+    if (command.keys().specs().isEmpty() || command.is(CommandFlag.PUBSUB)) {
       return error("The command has no key arguments");
     }
     if (!command.accepts(inner.size())) {
@@ -108,7 +107,7 @@ public final class CommandCatalogue {
       Reply name = new Reply.Bulk(key);
       keys.add(
           withFlags
-              ? Reply.array(name, KeySpecs.flags(KeyUsage.of(command, inner, keys.size())))
+              ? Reply.array(name, command.keys().usageOf(inner, keys.size()).toReply())
               : name);
     }
     return keys.isEmpty() && !command.is(CommandFlag.NO_MANDATORY_KEYS)
@@ -125,7 +124,7 @@ public final class CommandCatalogue {
   }
 
   public static Reply namesIn(AclCategory category) {
-    return names(command -> AclCategory.of(command).contains(category));
+    return names(command -> command.categories().contains(category));
   }
 
   private static Reply namesLike(String pattern) {
@@ -151,15 +150,12 @@ public final class CommandCatalogue {
     if (container == null) {
       return null;
     }
-    return container.subcommands().stream()
-        .filter(subcommand -> subcommand.name().equals(whole))
-        .findFirst()
-        .orElse(null);
+    return container.subcommand(whole.substring(bar + 1).getBytes(StandardCharsets.UTF_8));
   }
 
   /** The ten fields of Redis 7. */
   private static Reply describe(Command command) {
-    KeyRange keys = command.keys();
+    Keys keys = command.keys();
     return Reply.array(
         Reply.Bulk.of(command.name()),
         Reply.number(command.arity()),
@@ -168,10 +164,10 @@ public final class CommandCatalogue {
         Reply.number(keys.last()),
         Reply.number(keys.step()),
         set(
-            AclCategory.of(command).stream()
+            command.categories().stream()
                 .map(category -> new Reply.Status("@" + category.redisName()))),
-        set(CommandTips.of(command).stream().map(Reply.Bulk::of)),
-        set(KeySpecs.of(command).stream()),
+        set(command.description().tips().stream().map(tip -> Reply.Bulk.of(tip.redisName()))),
+        set(keys.specs().stream().map(KeySpec::toReply)),
         command.isContainer()
             ? new Reply.Array(
                 command.subcommands().stream().map(CommandCatalogue::describe).toList())
@@ -189,7 +185,7 @@ public final class CommandCatalogue {
     docs.add(Reply.Bulk.of("since"));
     docs.add(Reply.Bulk.of(command.description().since()));
     docs.add(Reply.Bulk.of("group"));
-    docs.add(Reply.Bulk.of(command.description().group()));
+    docs.add(Reply.Bulk.of(command.description().group().redisName()));
     if (command.isContainer()) {
       List<Reply> subcommands = new ArrayList<>();
       command.subcommands().forEach(subcommand -> addDocs(subcommand, subcommands));

@@ -178,7 +178,7 @@ public final class CommandRecorder {
     loop.of(batch.commandId).record(batch.calls, micros, settings.tracking());
     if (settings.slowMicros() >= 0
         && micros >= settings.slowMicros()
-        && !CommandTable.byId().get(batch.commandId).name().equals("exec")) {
+        && !CommandTable.byId().get(batch.commandId).is(CommandFlag.SKIP_SLOWLOG)) {
       List<byte[]> shown =
           Redaction.apply(CommandTable.byId().get(batch.commandId), batch.firstArguments);
       node.slowLog().add(shown, micros, client);

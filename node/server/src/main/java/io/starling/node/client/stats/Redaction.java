@@ -18,14 +18,13 @@ final class Redaction {
   private Redaction() {}
 
   static List<byte[]> apply(Command command, List<byte[]> arguments) {
-    return switch (command.name()) {
-      case "auth" -> hide(arguments, i -> true);
-      case "acl|setuser" -> hide(arguments, i -> i > 1);
-      case "acl|dryrun", "command|getkeys", "command|getkeysandflags" ->
-          hide(arguments, i -> i > 2);
-      case "hello" -> hide(arguments, i -> !isPublicInHello(arguments, i));
-      case "config|set" -> hideFromFirstSecret(arguments);
-      default -> arguments;
+    return switch (command.secrets()) {
+      case NONE -> arguments;
+      case ALL -> hide(arguments, i -> true);
+      case AFTER_SUBCOMMAND -> hide(arguments, i -> i > 1);
+      case AFTER_FIRST_ARGUMENT -> hide(arguments, i -> i > 2);
+      case HELLO_OPTIONS -> hide(arguments, i -> !isPublicInHello(arguments, i));
+      case PARAMETER_VALUES -> hideFromFirstSecret(arguments);
     };
   }
 

@@ -13,6 +13,7 @@ import io.starling.node.command.ForeignKey;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.NestedCommands;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -83,7 +84,7 @@ final class Execution implements ReplyReceiver {
 
   private Step plan(Command command, List<byte[]> arguments) {
     Reply refusal = connection.queued().refusal(command, arguments);
-    boolean selects = command.name().equals("select");
+    boolean selects = command.has(Trait.SELECT);
     boolean remote =
         refusal == null
             && needsSegment

@@ -17,6 +17,7 @@ import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.NestedCommands;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -78,10 +79,7 @@ public final class Transactions implements ConnectionExtension {
 
   /** Whether a command is queued after MULTI, rather than run at once. */
   public static boolean queues(Command command) {
-    return switch (command.name()) {
-      case "multi", "exec", "discard", "watch", "quit", "reset" -> false;
-      default -> true;
-    };
+    return !command.has(Trait.NEVER_QUEUED);
   }
 
   /** Queues a command; returns QUEUED or the reason why not. */
@@ -95,7 +93,7 @@ public final class Transactions implements ConnectionExtension {
   }
 
   private @Nullable Reply refusal(Connection connection, Command command, List<byte[]> arguments) {
-    if (command.is(CommandFlag.NO_MULTI) || changesReplyStream(command.name())) {
+    if (command.is(CommandFlag.NO_MULTI) || command.has(Trait.IRREGULAR_REPLIES)) {
       return Arguments.error("Command not allowed inside a transaction");
     }
     if (command.scope() instanceof ExecutionScope.ByEverySegment
@@ -112,11 +110,6 @@ public final class Transactions implements ConnectionExtension {
             && command.scope() instanceof ExecutionScope.BySegment
         ? connection.misrouting(command.keys().keysOf(arguments), Access.of(command))
         : null;
-  }
-
-  /** These do not answer exactly once, as an item of EXEC's reply must. */
-  private static boolean changesReplyStream(String name) {
-    return name.endsWith("subscribe") || name.equals("client|reply") || name.equals("monitor");
   }
 
   private boolean isPrimaryOf(byte @Nullable [] key) {
