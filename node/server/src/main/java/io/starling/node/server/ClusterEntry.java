@@ -1,12 +1,15 @@
 package io.starling.node.server;
 
 import io.netty.channel.IoEventLoopGroup;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.membership.ScaleCubeMembership;
 import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.gossip.transport.PeerAddress;
 import io.starling.gossip.transport.PeerIdentity;
 import io.starling.gossip.transport.PeerSettings;
 import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.disk.DataDisk;
+import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -14,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The result of founding, joining or rejoining a cluster at startup.
@@ -27,6 +32,7 @@ record ClusterEntry(
     Bootstrap founding,
     KnownPeers knownPeers,
     RemovalRegistry removed) {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
 
   /**
    * Opens the peer port and blocks until this node belongs to a cluster.
@@ -77,5 +83,24 @@ record ClusterEntry(
       facts = founding.join(transport, seeds);
     }
     return new ClusterEntry(facts, transport, incarnation, founding, knownPeers, removed);
+  }
+
+  /** The membership protocol of this cluster, not yet started. */
+  ScaleCubeMembership newMembership(Member self, NetworkSettings network) {
+    return new ScaleCubeMembership(
+        transport, facts.id(), self, WireSettings.seeds(network), knownPeers.addresses());
+  }
+
+  /** Starts gossip. Other nodes may join through this one afterwards, even if that failed. */
+  void startMembership(ScaleCubeMembership membership) {
+    membership
+        .start()
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                LOG.error("could not start cluster membership", failure);
+              }
+              founding.welcome();
+            });
   }
 }

@@ -177,10 +177,11 @@ final class ControlPlane {
   }
 
   /**
-   * Reports the node as not ready and transfers its primary roles. Blocks until the deadline at
-   * most.
+   * Reports the node as not ready and transfers its primary roles. Blocks for two thirds of the
+   * time to stop at most, which leaves the rest for draining clients.
    */
-  void handOver(long deadlineNanos) {
+  void handOver(Duration stopLimit) {
+    long deadlineNanos = System.nanoTime() + stopLimit.toNanos() - stopLimit.toNanos() / 3;
     picture.stopping();
     Duration notice = weight.announceStop();
     PlacementReconciler placement = controller.placement();

@@ -1,0 +1,160 @@
+package io.starling.node.server;
+
+import io.starling.node.actions.cluster.HistoryBackup;
+import io.starling.node.client.ClientPorts;
+import io.starling.node.client.ServedNode;
+import io.starling.node.client.acl.AclExtension;
+import io.starling.node.client.blocking.BlockedClients;
+import io.starling.node.client.connection.ClusterPortRules;
+import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.client.connection.LevelGate;
+import io.starling.node.client.export.LoadHistoryExtension;
+import io.starling.node.client.export.RdbExport;
+import io.starling.node.client.export.SyncExtension;
+import io.starling.node.client.pubsub.PubSubService;
+import io.starling.node.client.script.ScriptExtension;
+import io.starling.node.client.server.Parameter;
+import io.starling.node.controlloop.NodeParts;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.loop.NodeLoops;
+import io.starling.node.loop.NodeServices;
+import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.status.ClusterPicture;
+import io.starling.node.status.LiveClusterView;
+import io.starling.node.status.NodeFacts;
+import io.starling.node.status.NodeGauges;
+import io.starling.node.status.TransactionGauges;
+import io.starling.node.tls.NodeTls;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Wires the two Redis ports: the extensions of a connection, and the parameters of CONFIG. */
+final class ClientServer {
+  private final NodeParts parts;
+  private final NodeServices services;
+  private final PubSubService pubSub;
+  private final NodeFacts facts;
+  private final ClientSettings settings;
+  private final LiveClusterView cluster;
+  private final CrossSegment crossSegment;
+  private final BlockedClients blocked;
+  private final ImportHold importHold;
+  private final ClientPorts ports;
+
+  ClientServer(NodeParts parts, DataPlane data, ControlPlane control, SecureRandom random) {
+    DataDisk disk = parts.disk();
+    NodeLoops loops = parts.loops();
+    this.parts = parts;
+    this.services = data.services();
+    this.pubSub =
+        new PubSubService(
+            data.broker(), services.catalog(), disk.level(), parts.settings().keyspaceEvents());
+    data.broker().start(disk.nodeId(), parts.membership());
+    this.facts =
+        new NodeFacts(
+            disk.nodeId(),
+            control.picture(),
+            parts.quota(),
+            loops,
+            services.scripting(),
+            pubSub::info);
+    this.settings =
+        new ClientSettings(parts.settings(), parts.metadata(), parts.quota(), services.access());
+    this.cluster =
+        new LiveClusterView(
+            disk.nodeId(),
+            parts.metadata(),
+            parts.configurations(),
+            parts.membership()::members,
+            loops);
+    this.crossSegment = new CrossSegment(loops.transactions(), disk.level());
+    this.blocked = startBlockedClients(random.nextLong());
+    this.importHold =
+        new ImportHold(data.catalog(), data.clock(), parts.quota(), InstantSource.system());
+    importHold.start(parts.eventLoops().iterator().next(), blocked::recheckAll);
+    this.ports =
+        new ClientPorts(
+            data.commands(),
+            servedNode(control),
+            parts.eventLoops(),
+            settings::connections,
+            new SplittableRandom(random.nextLong()));
+  }
+
+  private BlockedClients startBlockedClients(long seed) {
+    BlockedClients clients =
+        new BlockedClients(parts.loops().router(), crossSegment, cluster, seed);
+    services.wakeUps().deliverTo(clients::wake);
+    services.access().onChange(clients::usersChanged);
+    clients.followEpochs(parts.eventLoops().next());
+    return clients;
+  }
+
+  private ServedNode servedNode(ControlPlane control) {
+    return new ServedNode(
+        services.level(),
+        parts.loops().router(),
+        crossSegment,
+        cluster,
+        facts,
+        settings.parameters(parameters(control)),
+        parts.metrics(),
+        parts.settings().clusterPort(),
+        extensions(control.historyBackup()));
+  }
+
+  /** Their checks of a command run in this order. */
+  private List<ConnectionExtension> extensions(HistoryBackup history) {
+    List<ConnectionExtension> all = new ArrayList<>();
+    all.add(new LevelGate(services.level()));
+    all.add(new ClusterPortRules());
+    all.add(new AclExtension(services.access()));
+    all.add(
+        new ScriptExtension(
+            services.scripting(), services.layout(), crossSegment, facts::isOutOfMemory));
+    all.add(blocked);
+    all.add(
+        new SyncExtension(
+            new RdbExport(
+                services.snapshots(),
+                parts.loops().transactions(),
+                services.scripting(),
+                services.access(),
+                history::save)));
+    all.add(new LoadHistoryExtension(history::restore));
+    all.addAll(pubSub.extensions());
+    all.add(importHold);
+    return all;
+  }
+
+  private List<Parameter> parameters(ControlPlane control) {
+    List<Parameter> all = new ArrayList<>(EncodingParameters.of(services.encodings()));
+    all.add(pubSub.parameter());
+    all.addAll(MoveParameters.of(control.loop().throttle()));
+    all.add(importHold.parameter(services.level()));
+    return all;
+  }
+
+  void registerGauges(ClusterPicture picture) {
+    NodeMetrics metrics = parts.metrics();
+    pubSub.register(metrics);
+    NodeGauges.register(metrics, picture, facts);
+    TransactionGauges.register(metrics, parts.loops());
+    metrics.totals(
+        "acl.denials", "Refused logins and commands.", "reason", services.access().log()::totals);
+  }
+
+  /** Opens both ports. */
+  void listen(NodeTls tls) throws IOException {
+    settings.bind(ports, tls.forClients().orElse(null));
+  }
+
+  ClientPorts ports() {
+    return ports;
+  }
+}

@@ -1,0 +1,170 @@
+package io.starling.node.server;
+
+import io.netty.channel.IoEventLoopGroup;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.transport.NettyPeerTransport;
+import io.starling.node.acl.AccessControl;
+import io.starling.node.acl.Passwords;
+import io.starling.node.client.pubsub.Broker;
+import io.starling.node.client.stats.CommandStatistics;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.forwarding.DispatcherSettings;
+import io.starling.node.loop.LoopContext;
+import io.starling.node.loop.NodeClock;
+import io.starling.node.loop.NodeLoop;
+import io.starling.node.loop.NodeLoops;
+import io.starling.node.loop.NodeServices;
+import io.starling.node.loop.Turn;
+import io.starling.node.loop.TurningLoops;
+import io.starling.node.loop.WakeUps;
+import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.server.catalog.ReplicatedCatalog;
+import io.starling.node.settings.NodeSettings;
+import io.starling.node.shard.Shard.LoopPlace;
+import io.starling.node.snapshot.SnapshotService;
+import io.starling.storage.id.SegmentLayout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Wires the event loops that serve segments, and the services that their commands share. */
+final class DataPlane {
+  private static final long STOP_MILLIS_MAX = 5_000;
+
+  private final NodeClock clock = NodeClock.system();
+  private final CommandStatistics commands = new CommandStatistics();
+  private final DataDisk disk;
+  private final NettyPeerTransport transport;
+  private final KnownConfigurations configurations;
+  private final ReplicatedCatalog catalog;
+  private final Broker broker;
+  private final SnapshotService snapshots;
+  private final NodeServices services;
+  private final NodeLoops loops;
+
+  DataPlane(
+      NodeSettings settings,
+      NodeStorage storage,
+      ClusterEntry entry,
+      IoEventLoopGroup eventLoops,
+      NodeMetrics metrics,
+      LoopListener listener,
+      SecureRandom random)
+      throws IOException {
+    this.disk = storage.disk();
+    this.transport = entry.transport();
+    SegmentLayout layout = entry.facts().layout();
+    Path directory = settings.data().directory();
+    this.configurations = new KnownConfigurations(layout.segmentCount(), System::nanoTime);
+    this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations);
+    this.broker =
+        new Broker(transport, entry.incarnation(), disk.level(), eventLoops.iterator().next());
+    this.snapshots =
+        new SnapshotService(
+            disk.nodeId(), transport, directory, WireSettings.disk(settings).reserveBytes());
+    this.services = newServices(settings, layout, random);
+    LoopContext context =
+        new LoopContext(
+            clock,
+            transport,
+            disk,
+            storage.quota(),
+            WireSettings.replicas(settings, entry.facts().lease()),
+            DispatcherSettings.DEFAULT,
+            metrics,
+            services,
+            listener);
+    this.loops = newLoops(context, eventLoops, settings.process().loops(), random);
+    storage.loops().are(loops);
+  }
+
+  private NodeServices newServices(
+      NodeSettings settings, SegmentLayout layout, SecureRandom random) {
+    Passwords configured =
+        Passwords.ofSetting(settings.security().password(), settings.security().legacyPassword());
+    return new NodeServices(
+        disk.level(),
+        catalog,
+        AccessControl.following(catalog, configured, InstantSource.system(), random::nextLong),
+        layout,
+        ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
+        new WakeUps(disk.nodeId(), transport),
+        snapshots.snapshots(),
+        broker,
+        commands::ofScripts,
+        new ConcurrentHashMap<>());
+  }
+
+  private NodeLoops newLoops(
+      LoopContext context, IoEventLoopGroup eventLoops, int count, SecureRandom random) {
+    List<NodeLoop> all = new ArrayList<>();
+    for (int loop = 0; loop < count; loop++) {
+      LoopPlace place = new LoopPlace(disk.nodeId(), loop, count, /* mayHaveGranted= */ true);
+      all.add(
+          new NodeLoop(eventLoops.next(), context, place, new SplittableRandom(random.nextLong())));
+    }
+    return new NodeLoops(all);
+  }
+
+  /**
+   * Gives each loop its stored segments, and starts the loops.
+   *
+   * @param known is told the stored configuration of each segment
+   */
+  void startLoops(Consumer<Configuration> known) {
+    for (SegmentRecord record : disk.segmentRecords().values()) {
+      Configuration stored = record.chain().known();
+      known.accept(stored);
+      NodeLoop loop = loops.of(stored.segment());
+      TurningLoops.inTurn(loop, () -> loop.add(record, disk.hasStore(stored.segment())));
+    }
+    loops.all().forEach(loop -> TurningLoops.inTurn(loop, loop::start));
+    loops.listenTo(transport);
+  }
+
+  /** Stops the loops, and then the catalog that they use. */
+  void stop() {
+    loops.all().forEach(loop -> Turn.in(loop::run, loop::stop).awaitAtMost(STOP_MILLIS_MAX));
+    catalog.close();
+  }
+
+  NodeClock clock() {
+    return clock;
+  }
+
+  CommandStatistics commands() {
+    return commands;
+  }
+
+  KnownConfigurations configurations() {
+    return configurations;
+  }
+
+  ReplicatedCatalog catalog() {
+    return catalog;
+  }
+
+  Broker broker() {
+    return broker;
+  }
+
+  SnapshotService snapshots() {
+    return snapshots;
+  }
+
+  NodeServices services() {
+    return services;
+  }
+
+  NodeLoops loops() {
+    return loops;
+  }
+}
