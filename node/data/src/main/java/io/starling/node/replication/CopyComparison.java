@@ -3,31 +3,31 @@ package io.starling.node.replication;
 import io.starling.storage.id.NodeId;
 
 /**
- * Whether the copies of a segment agree, asked by an operator: each recipient's root is compared
- * with that of the primary at a marker in the stream of writes, so that nothing has to stand still.
- * What differs is made equal at once, as after any other comparison.
+ * The results of an operator's comparison of a segment's copies. Each replica's Merkle root is
+ * compared with the primary's at a marker in the write stream, so writes need not pause. A copy
+ * that differs is synchronised at once, as after any other comparison.
  */
 public final class CopyComparison {
   private CopyComparison() {}
 
-  /** What came of it for one copy. */
+  /** The result for one copy. */
   public sealed interface Finding {
-    /** It holds what the primary holds. */
+    /** The copy equals the primary's. */
     record Equal() implements Finding {}
 
     /**
-     * It did not.
+     * The copy differed.
      *
-     * @param leaves of the tree that differed, with those written to until the answer came; 0 if
-     *     only the version of the last flush did
+     * @param leaves how many Merkle leaves differed, including those written before the answer
+     *     came; 0 if only the version of the last flush differed
      */
     record Different(int leaves) implements Finding {}
 
-    /** Nobody knows; asking again may help. */
+    /** The comparison did not finish; a retry may succeed. */
     record NotCompared(String why) implements Finding {}
   }
 
-  /** Hears of each copy once, in the loop of the segment, perhaps during the call that asks. */
+  /** Gets one finding for each copy, in the segment's loop, possibly before the request returns. */
   @FunctionalInterface
   public interface Listener {
     void compared(NodeId node, Finding finding);

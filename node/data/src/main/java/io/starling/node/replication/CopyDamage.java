@@ -176,7 +176,7 @@ final class CopyDamage {
    * @return whether their answers may still repair all damage
    */
   boolean requestEntries(List<NodeId> learners) {
-    boolean awaited = !total && hasDamagedKeys() && entryRepair.goOn(damagedKeys, learners);
+    boolean awaited = !total && hasDamagedKeys() && entryRepair.request(damagedKeys, learners);
     reported = exists();
     return awaited && !hashesDiffer;
   }
@@ -188,7 +188,7 @@ final class CopyDamage {
 
   /** Takes an answer to {@link #requestEntries}. */
   void receive(NodeId from, EntryReply answer) {
-    entryRepair.told(from, answer, damagedKeys);
+    entryRepair.receive(from, answer, damagedKeys);
     reported = exists();
   }
 

@@ -32,62 +32,62 @@ import org.jspecify.annotations.Nullable;
  * member.
  */
 final class EntryRepair {
-  /** What is kept until all has come that lay together. */
+  /** The most that is buffered until all damaged entries of a slice have arrived. */
   private static final long BYTES_MAX = 16L << 20;
 
-  /** When none has what is lost, one may come that does. */
-  private static final Duration REST = Duration.ofSeconds(10);
+  /** The pause after all holders were asked in vain; another one may have appeared by then. */
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(10);
 
   private final ReplicaState replica;
   private final ReplicaContext context;
 
-  /** Who has yet to be asked in this epoch; the first is being asked. */
+  /** The replicas still to ask in this epoch; the first is being asked. */
   private final Deque<NodeId> holders = new ArrayDeque<>();
 
-  /** What the first of them was asked for. */
+  /** The keys that the first holder was asked for. */
   private final TreeSet<Key> askedFor = new TreeSet<>();
 
-  private final TreeMap<Key, KeyedEntry> told = new TreeMap<>();
+  private final TreeMap<Key, KeyedEntry> received = new TreeMap<>();
   private @Nullable Key awaited;
-  private long lateAtNanos;
-  private long againAtNanos;
+  private long timeoutAtNanos;
+  private long retryAtNanos;
   private long epoch;
 
   EntryRepair(ReplicaState replica, ReplicaContext context) {
     this.replica = replica;
     this.context = context;
-    this.againAtNanos = context.nanos();
+    this.retryAtNanos = context.nanos();
   }
 
   /** Whether an answer is awaited. */
   boolean isAwaiting() {
-    return awaited != null && context.nanos() - lateAtNanos < 0;
+    return awaited != null && context.nanos() - timeoutAtNanos < 0;
   }
 
   /**
    * Asks for one of these keys unless an answer is awaited.
    *
-   * @param damaged those that have been written anew are taken out
-   * @return whether they may still come back
+   * @param damaged keys that are intact again are removed from it
+   * @return whether they may still be restored
    */
-  boolean goOn(Set<Key> damaged, List<NodeId> learners) {
+  boolean request(Set<Key> damaged, List<NodeId> learners) {
     if (epoch != replica.configuration().epoch()) {
       epoch = replica.configuration().epoch();
-      end();
+      reset();
     }
     if (isAwaiting()) {
       return true;
     }
     if (awaited != null) {
-      leaveHolder();
+      nextHolder();
     }
     if (holders.isEmpty()) {
-      if (context.nanos() - againAtNanos < 0) {
+      if (context.nanos() - retryAtNanos < 0) {
         return false;
       }
-      againAtNanos = context.nanos() + REST.toNanos();
+      retryAtNanos = context.nanos() + RETRY_PAUSE.toNanos();
       reachableHolders(learners).forEach(holders::add);
-      told.clear();
+      received.clear();
     }
     while (!holders.isEmpty()) {
       Optional<Key> next = damaged.stream().filter(key -> !askedFor.contains(key)).findFirst();
@@ -95,27 +95,27 @@ final class EntryRepair {
         ask(next.get());
         return true;
       }
-      leaveHolder();
+      nextHolder();
     }
-    takeOutSound(damaged, key -> true);
+    removeIntact(damaged, key -> true);
     return false;
   }
 
-  /** What was written anew, or flushed, since it was found to be damaged. */
-  private void takeOutSound(Set<Key> damaged, Predicate<Key> which) {
+  /** Removes the keys that were rewritten, flushed or restored since their damage was found. */
+  private void removeIntact(Set<Key> damaged, Predicate<Key> which) {
     damaged.removeIf(key -> which.test(key) && !replica.ownCopy().isDamaged(key));
     if (damaged.isEmpty()) {
-      end();
+      reset();
     }
   }
 
-  /** The next damage has nothing to do with what was asked until now. */
-  private void end() {
+  /** Starts afresh, so that earlier requests do not affect the next repair. */
+  private void reset() {
     holders.clear();
     askedFor.clear();
-    told.clear();
+    received.clear();
     awaited = null;
-    againAtNanos = context.nanos();
+    retryAtNanos = context.nanos();
   }
 
   private Stream<NodeId> reachableHolders(List<NodeId> learners) {
@@ -127,51 +127,51 @@ final class EntryRepair {
   private void ask(Key key) {
     awaited = key;
     askedFor.add(key);
-    lateAtNanos = context.nanos() + context.settings().resendAfter().toNanos();
+    timeoutAtNanos = context.nanos() + context.settings().resendAfter().toNanos();
     context.output().send(holders.getFirst(), new EntryWanted(replica.segment(), epoch, key));
   }
 
-  /** It is silent, or has told all it knows. */
-  private void leaveHolder() {
+  /** The first holder is silent, or has been asked for every key. */
+  private void nextHolder() {
     holders.removeFirst();
     askedFor.clear();
     awaited = null;
   }
 
-  /** Takes an answer, late ones too, and takes out what is sound again. */
-  void told(NodeId by, EntryReply answer, Set<Key> damaged) {
-    if (awaited != null && awaited.equals(answer.key()) && by.equals(holders.peekFirst())) {
+  /** Handles an answer, even a late one, and removes the keys that are intact again. */
+  void receive(NodeId from, EntryReply answer, Set<Key> damaged) {
+    if (awaited != null && awaited.equals(answer.key()) && from.equals(holders.peekFirst())) {
       awaited = null;
     }
     Entry held = answer.held();
     if (held == null || !damaged.contains(answer.key())) {
       return;
     }
-    told.put(answer.key(), new KeyedEntry(answer.key(), held));
-    int run = run(answer.key());
-    takeOutSound(damaged, key -> run(key) == run);
-    List<Key> together = damaged.stream().filter(key -> run(key) == run).toList();
-    if (!together.isEmpty() && told.keySet().containsAll(together) && isRestored(together)) {
-      takeOutSound(damaged, key -> run(key) == run);
+    received.put(answer.key(), new KeyedEntry(answer.key(), held));
+    int slice = slice(answer.key());
+    removeIntact(damaged, key -> slice(key) == slice);
+    List<Key> together = damaged.stream().filter(key -> slice(key) == slice).toList();
+    if (!together.isEmpty() && received.keySet().containsAll(together) && isRestored(together)) {
+      removeIntact(damaged, key -> slice(key) == slice);
     } else if (receivedBytes() > BYTES_MAX) {
-      told.clear();
+      received.clear();
     }
   }
 
   private long receivedBytes() {
-    return told.values().stream().mapToLong(each -> each.entry().value().length).sum();
+    return received.values().stream().mapToLong(each -> each.entry().value().length).sum();
   }
 
   /** The same for all keys that are read together. */
-  private int run(Key key) {
+  private int slice(Key key) {
     return replica.ownCopy().runEnd(ScanOrder.rankOf(ScanOrder.leafOf(key.placementHash())));
   }
 
   private boolean isRestored(List<Key> together) {
     try {
-      return replica.ownCopy().restore(together.stream().map(told::get).toList());
+      return replica.ownCopy().restore(together.stream().map(received::get).toList());
     } catch (StoreFullException | OutcomeUnknownException full) {
-      return false; // What the journal holds of it is what was lost.
+      return false; // Whatever reached the journal equals the lost entries.
     }
   }
 }

@@ -12,7 +12,7 @@ import io.starling.storage.id.NodeId;
 final class LeaseGrantPolicy {
   private LeaseGrantPolicy() {}
 
-  /** Whether it is lent, from now on. Who gets nothing is told why, if that helps. */
+  /** Whether the lease is granted, from now on. An asker in an old epoch is sent the new one. */
   static boolean grantLease(
       ReplicaState replica,
       ReplicaContext context,
