@@ -221,6 +221,17 @@ class KeyLifecycleTest {
     assertThrows(LimitExceededException.class, () -> run("RPUSH list" + " a".repeat(20_000)));
   }
 
+  @Test
+  void aWriteThatReturnsAValueIsEstimatedLikeARead() {
+    segment.pageBytes = Pages.PAGE_BYTES;
+    run("SETRANGE string 1000000 x; ZADD sorted 1 " + "x".repeat(100_000));
+
+    assertEquals(1_000_001, estimate("SET", "string", "new", "GET"));
+    assertEquals(0, estimate("SET", "string", "new"));
+    assertTrue(estimate("BZPOPMIN", "sorted", "0") >= 100_000);
+    assertTrue(estimate("BZPOPMAX", "sorted", "0") >= 100_000);
+  }
+
   private long estimate(String... words) {
     return ReplyEstimate.bytes(
         segment.newView(), CommandTable.forSegment(Words.of(words)), Words.of(words));

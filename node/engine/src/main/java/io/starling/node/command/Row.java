@@ -189,7 +189,7 @@ public final class Row {
     return this;
   }
 
-  /** The arguments of a subcommand, for HELP. */
+  /** The arguments of a subcommand. Required if it has any, and its container has HELP. */
   public Row syntax(String arguments) {
     syntax = arguments;
     return this;
@@ -307,7 +307,11 @@ public final class Row {
     if (group != CommandGroup.INTERNAL && scope instanceof BySegment) {
       checkKeys();
     }
+    boolean hasHelp = subcommands.stream().anyMatch(row -> row.name.endsWith("|help"));
     for (Row subcommand : subcommands) {
+      subcommand.require(
+          !hasHelp || subcommand.arity == 2 || !subcommand.syntax.isEmpty(),
+          "must declare its syntax() for HELP");
       subcommand.require(subcommand.name.startsWith(name + "|"), "must begin with " + name + "|");
     }
   }

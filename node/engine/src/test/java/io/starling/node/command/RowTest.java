@@ -3,11 +3,14 @@ package io.starling.node.command;
 import static io.starling.node.command.CommandFlag.BLOCKING;
 import static io.starling.node.command.CommandFlag.FAST;
 import static io.starling.node.command.CommandFlag.PUBSUB;
+import static io.starling.node.command.CommandFlags.ANY_TIME;
 import static io.starling.node.command.CommandFlags.EDIT_SLOW;
 import static io.starling.node.command.CommandFlags.GROW_FAST;
 import static io.starling.node.command.CommandFlags.READ_FAST;
 import static io.starling.node.command.CommandFlags.flags;
 import static io.starling.node.command.Row.connection;
+import static io.starling.node.command.Row.container;
+import static io.starling.node.command.Row.local;
 import static io.starling.node.command.Row.row;
 import static io.starling.node.command.spec.KeyUsage.INSERT;
 import static io.starling.node.command.spec.KeyUsage.OVERWRITE;
@@ -98,6 +101,18 @@ class RowTest {
         "has the flag READONLY but writes a key",
         CommandGroup.HASH,
         example(READ_FAST, twoKeys(READ, OVERWRITE)));
+  }
+
+  @Test
+  void requiresTheSyntaxThatHelpShows() {
+    Row help = local("example|help", 2, ANY_TIME).since("1.0.0", "Helps.").noTips();
+    Row get = local("example|get", 3, ANY_TIME).since("1.0.0", "Gets.").noTips();
+    Row both = container("example", get, help).since("1.0.0", "An example.");
+
+    assertEquals(
+        "command 'example|get' must declare its syntax() for HELP",
+        assertThrows(IllegalArgumentException.class, () -> CommandGroup.CONNECTION.of(both))
+            .getMessage());
   }
 
   private static Row example(CommandFlags flags, Keys keys) {

@@ -50,6 +50,7 @@ final class DiagnosticCommands {
         entry("slowlog|reset", arguments -> clearSlowLog()),
         entry("script|help", DiagnosticCommands::help),
         entry("function|help", DiagnosticCommands::help),
+        entry("pubsub|help", DiagnosticCommands::help),
         entry("acl|help", DiagnosticCommands::help),
         entry("command|help", DiagnosticCommands::help),
         entry("slowlog|help", DiagnosticCommands::help),

@@ -234,16 +234,20 @@ public final class KeyspaceCommands {
     return new Row[] {
       row("object|encoding", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::encoding)
           .since("2.2.3", "Tells whether a value is raw, packed or paged.")
-          .reply(SMALL, OUTPUT_VARIES),
+          .reply(SMALL, OUTPUT_VARIES)
+          .syntax("<key>"),
       row("object|refcount", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::refcount)
           .since("2.2.3", "Counts the keys that hold a value, which is always 1.")
-          .reply(SMALL, OUTPUT_VARIES),
+          .reply(SMALL, OUTPUT_VARIES)
+          .syntax("<key>"),
       row("object|idletime", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::idletime)
           .since("2.2.3", "Estimates the seconds since a key was used.")
-          .reply(SMALL, OUTPUT_VARIES),
+          .reply(SMALL, OUTPUT_VARIES)
+          .syntax("<key>"),
       row("object|freq", 3, READ_SLOW, keyAt(2, INSPECT), Inspection::freq)
           .since("4.0.0", "Estimates how often a key is used.")
-          .reply(SMALL, OUTPUT_VARIES),
+          .reply(SMALL, OUTPUT_VARIES)
+          .syntax("<key>"),
       local("object|help", 2, ANY_TIME).since("6.2.0", "Lists the subcommands.").noTips()
     };
   }

@@ -4,6 +4,7 @@ import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RankRange;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.argument.ValueOptions;
 import java.util.List;
 
 /**
@@ -54,7 +55,8 @@ public enum ReplyExtent {
    */
   public long elements(List<byte[]> arguments, int size) {
     return switch (this) {
-      case SMALL, UNKNOWN, STRING_IF_GET -> 0;
+      case SMALL, UNKNOWN -> 0;
+      case STRING_IF_GET -> ValueOptions.setReturnsValue(arguments) ? ALL : 0;
       case WHOLE_STRING, ALL_ELEMENTS -> ALL;
       case ONE_ELEMENT -> 1;
       case ELEMENT_PER_ARGUMENT -> arguments.size() - 2L;

@@ -97,10 +97,12 @@ final class PubSubRows {
       connection("pubsub|channels", -2, QUERY, NO_KEYS)
           .since("2.8.0", "Lists channels with subscribers.")
           .noTips()
+          .syntax("[<pattern>]")
           .channels(Channels.NONE),
       connection("pubsub|numsub", -2, QUERY, NO_KEYS)
-          .since("2.8.0", "Counts subscribers by channel.")
+          .since("2.8.0", "Counts subscribers by channel, without patterns.")
           .noTips()
+          .syntax("[<channel> ...]")
           .channels(Channels.NONE),
       connection("pubsub|numpat", 2, QUERY, NO_KEYS)
           .since("2.8.0", "Counts the distinct patterns.")
@@ -109,10 +111,12 @@ final class PubSubRows {
       connection("pubsub|shardchannels", -2, QUERY, NO_KEYS)
           .since("7.0.0", "Lists shard channels with subscribers.")
           .noTips()
+          .syntax("[<pattern>]")
           .channels(Channels.NONE),
       connection("pubsub|shardnumsub", -2, QUERY, NO_KEYS)
           .since("7.0.0", "Counts subscribers by shard channel.")
           .noTips()
+          .syntax("[<channel> ...]")
           .channels(Channels.NONE),
       connection("pubsub|help", 2, ANY_TIME, NO_KEYS)
           .since("6.2.0", "Lists the subcommands.")

@@ -27,6 +27,7 @@ import static io.starling.node.command.spec.ReplyExtent.ALL_ELEMENTS;
 import static io.starling.node.command.spec.ReplyExtent.BOUNDED_RANGE;
 import static io.starling.node.command.spec.ReplyExtent.COUNT_ARGUMENT;
 import static io.starling.node.command.spec.ReplyExtent.COUNT_OR_ONE;
+import static io.starling.node.command.spec.ReplyExtent.ONE_ELEMENT;
 import static io.starling.node.command.spec.ReplyExtent.RANK_OR_BOUNDED_RANGE;
 import static io.starling.node.command.spec.ReplyExtent.RANK_RANGE;
 import static io.starling.node.command.spec.ReplyExtent.SMALL;
@@ -127,11 +128,11 @@ public final class SortedSetCommands {
               .reply(COUNT_OR_ONE, NO_TIPS),
           row("bzpopmin", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ScoreEnd.MIN::blockingPop)
               .since("5.0.0", "Takes the member with the lowest score, or waits for one.")
-              .reply(UNKNOWN, NO_TIPS)
+              .reply(ONE_ELEMENT, NO_TIPS)
               .blocks(BlockingForm.POP),
           row("bzpopmax", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ScoreEnd.MAX::blockingPop)
               .since("5.0.0", "Takes the member with the highest score, or waits for one.")
-              .reply(UNKNOWN, NO_TIPS)
+              .reply(ONE_ELEMENT, NO_TIPS)
               .blocks(BlockingForm.POP),
           row("bzmpop", -5, flags(WRITE, BLOCKING), countedKeys(2, TAKE), ScoreEnd::bzmpop)
               .since("7.0.0", "Takes members from the first sorted set that has any, or waits.")

@@ -18,25 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** PUBSUB. The cluster port answers for this node alone, since its clients ask every node. */
 record QueryCommands(Broker broker) implements ConnectionExtension {
   private static final byte[] ANY = {'*'};
   private static final Reply OVER_LIMIT =
       Arguments.error("the query exceeds the size or work limit; ask for fewer channels");
-  private static final Reply HELP =
-      new Reply.Array(
-          Stream.of(
-                  "PUBSUB <subcommand> [<arg> ...]. Subcommands are:",
-                  "CHANNELS [<pattern>], SHARDCHANNELS [<pattern>]",
-                  "    List the channels that have subscribers.",
-                  "NUMSUB [<channel> ...], SHARDNUMSUB [<channel> ...]",
-                  "    Count the subscribers of each channel, without patterns.",
-                  "NUMPAT",
-                  "    Count the distinct patterns.")
-              .<Reply>map(Reply.Status::new)
-              .toList());
 
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
@@ -50,9 +37,7 @@ record QueryCommands(Broker broker) implements ConnectionExtension {
         "pubsub|shardnumsub",
         subscribers(SubscriptionKind.SHARD),
         "pubsub|numpat",
-        this::patterns,
-        "pubsub|help",
-        ConnectionCommand.answering((connection, arguments) -> HELP));
+        this::patterns);
   }
 
   private ConnectionCommand channels(SubscriptionKind kind) {
