@@ -109,6 +109,9 @@
     <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</starling.test.tuning>
     <starling.test.forks>2</starling.test.forks>
     <starling.it.forks>2</starling.it.forks>
+    <!-- The profile long-tests adds the tests with this tag, and enlarges the samples that read this property. -->
+    <excludedGroups>long</excludedGroups>
+    <starling.test.long>false</starling.test.long>
     <starling.test.junit>
       jqwik.database = target/jqwik-database
       jqwik.reporting.onlyfailures = true
@@ -524,7 +527,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
-            <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
+            <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.long=${starling.test.long} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
             <forkCount>${starling.test.forks}</forkCount>
             <excludesFile>${integration.tests}</excludesFile>
             <properties>
@@ -537,7 +540,7 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${maven-surefire-plugin.version}</version>
           <configuration>
-            <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
+            <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.long=${starling.test.long} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
             <forkCount>${starling.it.forks}</forkCount>
             <includesFile>${integration.tests}</includesFile>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -694,6 +697,13 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>long-tests</id>
+      <properties>
+        <excludedGroups/>
+        <starling.test.long>true</starling.test.long>
+      </properties>
+    </profile>
     <profile>
       <!-- The build that ./starling starts: it does not download the analyzers, and has its own output directory. -->
       <id>launcher</id>

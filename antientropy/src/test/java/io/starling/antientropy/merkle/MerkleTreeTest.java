@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -30,10 +31,12 @@ class MerkleTreeTest {
     for (int i = 0; i < changes; i++) {
       change(random, theirs);
     }
+    var ourLeaves = byLeaf(ours);
+    var theirLeaves = byLeaf(theirs);
     int[] expected =
         IntStream.range(0, ScanOrder.LEAF_COUNT)
             .map(ScanOrder::leafAt)
-            .filter(leaf -> !under(leaf, ours).equals(under(leaf, theirs)))
+            .filter(leaf -> !Objects.equals(ourLeaves.get(leaf), theirLeaves.get(leaf)))
             .toArray();
     assertArrayEquals(expected, tree(ours).differing(tree(theirs).leaves()));
   }
@@ -112,10 +115,14 @@ class MerkleTreeTest {
     }
   }
 
-  private static Map<Key, EntryHeader> under(int leaf, Map<Key, EntryHeader> content) {
-    TreeMap<Key, EntryHeader> found = new TreeMap<>(content);
-    found.keySet().removeIf(key -> ScanOrder.leafOf(key.placementHash()) != leaf);
-    return found;
+  private static Map<Integer, Map<Key, EntryHeader>> byLeaf(Map<Key, EntryHeader> content) {
+    Map<Integer, Map<Key, EntryHeader>> leaves = new TreeMap<>();
+    content.forEach(
+        (key, header) ->
+            leaves
+                .computeIfAbsent(ScanOrder.leafOf(key.placementHash()), leaf -> new TreeMap<>())
+                .put(key, header));
+    return leaves;
   }
 
   private static MerkleTree tree(Map<Key, EntryHeader> content) {

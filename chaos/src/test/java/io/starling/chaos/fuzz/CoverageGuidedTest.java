@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class CoverageGuidedTest {
 
   @TempDir Path directory;
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(classes = {RequestDecoderFuzz.class, PeerMessageFuzz.class, PeerPortFuzz.class})
   void findsNothingInSomeSeconds(Class<?> target) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.simulation.RunReport.Failure;
 import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.planted.KnownSeeds;
 import io.starling.chaos.simulation.planted.PlantedBug;
 import io.starling.chaos.simulation.scenario.Scenario;
 import java.util.EnumSet;
@@ -18,17 +19,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The simulator is worth something only if it finds bugs. Two proposals in one ballot take it
- * hundreds of seeds, and {@code starling simulate-faults --planted} finds them; the others that are
- * left out here are brought about on purpose in {@link ScenarioTest}, {@link
- * BlackoutSimulationTest}, {@code CooldownTest} or {@link AbsentMemberTest}.
+ * The simulator must find each planted bug. Those that are left out here are brought about on
+ * purpose in {@link ScenarioTest}, {@link BlackoutSimulationTest}, {@code CooldownTest} or {@link
+ * AbsentMemberTest}.
  */
 class PlantedBugsTest {
   private static final int SEEDS_MAX = 1_000;
 
   private static final Set<PlantedBug> PROVOKED_ELSEWHERE =
       EnumSet.of(
-          PlantedBug.TWO_PROPOSALS_IN_A_BALLOT,
           PlantedBug.FORGOTTEN_LEASE,
           PlantedBug.FORGOTTEN_MOVE,
           PlantedBug.FORGOTTEN_PROMISE,
@@ -81,12 +80,8 @@ class PlantedBugsTest {
         () -> bug + " was not found within " + SEEDS_MAX + " seeds: " + bug.story());
   }
 
-  /** Begins with a seed that has found the bug, if the search from seed 1 takes minutes. */
   private static LongStream seedsFor(PlantedBug bug) {
-    LongStream all = LongStream.rangeClosed(1, SEEDS_MAX);
-    return bug == PlantedBug.DISTRACTED_MEMBERS
-        ? LongStream.concat(LongStream.of(1_062), all)
-        : all;
+    return LongStream.concat(KnownSeeds.of(bug).stream(), LongStream.rangeClosed(1, SEEDS_MAX));
   }
 
   /** Few random seeds expose this bug, but most plays of this scenario do. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
@@ -21,6 +22,7 @@ class SimulationTest {
     assertEquals(Simulation.run(1), Simulation.run(1));
   }
 
+  @Tag("long")
   @Test
   void theSameSeedIsTheSameRunWithEachConnectionWorkload() {
     EnumSet.range(Invariant.I26, Invariant.I36).stream()
@@ -65,6 +67,7 @@ class SimulationTest {
     assertTrue(here.digest() != Simulation.run(2).digest());
   }
 
+  @Tag("long")
   @Test
   void nothingIsViolatedWithScaleCubeByTheFirstSeeds() {
     LongStream.rangeClosed(1, 10)
@@ -72,6 +75,7 @@ class SimulationTest {
         .forEach(report -> assertNull(report.failure(), () -> "seed " + report.seed()));
   }
 
+  @Tag("long")
   @Test
   void nothingIsViolatedByTheFirstSeeds() {
     Set<Observation> missing = EnumSet.allOf(Observation.class);

@@ -9,6 +9,7 @@ import net.jqwik.api.Assume;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** What holds for all who look ahead. */
@@ -75,6 +76,7 @@ class ProspectLawsTest {
   }
 
   /** The forecast is wrong for ever, and yet nothing goes to and fro between now and then. */
+  @Tag("long")
   @Property(tries = 10)
   void withALoadThatIsForeseenAndNeverComesAllComesToRest(
       @ForAll long seed,

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class FounderElectionTest {
-  private static final int RUNS = 3_000;
+  private static final int RUNS = Boolean.getBoolean("starling.test.long") ? 3_000 : 500;
   private static final Candidate A = candidate(1, "a");
   private static final Candidate B = candidate(2, "b");
   private static final Candidate C = candidate(3, "c");

@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -34,7 +36,22 @@ class HistoryOnNodesTest {
   private static final Pattern SOME_WRITES =
       Pattern.compile("\"writes/s\",\"values\":\\[[^\\]]*[1-9]");
 
+  @TempDir private static Path sharedData;
+
+  /** For tests that do not disturb each other. */
+  private static RealNode shared;
+
   @TempDir private Path data;
+
+  @BeforeAll
+  static void startSharedNode() throws Exception {
+    shared = RealNode.found(sharedData, Map.of());
+  }
+
+  @AfterAll
+  static void stopSharedNode() {
+    shared.close();
+  }
 
   /** Whether a history has something to tell of writes. */
   private static boolean knowsWrites(String history) {
@@ -81,13 +98,11 @@ class HistoryOnNodesTest {
 
   @Test
   void aLogIsTakenForWhatWasNotSeen() throws Exception {
-    try (RealNode node = RealNode.found(data, Map.of())) {
-      AdminClient client = new AdminClient(node.admin());
-      client.act("history-import", Map.of("segment", "0", "history", hundredHours()), null);
-      HistoryReport told = HistoryReport.read(client.act("history", HOURS, null));
-      assertEquals("reads/s", told.series().get(0).name());
-      assertEquals(1, Objects.requireNonNull(told.series().get(0).values().get(10)), 0.01);
-    }
+    AdminClient client = new AdminClient(shared.admin());
+    client.act("history-import", Map.of("segment", "0", "history", hundredHours()), null);
+    HistoryReport told = HistoryReport.read(client.act("history", HOURS, null));
+    assertEquals("reads/s", told.series().get(0).name());
+    assertEquals(1, Objects.requireNonNull(told.series().get(0).values().get(10)), 0.01);
   }
 
   @Test
@@ -108,17 +123,15 @@ class HistoryOnNodesTest {
 
   @Test
   void anEventIsInTheMetadataFileWhenItIsAcknowledged() throws Exception {
-    try (RealNode node = RealNode.found(data, Map.of())) {
-      node.await(StatusReport::ready);
-      new AdminClient(node.admin())
-          .act(
-              "event-add",
-              Map.of("name", "winter-sale", "from", "4102444800000", "to", "4102448400000"),
-              null);
-      String stored =
-          Files.readString(data.resolve("metadata/metadata"), StandardCharsets.ISO_8859_1);
-      assertTrue(stored.contains("winter-sale"));
-    }
+    shared.await(StatusReport::ready);
+    new AdminClient(shared.admin())
+        .act(
+            "event-add",
+            Map.of("name", "winter-sale", "from", "4102444800000", "to", "4102448400000"),
+            null);
+    String stored =
+        Files.readString(sharedData.resolve("metadata/metadata"), StandardCharsets.ISO_8859_1);
+    assertTrue(stored.contains("winter-sale"));
   }
 
   @Test

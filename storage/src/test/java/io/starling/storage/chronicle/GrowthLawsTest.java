@@ -21,6 +21,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 
@@ -47,6 +48,7 @@ final class GrowthLawsTest {
     TemporaryDirectory.delete(root);
   }
 
+  @Tag("long")
   @Property(tries = 5)
   void holdsWhatAPlainMapHolds(@ForAll long seed) {
     Random random = new Random(seed);

@@ -19,7 +19,8 @@ final class DamagedFilesTest {
   static final String FINE = "fine";
 
   private static final long SEED = 20_261_120;
-  private static final int TRIES = Integer.getInteger("damage.tries", 150);
+  private static final int TRIES =
+      Integer.getInteger("damage.tries", Boolean.getBoolean("starling.test.long") ? 150 : 30);
 
   @TempDir private Path directory;
 

@@ -5,6 +5,7 @@ import io.starling.chaos.simulation.RunReport;
 import io.starling.chaos.simulation.RunSetup;
 import io.starling.chaos.simulation.Simulation;
 import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.planted.KnownSeeds;
 import io.starling.chaos.simulation.planted.PlantedBug;
 import io.starling.chaos.simulation.scenario.Scenario;
 import java.util.Collection;
@@ -12,50 +13,28 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives clusters a bug and looks how many seeds it takes until one of them is found out. Where that
- * takes too many, a scenario that was written for the bug is played.
+ * Looks for a run that exposes a planted bug: its known seed, then the scenarios that were written
+ * for it, then random seeds. A search that does not begin at seed 1 skips the known seed.
  *
- * @param first seed that is tried
- * @param seedsMax after so many a bug counts as not found
+ * @param first the first random seed, and the first seed of each scenario
+ * @param seedsMax after this many random seeds a bug counts as not found
  */
 public record PlantedSearch(long first, int seedsMax) {
-  /** Of a scenario; each brings its bug about on purpose. */
-  private static final int PLAYS = 100;
+  private static final int RUNS_OF_A_SCENARIO = 100;
 
   /**
-   * What came of one bug.
+   * The outcome for one bug.
    *
-   * @param seeds that were run
-   * @param scenario that gave it away after them; null if a seed did, or nothing
-   * @param plays of the scenario
-   * @param failure by which it was given away; null if it was not
+   * @param run names the run that found it, or says that none did
+   * @param failure of that run; null if the bug was not found
    */
-  public record Result(
-      PlantedBug bug,
-      int seeds,
-      @Nullable Scenario scenario,
-      int plays,
-      RunReport.@Nullable Failure failure) {
-    /** What gave it away. */
-    private String finder() {
-      Scenario played = scenario;
-      String finder = count(seeds, "seed");
-      return played == null
-          ? finder
-          : "%s and %s of `%s`".formatted(finder, count(plays, "run"), played.title());
-    }
-
-    private static String count(int number, String what) {
-      return String.format(Locale.ROOT, "%,d %s%s", number, what, number == 1 ? "" : "s");
-    }
-
+  public record Result(PlantedBug bug, String run, RunReport.@Nullable Failure failure) {
     private String outcome() {
-      return failure == null
-          ? "NOT FOUND within " + count(seeds, "seed")
-          : finder() + ", by " + failure.invariant();
+      return failure == null ? run : run + ", by " + failure.invariant();
     }
 
     private String invariants() {
@@ -68,7 +47,7 @@ public record PlantedSearch(long first, int seedsMax) {
   }
 
   static Table table(Collection<Result> results) {
-    Table table = new Table("<planted bug", "<breaks", "<found after");
+    Table table = new Table("<planted bug", "<breaks", "<found in");
     results.stream()
         .sorted(Comparator.comparing(Result::bug))
         .forEach(each -> table.row(each.bug.story(), each.invariants(), each.outcome()));
@@ -82,23 +61,37 @@ public record PlantedSearch(long first, int seedsMax) {
 
   /** Looks for one bug. */
   public Result search(PlantedBug bug) {
-    for (int i = 0; i < seedsMax; i++) {
-      if (!Simulation.checksAny(first + i, bug.breaks())) {
-        continue;
-      }
-      RunReport report = Simulation.run(RunSetup.of(first + i, bug::sabotage));
-      if (bug.isFoundBy(report.failure())) {
-        return new Result(bug, i + 1, null, 0, report.failure());
-      }
-    }
+    Result found = first == 1 ? bySeeds(bug, KnownSeeds.of(bug).stream()) : null;
+    found = found != null ? found : byScenarios(bug);
+    found = found != null ? found : bySeeds(bug, LongStream.range(first, first + seedsMax));
+    return found != null
+        ? found
+        : new Result(bug, String.format(Locale.ROOT, "NOT FOUND within %,d seeds", seedsMax), null);
+  }
+
+  private static @Nullable Result bySeeds(PlantedBug bug, LongStream seeds) {
+    return seeds
+        .filter(seed -> Simulation.checksAny(seed, bug.breaks()))
+        .mapToObj(
+            seed ->
+                new Result(
+                    bug,
+                    "seed " + seed,
+                    Simulation.run(RunSetup.of(seed, bug::sabotage)).failure()))
+        .filter(result -> bug.isFoundBy(result.failure()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private @Nullable Result byScenarios(PlantedBug bug) {
     for (Scenario scenario : Scenario.all()) {
-      for (int i = 0; scenario.bugs().contains(bug) && i < PLAYS; i++) {
+      for (int i = 0; scenario.bugs().contains(bug) && i < RUNS_OF_A_SCENARIO; i++) {
         RunReport.Failure failure = scenario.play(first + i, bug.sabotage());
         if (bug.isFoundBy(failure)) {
-          return new Result(bug, seedsMax, scenario, i + 1, failure);
+          return new Result(bug, "run %d of `%s`".formatted(i + 1, scenario.title()), failure);
         }
       }
     }
-    return new Result(bug, seedsMax, null, 0, null);
+    return null;
   }
 }

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -21,7 +23,22 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** What a node tells over HTTP of what its clients did. */
 class MetricsTest {
+  @TempDir private static Path sharedData;
+
+  /** For tests that check no exact count. */
+  private static RealNode shared;
+
   @TempDir private Path data;
+
+  @BeforeAll
+  static void startSharedNode() throws Exception {
+    shared = RealNode.found(sharedData, Map.of(Setting.REPLICAS, "1"));
+  }
+
+  @AfterAll
+  static void stopSharedNode() {
+    shared.close();
+  }
 
   @Test
   void countsWhatClientsDo() throws Exception {
@@ -58,10 +75,9 @@ class MetricsTest {
 
   @Test
   void tellsHowManyCommandsANodeServesASecond() throws Exception {
-    try (RealNode node = RealNode.found(data, Map.of(Setting.REPLICAS, "1"));
-        Jedis client = node.client()) {
-      node.awaitReady(1);
-      node.await(
+    try (Jedis client = shared.client()) {
+      shared.awaitReady(1);
+      shared.await(
           report -> {
             for (int i = 0; i < 100; i++) {
               client.set("k", "v");
@@ -160,15 +176,14 @@ class MetricsTest {
                         .map(name -> "# TYPE " + name + " " + row.get(1)))
             .sorted()
             .toList();
-    try (RealNode node = RealNode.found(data, Map.of(Setting.REPLICAS, "1"))) {
-      List<String> exported =
-          node.page("/metrics")
-              .lines()
-              .filter(line -> line.startsWith("# TYPE "))
-              .sorted()
-              .toList();
-      assertIterableEquals(exported, documented);
-    }
+    List<String> exported =
+        shared
+            .page("/metrics")
+            .lines()
+            .filter(line -> line.startsWith("# TYPE "))
+            .sorted()
+            .toList();
+    assertIterableEquals(exported, documented);
   }
 
   private static double sample(String page, String name) {
