@@ -16,18 +16,19 @@ import org.luaj.vm2.Varargs;
  * the newest choice takes its next length, and matching continues after it. There is at most one
  * choice for each item, and no recursion.
  */
-final class PatternMatcher {
+final class PatternMatcher implements AutoCloseable {
   /** The most memory that a byte of a pattern needs when parsed. */
-  static final int BYTES_PER_PATTERN_BYTE = 48;
+  private static final int BYTES_PER_PATTERN_BYTE = 48;
 
-  /** The memory of a shorter pattern is not charged, since it is garbage after the call. */
-  private static final int CHARGED_LENGTH_MIN = 256;
+  /** A long repetition is charged in runs of this many bytes, so that a limit can stop it. */
+  private static final int RUN_BYTES = 1024;
 
   private static final int FAILED = -1;
 
   private final Machine machine;
   private final LuaString subject;
   private final LuaPattern pattern;
+  private final long reservedBytes;
   private final int[] marks;
   private final ArrayDeque<Choice> choices = new ArrayDeque<>(0);
   private int start;
@@ -54,11 +55,20 @@ final class PatternMatcher {
     this.machine = machine;
     this.subject = subject;
     machine.budget().step(4 + text.length() / 2);
-    if (text.length() >= CHARGED_LENGTH_MIN) {
-      machine.budget().allocate((long) BYTES_PER_PATTERN_BYTE * text.length());
-    }
+    reservedBytes = (long) BYTES_PER_PATTERN_BYTE * text.length();
+    machine.budget().reserve(reservedBytes);
     pattern = new LuaPattern(text, mayAnchor);
     marks = new int[2 * pattern.captureCount()];
+  }
+
+  @Override
+  public void close() {
+    machine.budget().release(reservedBytes);
+  }
+
+  /** Where the search for the next match begins. */
+  int resume() {
+    return resume;
   }
 
   boolean find(int from) {
@@ -167,10 +177,12 @@ final class PatternMatcher {
   private int takeAll(PatternItem.Greedy greedy, int from) {
     int count = 0;
     while (count < greedy.max() && isIn(greedy.bytes(), from + count)) {
-      count++;
+      if (++count % RUN_BYTES == 0) {
+        machine.budget().step(RUN_BYTES);
+      }
     }
     if (count > greedy.min()) {
-      machine.budget().step(count);
+      machine.budget().step(count % RUN_BYTES);
       choices.addLast(new Choice(item, from + greedy.min(), from + count));
     }
     return count < greedy.min() ? FAILED : from + count;

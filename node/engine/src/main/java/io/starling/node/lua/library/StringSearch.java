@@ -11,7 +11,7 @@ import org.luaj.vm2.Varargs;
 
 /** The functions find, match, gmatch and gsub. */
 final class StringSearch {
-  private static final int ITERATOR_BYTES_MIN = 384;
+  private static final int ITERATOR_BYTES = 384;
 
   private final Machine machine;
 
@@ -25,32 +25,47 @@ final class StringSearch {
     if (in.get(4).toboolean() || isPlain(pattern)) {
       return findPlain(subject, pattern, start(in));
     }
-    PatternMatcher matcher = new PatternMatcher(machine, subject, pattern, true);
-    return matcher.find(start(in))
-        ? LuaValue.varargsOf(
-            LuaValue.valueOf(matcher.start() + 1),
-            LuaValue.valueOf(matcher.end()),
-            matcher.captures(0))
-        : LuaValue.NIL;
+    try (PatternMatcher matcher = new PatternMatcher(machine, subject, pattern, true)) {
+      return matcher.find(start(in))
+          ? LuaValue.varargsOf(
+              LuaValue.valueOf(matcher.start() + 1),
+              LuaValue.valueOf(matcher.end()),
+              matcher.captures(0))
+          : LuaValue.NIL;
+    }
   }
 
   Varargs match(Parameters in) {
-    PatternMatcher matcher = new PatternMatcher(machine, in.string(1), in.string(2), true);
-    return matcher.find(start(in)) ? matcher.captures(1) : LuaValue.NIL;
+    try (PatternMatcher matcher = new PatternMatcher(machine, in.string(1), in.string(2), true)) {
+      return matcher.find(start(in)) ? matcher.captures(1) : LuaValue.NIL;
+    }
   }
 
   Varargs matches(Parameters in) {
     LuaString subject = in.string(1);
     LuaString pattern = in.string(2);
-    long patternBytes = (long) PatternMatcher.BYTES_PER_PATTERN_BYTE * pattern.length();
-    machine.budget().allocate(Math.max(ITERATOR_BYTES_MIN, patternBytes));
-    PatternMatcher matcher = new PatternMatcher(machine, subject, pattern, false);
-    return new Builtin(machine, unused -> matcher.findNext() ? matcher.captures(1) : LuaValue.NONE);
+    machine.budget().allocate(ITERATOR_BYTES);
+    // The iterator may live long, so it keeps no parsed pattern.
+    int[] resume = {0};
+    return new Builtin(
+        machine,
+        unused -> {
+          try (PatternMatcher matcher = new PatternMatcher(machine, subject, pattern, false)) {
+            boolean found = matcher.find(resume[0]);
+            resume[0] = matcher.resume();
+            return found ? matcher.captures(1) : LuaValue.NONE;
+          }
+        });
   }
 
   Varargs replace(Parameters in) {
     LuaString subject = in.string(1);
-    PatternMatcher matcher = new PatternMatcher(machine, subject, in.string(2), true);
+    try (PatternMatcher matcher = new PatternMatcher(machine, subject, in.string(2), true)) {
+      return replace(subject, matcher, in);
+    }
+  }
+
+  private Varargs replace(LuaString subject, PatternMatcher matcher, Parameters in) {
     LuaValue replacement = in.get(3);
     int countMax = in.integer(4, Integer.MAX_VALUE);
     in.check(
@@ -111,7 +126,7 @@ final class StringSearch {
 
   private boolean isPlain(LuaString pattern) {
     machine.budget().step(pattern.length());
-    for (int i = 0; i < pattern.length(); i++) {
+    for (int i = 0; i < pattern.length() && pattern.luaByte(i) != 0; i++) {
       if ("^$*+?.([%-".indexOf(pattern.luaByte(i)) >= 0) {
         return false;
       }

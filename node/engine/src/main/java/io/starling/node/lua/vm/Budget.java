@@ -53,12 +53,21 @@ public final class Budget {
 
   /** Pays for memory. Nothing is refunded when it becomes garbage. */
   public void allocate(long byteCount) {
+    reserve(byteCount);
+    step(byteCount / 32);
+  }
+
+  /** Pays for memory that a library function needs until it calls {@link #release}. */
+  public void reserve(long byteCount) {
     bytes += byteCount;
     if (bytes > bytesMax) {
       throw new LimitExceededException(
           "script allocated more than " + bytesMax + " bytes; nothing was changed");
     }
-    step(byteCount / 32);
+  }
+
+  public void release(long byteCount) {
+    bytes -= byteCount;
   }
 
   public long allocatedBytes() {
