@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What eviction needs from this node's replica of a segment. There is one instance a segment. */
+/** What eviction needs from this node's replica of a segment. There is one instance per segment. */
 public interface EvictableSegment {
   /** The latest known configuration. */
   Configuration configuration();
@@ -35,6 +35,8 @@ public interface EvictableSegment {
   /** Runs a step that reads the copy. A storage error ends it, and damage starts a repair. */
   void tryRun(Runnable step);
 
-  /** Like {@link #tryRun}, with a result; empty if the step met damage. */
+  /**
+   * Like {@link #tryRun}, with a result; empty if the step met damage. A full store is not caught.
+   */
   <T> Optional<T> tryRead(Supplier<T> read);
 }

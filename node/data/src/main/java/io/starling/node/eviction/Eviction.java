@@ -168,7 +168,7 @@ public final class Eviction {
         .anyMatch(key -> key.equals(StoredKeys.GARBAGE) || key.equals(StoredKeys.DATABASES));
   }
 
-  /** A member that is in sync has asked for so many bytes to be evicted from its segments. */
+  /** An in-sync member asks to evict this many bytes from its segments. */
   public void requested(NodeId backup, long bytes, long nowNanos) {
     if (evicts()) {
       Demand demand = requested.computeIfAbsent(backup, Demand::new);

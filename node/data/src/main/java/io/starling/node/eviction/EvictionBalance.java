@@ -45,7 +45,7 @@ final class EvictionBalance {
         ledAdded += segment.isPrimary() ? added : 0;
       }
     }
-    // After a change of roles the totals are of other copies.
+    // After a role change, the previous totals describe different copies.
     if (epochs == epochsBefore) {
       ledRate = DECAY * ledRate + Math.max(0, ledAdded - ledAddedBefore);
       allRate = DECAY * allRate + Math.max(0, allAdded - allAddedBefore);

@@ -7,7 +7,7 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.storage.id.NodeId;
 import java.util.Optional;
 
-/** What the chain of a replica does to the world, and where it asks. */
+/** Connects a replica's configuration chain to the network, the disk and the replica. */
 final class ChainEdge implements ChainOutput {
   private final Replica replica;
   private final ReplicaContext context;

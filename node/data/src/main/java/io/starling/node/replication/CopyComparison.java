@@ -27,7 +27,10 @@ public final class CopyComparison {
     record NotCompared(String why) implements Finding {}
   }
 
-  /** Gets one finding for each copy, in the segment's loop, possibly before the request returns. */
+  /**
+   * Gets one finding for each copy, in the segment's loop, possibly before the call that asks for
+   * them returns.
+   */
   @FunctionalInterface
   public interface Listener {
     void compared(NodeId node, Finding finding);

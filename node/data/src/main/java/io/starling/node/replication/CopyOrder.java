@@ -43,7 +43,7 @@ final class CopyOrder {
     return position;
   }
 
-  /** Takes up the copy that an earlier process left. */
+  /** Resumes from the copy that an earlier process left. */
   void resume() {
     SegmentCopy copy = replica.copy();
     if (copy != null && replica.marks().isComplete()) {

@@ -162,7 +162,7 @@ final class EntryRepair {
     return received.values().stream().mapToLong(each -> each.entry().value().length).sum();
   }
 
-  /** The same for all keys that are read together. */
+  /** Identifies the slice that contains a key. */
   private int slice(Key key) {
     return replica.ownCopy().runEnd(ScanOrder.rankOf(ScanOrder.leafOf(key.placementHash())));
   }

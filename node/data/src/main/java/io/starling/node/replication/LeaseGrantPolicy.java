@@ -12,7 +12,10 @@ import io.starling.storage.id.NodeId;
 final class LeaseGrantPolicy {
   private LeaseGrantPolicy() {}
 
-  /** Whether the lease is granted, from now on. An asker in an old epoch is sent the new one. */
+  /**
+   * Grants the lease if allowed, and returns whether it did. A requester in an older epoch is sent
+   * the current configuration.
+   */
   static boolean grantLease(
       ReplicaState replica,
       ReplicaContext context,

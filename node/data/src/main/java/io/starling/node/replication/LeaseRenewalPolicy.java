@@ -20,7 +20,7 @@ final class LeaseRenewalPolicy {
   private final WriteDelivery delivery;
   private boolean open;
 
-  /** When the primary began, or when it opened its epoch if it has. */
+  /** When the epoch opened; until then, when this role began. */
   private long sinceNanos;
 
   LeaseRenewalPolicy(

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of a {@link Replica} that outlasts its roles: the configuration chain, the durable
- * record and the copy. The parts of a role work on this, so they can neither reach another role nor
- * feed the replica an input.
+ * record and the copy. The parts of a role hold this instead of the replica, and get anything else
+ * through a narrow interface.
  */
 final class ReplicaState {
   private final int segment;

@@ -44,10 +44,10 @@ sealed interface Role permits Follower, EpochRecovery, Leader {
   /** The primary has asked for a lease, but the copy is suspect or the epoch is not on disk. */
   default void refusedLease() {}
 
-  /** A configuration is put to the vote. */
+  /** A configuration has been proposed. */
   default void proposed(NodeId from, Propose propose) {}
 
-  /** It is on disk that this epoch is known, or was accepted. */
+  /** This epoch, or its acceptance, is now on disk. */
   default void epochBecameDurable() {}
 
   /** The connection to a node broke. */

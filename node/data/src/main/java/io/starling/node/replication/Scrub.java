@@ -29,7 +29,7 @@ final class Scrub {
   /**
    * Takes a step if one is due.
    *
-   * @param replicas all of the loop, by segment
+   * @param replicas all replicas of the loop, in segment order
    */
   void tick(Collection<Replica> replicas, long nowNanos) {
     if (nowNanos - dueAtNanos < 0) {
@@ -54,7 +54,7 @@ final class Scrub {
         });
   }
 
-  /** The next one that has a copy, or the first one again. */
+  /** The next replica that has a copy, wrapping around. */
   private static Optional<ReplicaState> next(Collection<Replica> replicas, int after) {
     return replicas.stream()
         .filter(replica -> replica.segment() > after && replica.copy() != null)

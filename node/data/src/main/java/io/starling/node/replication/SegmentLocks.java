@@ -48,7 +48,7 @@ final class SegmentLocks implements LockQueue.Server {
 
   private boolean resumeScheduled;
 
-  /** Of the request that is being resubmitted. */
+  /** The view of the request that is being resubmitted. */
   private @Nullable CommandView resumedView;
 
   SegmentLocks(
@@ -115,7 +115,7 @@ final class SegmentLocks implements LockQueue.Server {
         || (request.levels().read() == Levels.ReadLevel.ONE && !request.mayWrite());
   }
 
-  /** Prepares a view for a request; null if the request cannot have to wait. */
+  /** Prepares a view for a request; null if the request never waits for a lock. */
   @Nullable LockWait attach(CommandView view, SegmentRequest request, ReplyReceiver receiver) {
     boolean step = request.isTransactionStep();
     if (step) {

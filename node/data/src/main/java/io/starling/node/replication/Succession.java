@@ -12,28 +12,27 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As what a node begins an epoch, and whether a primary has to gather copies first.
+ * Chooses a node's role in a new epoch, and whether its primary must run epoch recovery.
  *
- * <p><b>An epoch that was handed over is open as soon as its primary knows of it.</b> The primary
- * before it evaluates nothing any more, whatever is decided, and has proposed its successor only
- * when every write of its epoch was committed and the successor held them all. So the copy here is
- * what a merge would come to (I11), and all of it is on a majority, as long as the process lives to
- * which the epoch was handed: of what that held a loss of power may have taken the end. What else
- * an opening sees to (docs/design/replication.md#epoch-recovery) is seen to like this:
+ * <p><b>An epoch that was handed over is open as soon as its primary learns of it.</b> The previous
+ * primary has stopped evaluating commands, whatever is decided. It proposed its successor only
+ * after all writes of its epoch were committed and the successor held them. So the local copy
+ * equals the result of a merge (I11), and a majority has all of it. This holds only for the process
+ * that got the handover, since a power loss may drop its latest writes. The other guarantees of
+ * epoch recovery (docs/design/replication.md#epoch-recovery) hold as follows:
  *
  * <ul>
- *   <li><i>A majority takes no more writes of older epochs:</i> there are none. Nor does anybody
- *       else lead: the leases without which nothing is evaluated come only from members that are
- *       bound to the epoch, or that have lent the segment to this node in the one before ({@link
- *       HeldLease}).
- *   <li><i>A majority has the epoch as its base,</i> so that leftovers of older ones, which were
- *       never acknowledged, are told from what was (I5): the epoch before has left none. Whoever
- *       merges next takes the two for one: its highest base is that of the last epoch that was
- *       opened by a merge, or a later one, and a copy with a higher base lacks nothing older. The
- *       base is raised while the primary serves.
- *   <li><i>No process leads an epoch that one before it has led:</i> before it evaluates anything
- *       it is on disk that this node knows the epoch, has accepted it, or is staged for it. With
- *       the latter two it may come back and learn of the epoch only then; it follows in it, and
+ *   <li><i>A majority accepts no more writes of older epochs:</i> there are none. No other node
+ *       leads either. Evaluation needs leases, and these come only from members that are bound to
+ *       this epoch, or that granted this node a lease in the previous one ({@link HeldLease}).
+ *   <li><i>A majority has the epoch as its base,</i> which separates unacknowledged writes of older
+ *       epochs from acknowledged ones (I5): the previous epoch left no such writes. The next merge
+ *       treats both epochs as one. Its highest base is at least that of the last epoch opened by a
+ *       merge, and a copy with a higher base lacks nothing older. The base is raised while the
+ *       primary serves.
+ *   <li><i>No two processes lead the same epoch:</i> before this node evaluates anything, its disk
+ *       records that it knows the epoch, has accepted it, or is staged for it. In the last two
+ *       cases it may restart before it learns of the epoch. It then follows in that epoch, and
  *       proposes the next.
  * </ul>
  */
@@ -50,7 +49,7 @@ final class Succession {
   private @Nullable NodeId predecessor;
 
   /**
-   * @param onDisk what an earlier process has left
+   * @param onDisk the record that an earlier process left
    */
   Succession(Replica replica, ReplicaContext context, SegmentRecord onDisk) {
     this.replica = replica;
@@ -62,7 +61,7 @@ final class Succession {
     this.mayHaveLed = isOwn || onDisk.marks().isStagedFor(next) ? next : NONE;
   }
 
-  /** Whether a process after this one will know that the epoch may have been led here. */
+  /** Whether a later process will know that this node may have led the epoch. */
   boolean isNoted() {
     return state.isEpochDurable() || replica.marks().isStagedFor(replica.configuration().epoch());
   }
@@ -70,8 +69,8 @@ final class Succession {
   /**
    * The role in an epoch that has just been adopted.
    *
-   * @param wasEqual whether this process has led the epoch before, or its copy was made equal to
-   *     the one that did
+   * @param wasEqual whether this process led the previous epoch, or its copy was made equal to that
+   *     primary's
    */
   Role begin(Configuration previous, boolean wasEqual) {
     UndoneFlush.rollBack(state);
@@ -114,7 +113,7 @@ final class Succession {
         : new Follower(state, context, false);
   }
 
-  /** Tells those where requests wait for the segment: the members, and the primary before. */
+  /** Notifies the nodes where requests may be waiting: the members and the previous primary. */
   void tellThatItServes() {
     Configuration known = replica.configuration();
     TreeSet<NodeId> told = new TreeSet<>(known.members());

@@ -322,7 +322,7 @@ final class WriteStream implements RemovalWriter {
     countOwnCopy(sent);
   }
 
-  /** Also after an unexpected exception: the same group must not be applied a second time. */
+  /** Fails the queued writes after an unexpected exception, so that no group is applied twice. */
   private void failQueue(WriteGroup first, RuntimeException error) {
     Reply failure = Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
     try {

@@ -108,7 +108,7 @@ final class ClientServer {
         extensions(control.historyBackup()));
   }
 
-  /** Their checks of a command run in this order. */
+  /** The extensions, in the order in which they check a command. */
   private List<ConnectionExtension> extensions(HistoryBackup history) {
     List<ConnectionExtension> all = new ArrayList<>();
     all.add(new LevelGate(services.level()));

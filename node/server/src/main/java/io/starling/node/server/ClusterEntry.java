@@ -91,7 +91,7 @@ record ClusterEntry(
         transport, facts.id(), self, WireSettings.seeds(network), knownPeers.addresses());
   }
 
-  /** Starts gossip. Other nodes may join through this one afterwards, even if that failed. */
+  /** Starts gossip, then accepts joining nodes, even if gossip failed to start. */
   void startMembership(ScaleCubeMembership membership) {
     membership
         .start()

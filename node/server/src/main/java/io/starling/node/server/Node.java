@@ -100,7 +100,7 @@ public final class Node implements RunningNode {
     }
   }
 
-  /** The loops are created before the control plane, but report nothing until they start. */
+  /** The loops are created before the control plane, but get their replicas only after it. */
   private void happened(ReplicaEvent event) {
     control.loop().happened(event);
   }
@@ -122,7 +122,7 @@ public final class Node implements RunningNode {
   }
 
   /** The parts register their message handlers before gossip makes this node known. */
-  private void startParts() throws IOException, InterruptedException {
+  private void startParts() {
     parts.disk().thread().start();
     control.loop().open();
     data.startLoops(control.loop()::adopted);
