@@ -5,13 +5,14 @@ import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
 import io.starling.chaos.simulation.connection.SimulatedConnection;
 import io.starling.node.command.blocking.BlockedCommand;
+import io.starling.storage.id.FeatureLevel;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
  * A client blocks on two lists, and one transaction pushes to both, then or meanwhile. It gets the
  * element of the list that it named first (I33), unless that list's segment may have been
- * unavailable for too long.
+ * unavailable for too long. A pop that is not yet waiting does so from feature level 3.
  */
 final class KeyPriority extends ConnectionWorkload {
 
@@ -27,11 +28,15 @@ final class KeyPriority extends ConnectionWorkload {
     String high = newKey();
     String low = newKey();
     String pop = String.join(" ", "BRPOP", high, low, "2");
+    SimulatedConnection worker = connect(random);
+    boolean overlaps = random.nextBoolean();
+    boolean unguarded = overlaps && cluster.level().current() < FeatureLevel.ELASTIC;
     Race race =
         new Race(
             (written, read) -> {
               Response popped = read.getFirst();
-              boolean maySkip = popped.endedNanos() - popped.sentNanos() >= SKIP_NANOS_MIN;
+              boolean maySkip =
+                  unguarded || popped.endedNanos() - popped.sentNanos() >= SKIP_NANOS_MIN;
               if (!maySkip && popped.values().contains(low)) {
                 throw violation(
                     Invariant.I33, pop + " took from " + low + " after a transaction filled both");
@@ -45,8 +50,7 @@ final class KeyPriority extends ConnectionWorkload {
             producer.pipeline(
                 SimulatedConnection.multi(List.of("LPUSH " + low + " 2", "LPUSH " + high + " 1")),
                 race::written);
-    SimulatedConnection worker = connect(random);
-    if (random.nextBoolean()) {
+    if (overlaps) {
       fill.run();
       worker.send(pop, response -> race.read(List.of(response)));
       return;
