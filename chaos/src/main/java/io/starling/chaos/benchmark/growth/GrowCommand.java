@@ -56,7 +56,7 @@ public final class GrowCommand extends ScenarioCommand {
       if (options.html().isPresent()) {
         write(options.html().get(), GrowText.html(result), progress);
       }
-      cluster.settle(arena, result, progress);
+      arena.settle(result, progress);
       return print(result);
     }
   }

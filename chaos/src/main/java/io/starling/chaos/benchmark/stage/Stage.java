@@ -1,5 +1,6 @@
 package io.starling.chaos.benchmark.stage;
 
+import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.ClusterUnderTest.Formation;
 import io.starling.chaos.harness.process.Directories;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Starts the servers of one part of the comparison; closed, they are gone, and so are their data
+ * Starts the servers of one part of the comparison; closing it stops them and deletes their data
  * and logs.
  */
 public final class Stage implements AutoCloseable {
@@ -28,7 +29,8 @@ public final class Stage implements AutoCloseable {
 
   private final Path directory;
   private final StarlingNode.Program program;
-  private final List<ClusterUnderTest> started = new ArrayList<>();
+  private final List<Arena> arenas = new ArrayList<>();
+  private final List<ClusterUnderTest> otherProducts = new ArrayList<>();
   private int directories;
 
   /**
@@ -42,23 +44,26 @@ public final class Stage implements AutoCloseable {
 
   /** Nodes of Starling with default settings. */
   public ClusterUnderTest starling(int nodes) throws IOException, InterruptedException {
-    Path own = newDirectory();
-    return start(StarlingNode.servers(program, onLoopback(nodes), own));
+    return open(program, nodes, /* spares= */ 0);
   }
 
   /** Three running Starling nodes and a fourth that is not started yet. */
   public ClusterUnderTest starlingWithSpare(boolean oneSession)
       throws IOException, InterruptedException {
-    StarlingNode.Program used = oneSession ? program.inOneSession() : program;
-    List<ServerUnderTest> nodes = StarlingNode.servers(used, onLoopback(4), newDirectory());
-    started.add(ClusterUnderTest.start(nodes, 3, null, START_TIMEOUT));
-    return started.getLast();
+    return open(oneSession ? program.inOneSession() : program, 3, /* spares= */ 1);
   }
 
-  /** The servers that an earlier part started last on this stage, if all are still ready. */
+  private ClusterUnderTest open(StarlingNode.Program used, int nodes, int spares)
+      throws IOException, InterruptedException {
+    arenas.add(Arena.open(used, nodes, spares, Optional.of(newDirectory())));
+    return arenas.getLast().cluster();
+  }
+
+  /** The Starling nodes that an earlier part started last on this stage, if all are still ready. */
   public Optional<ClusterUnderTest> leftRunning() {
-    return started.reversed().stream()
+    return arenas.reversed().stream()
         .findFirst()
+        .map(Arena::cluster)
         .filter(cluster -> cluster.members().stream().allMatch(node -> node.server().isReady()));
   }
 
@@ -107,15 +112,14 @@ public final class Stage implements AutoCloseable {
   public ClusterUnderTest start(List<ServerUnderTest> servers, Formation formation)
       throws IOException, InterruptedException {
     ClusterUnderTest cluster = ClusterUnderTest.start(servers, formation, null, START_TIMEOUT);
-    started.add(cluster);
+    otherProducts.add(cluster);
     return cluster;
   }
 
   @Override
   public void close() throws IOException {
-    for (ClusterUnderTest cluster : started) {
-      cluster.close();
-    }
+    arenas.forEach(Arena::close);
+    otherProducts.forEach(ClusterUnderTest::close);
     Directories.delete(directory);
   }
 }

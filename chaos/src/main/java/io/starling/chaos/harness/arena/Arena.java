@@ -13,8 +13,10 @@ import io.starling.chaos.harness.process.StarlingNode;
 import io.starling.chaos.harness.process.TemporaryDirectory;
 import io.starling.chaos.harness.workload.ClientPool;
 import io.starling.chaos.harness.workload.Connecting;
+import io.starling.chaos.harness.workload.Connecting.Recovery;
 import io.starling.storage.id.HashSlot;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,43 +25,47 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A running cluster and the clients that call it, as the options say. */
+/** A running cluster with its directory and its clients. Belongs to one thread at a time. */
 public final class Arena implements AutoCloseable {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Duration VERIFY_TIMEOUT = Duration.ofMinutes(5);
 
-  /** Nodes want one where others could reach them; here nobody but this machine can. */
+  /** Nodes need a secret outside loopback. The isolated network is local to this machine. */
   private static final String SECRET = "known-to-this-machine-only";
 
   private final ClusterOptions options;
   private final Staging staging;
+  private final StarlingNode.Program program;
   private final ClusterUnderTest cluster;
-  private final ClientPool clients;
   private final Place place;
-  private boolean dataIsWanted = true;
+  private @Nullable ClientPool clients;
+  private boolean keepsData = true;
 
-  private Arena(
-      ClusterOptions options,
-      Staging staging,
-      ClusterUnderTest cluster,
-      Place place,
-      List<Address> addresses) {
+  /** Starts the nodes. */
+  private Arena(ClusterOptions options, Staging staging, StarlingNode.Program program, Place place)
+      throws IOException, InterruptedException {
     this.options = options;
     this.staging = staging;
-    this.cluster = cluster;
+    this.program = program;
     this.place = place;
-    this.clients = clients(addresses, options.port(), options.threads());
+    staging.ground().prepare(place.directory());
+    try {
+      this.cluster = start(options, staging, program, place.directory());
+    } catch (IOException | InterruptedException | RuntimeException failed) {
+      staging.ground().restore();
+      place.leave(/* keep= */ true);
+      throw failed;
+    }
   }
 
   /**
-   * Where data and logs are.
+   * The directory for data and logs.
    *
-   * @param temporary the same, if nobody chose it: gone when the program is interrupted
+   * @param temporary the same directory, if the caller named none. An interruption deletes it.
    */
   private record Place(Path directory, Optional<TemporaryDirectory> temporary) {
-    static Place of(ClusterOptions options) throws IOException {
-      Optional<Path> chosen = options.directory();
+    static Place of(Optional<Path> chosen) throws IOException {
       if (chosen.isPresent()) {
         Path directory = Files.createDirectories(chosen.get()).toAbsolutePath();
         return new Place(directory, Optional.empty());
@@ -68,40 +74,47 @@ public final class Arena implements AutoCloseable {
       return new Place(made.path(), Optional.of(made));
     }
 
-    void leave(boolean dataIsWanted) {
-      temporary.ifPresent(dataIsWanted ? TemporaryDirectory::keep : TemporaryDirectory::close);
+    void leave(boolean keep) {
+      temporary.ifPresent(keep ? TemporaryDirectory::keep : TemporaryDirectory::close);
     }
   }
 
   /**
-   * Starts the nodes and connects the clients.
+   * Starts the nodes and connects the clients that a command line describes.
    *
-   * @throws IOException if the cluster does not come up, or there can be no such network here
+   * @throws IOException if the cluster does not start, or this machine cannot isolate its network
    */
   public static Arena open(ClusterOptions options, Staging staging)
       throws IOException, InterruptedException {
-    Place place = Place.of(options);
-    staging.ground().prepare(place.directory());
-    ClusterUnderTest cluster;
+    Place place = Place.of(options.directory());
+    Arena arena = new Arena(options, staging, program(options, staging, place.directory()), place);
     try {
-      cluster = cluster(options, staging, place.directory());
-    } catch (IOException | InterruptedException | RuntimeException failed) {
-      staging.ground().restore();
-      place.leave(/* dataIsWanted= */ true);
-      throw failed;
-    }
-    try {
-      List<Address> addresses = cluster.addresses(options.port()).subList(0, options.nodes());
-      return new Arena(options, staging, cluster, place, addresses);
+      ClientPool unused = arena.clients();
+      return arena;
     } catch (RuntimeException failed) {
-      cluster.close();
-      staging.ground().restore();
-      place.leave(/* dataIsWanted= */ true);
+      arena.close();
       throw failed;
     }
   }
 
-  private static ClusterUnderTest cluster(ClusterOptions options, Staging staging, Path directory)
+  /**
+   * Starts nodes of a program on loopback. Clients connect on first use, with the default options.
+   *
+   * @param spares further nodes, which are set up but not started
+   * @param directory empty for a temporary one, which only a failed start or {@link #settle} keeps
+   * @throws IOException if the cluster does not start
+   */
+  public static Arena open(
+      StarlingNode.Program program, int nodes, int spares, Optional<Path> directory)
+      throws IOException, InterruptedException {
+    Staging staging = Staging.of(/* parted= */ false, Recovery.BY_CLIENT).withLatecomers(spares);
+    Arena arena = new Arena(ClusterOptions.ofNodes(nodes), staging, program, Place.of(directory));
+    arena.forgetData();
+    return arena;
+  }
+
+  private static ClusterUnderTest start(
+      ClusterOptions options, Staging staging, StarlingNode.Program program, Path directory)
       throws IOException, InterruptedException {
     int nodes = options.nodes() + staging.latecomers();
     IsolatedNetwork network = staging.parted() ? network(nodes) : null;
@@ -119,8 +132,7 @@ public final class Arena implements AutoCloseable {
       clocks(directory).install();
     }
     return ClusterUnderTest.start(
-        StarlingNode.servers(
-            program(options, staging, directory), hosts, directory, staging.zones()),
+        StarlingNode.servers(program, hosts, directory, staging.zones()),
         options.nodes(),
         network,
         START_TIMEOUT);
@@ -153,14 +165,10 @@ public final class Arena implements AutoCloseable {
         staging.misled() ? clocks(directory).java() : OwnProgram.java(),
         entry,
         jvmOptions(options, staging),
-        secret(options, staging),
+        staging.parted() || options.withSecret() ? SECRET : null,
         nodeOptions(options, staging),
         options.formerJar().map(OwnProgram::entry).orElse(entry),
         /* ownSessions= */ true);
-  }
-
-  private static @Nullable String secret(ClusterOptions options, Staging staging) {
-    return staging.parted() || options.withSecret() ? SECRET : null;
   }
 
   private static List<String> nodeOptions(ClusterOptions options, Staging staging) {
@@ -169,7 +177,7 @@ public final class Arena implements AutoCloseable {
     return all;
   }
 
-  /** Nodes run as this process does: the launcher knows what suits them. */
+  /** Nodes inherit the JVM options that the launcher chose for this process. */
   private static List<String> jvmOptions(ClusterOptions options, Staging staging) {
     List<String> all = new ArrayList<>(OwnProgram.jvmOptions());
     all.addAll(staging.flags().jvm());
@@ -177,23 +185,22 @@ public final class Arena implements AutoCloseable {
     return all;
   }
 
-  /** Further clients, of the kind that the options name, that begin at these nodes. */
+  /** Opens more clients of the chosen library, starting at these nodes. The caller closes them. */
   public ClientPool clients(List<Address> addresses, ClientPort port, int count) {
-    String password = runsStarling() ? secret(options, staging) : null;
+    String password = runsStarling() ? program.secret() : null;
     Connecting connecting =
         new Connecting(
             addresses, options.timeout(staging.recovery()), password, staging.recovery());
     return ClientPool.open(options.library(), port, connecting, count);
   }
 
-  /** Runs {@code starling verify} on the cluster, as it is now. */
+  /** Runs {@code starling verify} on the cluster. */
   public HostCommand.Ended verify() throws IOException {
     return operate("verify");
   }
 
   /** Runs an operator command of the program under test on the first member. */
   public HostCommand.Ended operate(String... words) throws IOException {
-    StarlingNode.Program program = program(options, staging, directory());
     List<String> command = new ArrayList<>(List.of(program.java().toString()));
     command.addAll(OwnProgram.jvmOptions());
     command.addAll(program.entry());
@@ -211,40 +218,44 @@ public final class Arena implements AutoCloseable {
     return cluster;
   }
 
-  /** What the nodes take for the time, if they can be misled about it. */
+  /** Controls the nodes' clocks, if the staging asked for clock faults. */
   public ClockLibrary clocks() {
     return clocks(directory());
   }
 
-  /** Whether its nodes answer operators, as only those of Starling do. */
+  /** False for a Redis Cluster, which has no admin port. */
   public boolean runsStarling() {
     return staging.redis().isEmpty();
   }
 
-  /** Whether clients may write together what lies in two hash slots of a segment. */
+  /** Whether one command may write keys in two hash slots of a segment. */
   public boolean joinsSlots() {
     return runsStarling()
         && options.port() == ClientPort.ANY_KEY
         && operator().segments().size() < HashSlot.COUNT;
   }
 
-  /** After which a client takes the outcome of a call as unknown. */
+  /** The client timeout, after which the outcome of a request is unknown. */
   public Duration timeout() {
     return options.timeout(staging.recovery());
   }
 
-  /** How old an acknowledged write may be that is missing after all nodes lost power at once. */
+  /** The maximum age of an acknowledged write that is lost when all nodes lose power. */
   public Duration lossMax() {
     return options.lossMax();
   }
 
-  /** What asks its nodes; only of Starling. */
+  /** Calls the nodes' admin ports. Starling only. */
   public Operator operator() {
-    return new Operator(cluster, secret(options, staging));
+    return new Operator(cluster, program.secret());
   }
 
-  /** The clients of the nodes that were there from the beginning. */
+  /** The clients of the initial nodes. */
   public ClientPool clients() {
+    if (clients == null) {
+      List<Address> initial = cluster.addresses(options.port()).subList(0, options.nodes());
+      clients = clients(initial, options.port(), options.threads());
+    }
     return clients;
   }
 
@@ -253,16 +264,27 @@ public final class Arena implements AutoCloseable {
     return place.directory();
   }
 
-  /** When the cluster is closed its data and logs go with it. */
+  /** Keeps data and logs, and says where, if the run failed or the caller named the directory. */
+  public void settle(Verdict result, PrintWriter progress) {
+    keepsData = !result.held() || place.temporary().isEmpty();
+    if (keepsData) {
+      progress.println("Data and logs are in " + directory());
+      progress.flush();
+    }
+  }
+
+  /** Lets {@link #close} delete a temporary directory. */
   public void forgetData() {
-    dataIsWanted = false;
+    keepsData = false;
   }
 
   @Override
   public void close() {
-    clients.close();
+    if (clients != null) {
+      clients.close();
+    }
     cluster.close();
     staging.ground().restore();
-    place.leave(dataIsWanted);
+    place.leave(keepsData);
   }
 }

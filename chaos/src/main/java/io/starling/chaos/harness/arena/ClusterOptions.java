@@ -5,7 +5,6 @@ import io.starling.chaos.harness.workload.ClientPool.Library;
 import io.starling.chaos.harness.workload.Connecting.Recovery;
 import io.starling.chaos.harness.workload.Promise;
 import io.starling.chaos.harness.workload.WorkloadSettings;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,6 +130,13 @@ public final class ClusterOptions {
           "Directory to keep data and logs in. Default: a temporary one, kept only on failure.")
   private @Nullable Path directory;
 
+  /** The default options, for a cluster of this size. */
+  static ClusterOptions ofNodes(int nodes) {
+    ClusterOptions options = new ClusterOptions();
+    options.nodes = nodes;
+    return options;
+  }
+
   /**
    * To be called before anything is started.
    *
@@ -254,16 +260,6 @@ public final class ClusterOptions {
 
   public Optional<Path> directory() {
     return Optional.ofNullable(directory);
-  }
-
-  /** Data and logs of a run that held tell nobody anything, unless they were asked for. */
-  public void settle(Arena arena, Verdict result, PrintWriter progress) {
-    if (result.held() && directory == null) {
-      arena.forgetData();
-    } else {
-      progress.println("Data and logs are in " + arena.directory());
-      progress.flush();
-    }
   }
 
   public Library library() {

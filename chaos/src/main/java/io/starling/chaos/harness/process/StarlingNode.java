@@ -58,6 +58,11 @@ public final class StarlingNode implements ServerUnderTest {
       this(java, entry, jvmOptions, secret, List.of(), entry, /* ownSessions= */ true);
     }
 
+    /** The running program, with its JVM options, default settings and no secret. */
+    public static Program own() {
+      return new Program(OwnProgram.java(), OwnProgram.entry(), OwnProgram.jvmOptions(), null);
+    }
+
     /** The same with these node options instead. */
     public Program withFlags(List<String> others) {
       return new Program(java, entry, jvmOptions, secret, others, former, ownSessions);

@@ -56,7 +56,7 @@ public final class SurviveAppsCommand extends ScenarioCommand {
             .withFlags(new Staging.Flags(List.of(), defaultNodes ? List.of() : NODE_FLAGS));
     try (Arena arena = Arena.open(cluster, staging)) {
       ApplicationsReport result = new ApplicationsRun(arena, seed, progress()).run(rounds);
-      cluster.settle(arena, result, progress());
+      arena.settle(result, progress());
       return print(result);
     }
   }

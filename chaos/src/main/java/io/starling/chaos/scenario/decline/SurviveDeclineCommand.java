@@ -75,7 +75,7 @@ public final class SurviveDeclineCommand extends ScenarioCommand {
               ? new CalmRun(arena, cluster, progress()).run(Duration.ofSeconds(calmSeconds), seed)
               : new DeclineRun(arena, cluster, troubles, progress())
                   .run(Duration.ofSeconds(stepSeconds), seed);
-      cluster.settle(arena, result, progress());
+      arena.settle(result, progress());
       return print(result);
     }
   }

@@ -1,22 +1,17 @@
 package io.starling.chaos.scenario.filling;
 
+import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.ScenarioCommand;
-import io.starling.chaos.harness.process.ClusterUnderTest;
-import io.starling.chaos.harness.process.OwnProgram;
-import io.starling.chaos.harness.process.ServerUnderTest;
 import io.starling.chaos.harness.process.StarlingNode;
-import io.starling.chaos.harness.process.TemporaryDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -59,53 +54,37 @@ public final class FillCommand extends ScenarioCommand {
     if (replicas != 1 && replicas != 3) {
       throw usageError("--replicas must be 1 or 3");
     }
-    TemporaryDirectory directory = TemporaryDirectory.create("starling-fill");
-    FillReport result;
-    try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
-      Future<FillReport.Run> reactive = threads.submit(run("reactive", "0s", directory.path()));
-      Future<FillReport.Run> predictive = threads.submit(run("predictive", "1h", directory.path()));
-      result = FillReport.of(reactive.get(), predictive.get());
+    try (Arena reactive = open("0s");
+        Arena predictive = open("1h");
+        ExecutorService threads = Executors.newFixedThreadPool(2)) {
+      Future<FillReport.Run> first = threads.submit(() -> run("reactive", reactive));
+      Future<FillReport.Run> second = threads.submit(() -> run("predictive", predictive));
+      FillReport result = FillReport.of(first.get(), second.get());
+      reactive.settle(result, progress());
+      predictive.settle(result, progress());
+      return print(result);
     } catch (ExecutionException failed) {
       throw new IOException(failed.getMessage(), failed);
     }
-    if (result.held()) {
-      directory.close();
-    } else {
-      directory.keep();
-      progress().println("Data and logs are in " + directory.path());
-    }
-    return print(result);
   }
 
-  private Callable<FillReport.Run> run(String policy, String horizon, Path directory)
-      throws IOException {
+  private Arena open(String forecastHorizon) throws IOException, InterruptedException {
     List<String> flags =
         List.of(
-            "--forecast-horizon=" + horizon,
+            "--forecast-horizon=" + forecastHorizon,
             "--move-bandwidth=" + bandwidth,
             "--maxmemory=" + FillRun.LIMIT_BYTES,
             "--segments=" + FillRun.SEGMENTS,
             "--replicas=" + replicas,
             "--warm-up=0s",
             "--loops=1");
-    List<ServerUnderTest> servers =
-        StarlingNode.servers(
-            new StarlingNode.Program(
-                OwnProgram.java(),
-                OwnProgram.entry(),
-                OwnProgram.jvmOptions(),
-                null,
-                flags,
-                OwnProgram.entry(),
-                /* ownSessions= */ true),
-            Collections.nCopies(2 * replicas, "127.0.0.1"),
-            Files.createDirectory(directory.resolve(policy)));
-    return () -> {
-      try (ClusterUnderTest cluster =
-          ClusterUnderTest.start(servers, 2 * replicas, null, FillRun.TIMEOUT)) {
-        return new FillRun(cluster, line -> progress().println(policy + ": " + line))
-            .run(Duration.ofSeconds(fullSeconds));
-      }
-    };
+    StarlingNode.Program program = StarlingNode.Program.own().withFlags(flags);
+    return Arena.open(program, 2 * replicas, /* spares= */ 0, Optional.empty());
+  }
+
+  private FillReport.Run run(String policy, Arena arena) throws IOException, InterruptedException {
+    Consumer<String> progress = line -> progress().println(policy + ": " + line);
+    progress.accept("the nodes have started in " + arena.directory());
+    return new FillRun(arena, progress).run(Duration.ofSeconds(fullSeconds));
   }
 }

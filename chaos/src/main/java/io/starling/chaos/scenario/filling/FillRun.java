@@ -1,5 +1,6 @@
 package io.starling.chaos.scenario.filling;
 
+import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
@@ -26,7 +27,7 @@ final class FillRun {
 
   static final int SEGMENTS = 32;
   static final long LIMIT_BYTES = 20L << 20;
-  static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final double PRELOAD = 0.5;
   private static final int GROWING = 6;
@@ -42,9 +43,9 @@ final class FillRun {
   private final Consumer<String> progress;
   private final SegmentWriter writer = new SegmentWriter(SEGMENTS);
 
-  FillRun(ClusterUnderTest cluster, Consumer<String> progress) {
-    this.cluster = cluster;
-    this.operator = new Operator(cluster, null);
+  FillRun(Arena arena, Consumer<String> progress) {
+    this.cluster = arena.cluster();
+    this.operator = arena.operator();
     this.progress = progress;
   }
 
@@ -52,7 +53,6 @@ final class FillRun {
    * @param fullAfter when the first node would be full without moves
    */
   FillReport.Run run(Duration fullAfter) throws IOException, InterruptedException {
-    progress.accept("the nodes have started");
     operator.await(
         "every node holds most of its share",
         TIMEOUT,

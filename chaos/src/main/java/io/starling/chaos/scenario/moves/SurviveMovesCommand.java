@@ -170,7 +170,7 @@ public final class SurviveMovesCommand extends ScenarioCommand {
       Entries filling = new Entries(1, Entries.SIZE_MIN, entries, entryKib * KIB);
       MovesRun run = new MovesRun(arena, cluster, filling, ground.disk(last), seed, progress());
       MovesReport result = run.run(plan, tripwire, Duration.ofSeconds(seconds));
-      cluster.settle(arena, result, progress());
+      arena.settle(result, progress());
       return result;
     }
   }

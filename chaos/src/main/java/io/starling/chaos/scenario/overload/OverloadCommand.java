@@ -1,19 +1,19 @@
 package io.starling.chaos.scenario.overload;
 
+import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.arena.ScenarioCommand;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.process.StarlingNode;
-import io.starling.chaos.harness.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -96,26 +96,15 @@ public final class OverloadCommand extends ScenarioCommand {
             nodeOptions,
             entry,
             /* ownSessions= */ true);
-    TemporaryDirectory directory = TemporaryDirectory.create("starling-overload");
-    List<String> hosts = Collections.nCopies(resize ? NODES + 1 : NODES, "127.0.0.1");
-    OverloadReport result;
-    try (ClusterUnderTest cluster =
-        ClusterUnderTest.start(
-            StarlingNode.servers(program, hosts, directory.path()), NODES, null, START_TIMEOUT)) {
-      result = runLoads(cluster, secret);
+    try (Arena arena = Arena.open(program, NODES, resize ? 1 : 0, Optional.empty())) {
+      OverloadReport result = runLoads(arena.cluster(), arena.operator());
+      arena.settle(result, progress());
+      return print(result);
     }
-    if (result.held()) {
-      directory.close();
-    } else {
-      directory.keep();
-      progress().println("Data and logs are in " + directory.path());
-    }
-    return print(result);
   }
 
-  private OverloadReport runLoads(ClusterUnderTest cluster, @Nullable String secret)
+  private OverloadReport runLoads(ClusterUnderTest cluster, Operator operator)
       throws InterruptedException {
-    Operator operator = new Operator(cluster, secret);
     operator.awaitSpread(Duration.ofSeconds(5), START_TIMEOUT);
     List<OverloadReport.Row> rows = new ArrayList<>();
     for (BulkLoad load : loads) {
@@ -127,7 +116,7 @@ public final class OverloadCommand extends ScenarioCommand {
             }
           };
       rows.add(
-          new OverloadRun(cluster.members(), secret, load)
+          new OverloadRun(cluster.members(), cluster.password(), load)
               .run(meanwhile, () -> failovers(cluster)));
       progress().println(rows.getLast().line());
     }

@@ -46,8 +46,7 @@ final class ReplayCluster implements AutoCloseable {
   ReplayCluster(Path directory, Duration forecastHorizon) throws IOException, InterruptedException {
     this.directory = directory;
     StarlingNode.Program program =
-        new StarlingNode.Program(
-                OwnProgram.java(), OwnProgram.entry(), OwnProgram.jvmOptions(), null)
+        StarlingNode.Program.own()
             .withFlags(
                 List.of(
                     "--scale-lead-time=" + LEAD.toSeconds() + "s",

@@ -1,11 +1,11 @@
 package io.starling.chaos.scenario.scaling;
 
+import io.starling.chaos.harness.arena.Arena;
+import io.starling.chaos.harness.arena.Operator;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
-import io.starling.chaos.harness.process.ClusterUnderTest;
-import io.starling.chaos.harness.process.OwnProgram;
 import io.starling.chaos.harness.process.Poll;
-import io.starling.chaos.harness.process.ServerUnderTest;
+import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.process.StarlingNode;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.NodeHealth;
@@ -13,11 +13,10 @@ import io.starling.node.admin.StatusReport;
 import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Takes three nodes through a peak that needs four. The scarce resource is a declared network
@@ -38,39 +37,31 @@ final class ScalingRun {
           "--warm-up=2s",
           "--probation=2s");
 
-  private final Path directory;
+  private final Arena arena;
   private final PrintWriter progress;
-  private final List<ServerUnderTest> nodes;
   private final AdminClient admin;
 
-  ScalingRun(Path directory, PrintWriter progress) {
-    this.directory = directory;
+  ScalingRun(Arena arena, PrintWriter progress) {
+    this.arena = arena;
     this.progress = progress;
-    StarlingNode.Program program =
-        new StarlingNode.Program(
-            OwnProgram.java(),
-            OwnProgram.entry(),
-            OwnProgram.jvmOptions(),
-            null,
-            FLAGS,
-            OwnProgram.entry(),
-            /* ownSessions= */ false);
-    nodes = StarlingNode.servers(program, Collections.nCopies(4, "127.0.0.1"), directory);
-    Address first = StarlingNode.admin(nodes.getFirst());
+    Address first = Operator.admin(arena.cluster().members().getFirst());
     admin = new AdminClient(new HostAndPort(first.host(), first.port()));
   }
 
+  /** Starts three nodes, and sets up the fourth for the autoscaler's script. */
+  static Arena openArena() throws IOException, InterruptedException {
+    StarlingNode.Program program = StarlingNode.Program.own().withFlags(FLAGS).inOneSession();
+    return Arena.open(program, 3, /* spares= */ 1, Optional.empty());
+  }
+
   ScalingResult run() throws IOException, InterruptedException {
-    progress.println("Starting three nodes and the autoscaler.");
-    try (ClusterUnderTest cluster =
-            ClusterUnderTest.start(
-                nodes.subList(0, 3), ClusterUnderTest.Formation.BY_ITSELF, null, TIMEOUT);
-        PeakLoad load = new PeakLoad(cluster.addresses(ClientPort.CLUSTER).getFirst());
+    List<ServerProcess> nodes = arena.cluster().processes();
+    try (PeakLoad load = new PeakLoad(arena.cluster().addresses(ClientPort.CLUSTER).getFirst());
         AutoscalerProcess autoscaler =
             new AutoscalerProcess(
-                directory,
-                nodes.getFirst(),
-                nodes.getLast(),
+                arena.directory(),
+                nodes.getFirst().server(),
+                nodes.getLast().server(),
                 List.of(),
                 "--max=5",
                 "--interval=1s")) {

@@ -1,7 +1,7 @@
 package io.starling.chaos.scenario.scaling;
 
+import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.ScenarioCommand;
-import io.starling.chaos.harness.process.TemporaryDirectory;
 import picocli.CommandLine.Command;
 
 /** {@code starling survive-scaling}. */
@@ -18,8 +18,11 @@ import picocli.CommandLine.Command;
 public final class SurviveScalingCommand extends ScenarioCommand {
   @Override
   public Integer call() throws Exception {
-    try (TemporaryDirectory directory = TemporaryDirectory.create("starling-scaling")) {
-      return print(new ScalingRun(directory.path(), progress()).run());
+    progress().println("Starting three nodes and the autoscaler.");
+    try (Arena arena = ScalingRun.openArena()) {
+      ScalingResult result = new ScalingRun(arena, progress()).run();
+      arena.settle(result, progress());
+      return print(result);
     }
   }
 }

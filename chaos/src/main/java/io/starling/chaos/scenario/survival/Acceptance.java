@@ -67,7 +67,7 @@ record Acceptance(
     try (Arena arena = Arena.open(cluster, staging(scenarios, latecomers, ground))) {
       SurvivalReport report =
           trial.on(arena, () -> new SurvivalRun(arena, ground, server.setting(cluster), progress));
-      cluster.settle(arena, report, progress);
+      arena.settle(report, progress);
       return report;
     }
   }

@@ -52,7 +52,7 @@ final class ResizeCommand extends ScenarioCommand {
             .withLatecomers(largest - cluster.nodes());
     try (Arena arena = Arena.open(cluster, staging)) {
       SurvivalReport result = new ResizeRun(arena, cluster, STORED, progress()).run();
-      cluster.settle(arena, result, progress());
+      arena.settle(result, progress());
       return print(result);
     }
   }
