@@ -4,6 +4,8 @@ import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.ClusterOptions;
 import io.starling.chaos.harness.entries.Entries;
 import io.starling.chaos.harness.entries.Filling;
+import io.starling.chaos.harness.entries.RegisterLoad;
+import io.starling.chaos.harness.entries.RegisterLoad.Traffic;
 import io.starling.chaos.harness.entries.Registers;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
@@ -54,7 +56,7 @@ final class GrowRun {
     try (ClientPool writers = connectToInitialNodes(ClientPort.ANY_KEY)) {
       new Filling(registers, writers.clients()).write();
     }
-    GrowLoad load = new GrowLoad(registers, meter);
+    RegisterLoad load = new RegisterLoad(registers);
     GrowReport.Moved moved;
     try (ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor()) {
       start(load);
@@ -73,16 +75,24 @@ final class GrowRun {
     return arena.clients(initial, port, LARGE_CLIENTS);
   }
 
-  private void start(GrowLoad load) {
+  private void start(RegisterLoad load) {
     Entries entries = registers.entries();
-    load.start(arena.clients().clients(), 0, entries.count(), cluster.rate());
+    load.startMixed(
+        arena.clients().clients(),
+        new Traffic(0, entries.count(), cluster::rate, meter.recorder(/* largeEntries= */ false)));
     if (options.largeRate() > 0) {
       pools.add(connectToInitialNodes(cluster.port()));
-      load.start(pools.getLast().clients(), entries.count(), entries.large(), options.largeRate());
+      load.startMixed(
+          pools.getLast().clients(),
+          new Traffic(
+              entries.count(),
+              entries.large(),
+              options::largeRate,
+              meter.recorder(/* largeEntries= */ true)));
     }
   }
 
-  private GrowReport.Moved runPhases(GrowingCluster nodes, GrowLoad load)
+  private GrowReport.Moved runPhases(GrowingCluster nodes, RegisterLoad load)
       throws IOException, InterruptedException {
     Thread.sleep(options.warmUp());
     steady(Phase.BEFORE);
@@ -111,7 +121,7 @@ final class GrowRun {
   }
 
   /** Plain clients do not discover new nodes, so a share of them is reconnected. */
-  private void connectToNewNode(GrowLoad load) {
+  private void connectToNewNode(RegisterLoad load) {
     List<Address> addresses = new ArrayList<>(arena.cluster().addresses(ClientPort.ANY_KEY));
     addresses.addFirst(addresses.removeLast());
     for (int thread = 0; thread < cluster.threads() / addresses.size(); thread++) {

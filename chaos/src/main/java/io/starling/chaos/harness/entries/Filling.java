@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
-/** Writes every entry once at the beginning, and reads every one at the end. */
+/** Writes the initial entries of a run, and reads all written entries back at its end. */
 public final class Filling {
   /** Small entries that are written with one call. */
   private static final int BATCH = 100;
@@ -43,23 +44,34 @@ public final class Filling {
         (thread, part) -> {
           StoreClient client = clients.get(thread);
           if (part >= batches) {
-            write(client, entries.count() + part - batches, entries.count() + part - batches + 1);
+            write(client, new int[] {entries.count() + part - batches});
           } else {
-            write(client, part * BATCH, Math.min(entries.count(), (part + 1) * BATCH));
+            int end = Math.min(entries.count(), (part + 1) * BATCH);
+            write(client, IntStream.range(part * BATCH, end).toArray());
           }
         });
   }
 
-  private void write(StoreClient client, int first, int end)
-      throws IOException, InterruptedException {
+  /**
+   * Writes some entries for the first time, with one command.
+   *
+   * @throws IOException if the cluster keeps refusing it
+   */
+  public void writeBatch(int... batch) throws IOException, InterruptedException {
+    if (batch.length > 0) {
+      write(clients.getFirst(), batch);
+    }
+  }
+
+  private void write(StoreClient client, int[] batch) throws IOException, InterruptedException {
     Entries entries = registers.entries();
     TreeMap<String, String> values = new TreeMap<>();
-    for (int entry = first; entry < end; entry++) {
+    for (int entry : batch) {
       values.put(entries.key(entry), entries.value(entry, registers.begin(entry)));
     }
     Call call = new Call.BatchWrite(values);
     Answer answer = client.call(call);
-    // The same values once more change nothing: a cluster that has just begun may take some time.
+    // A new cluster may refuse at first. Repeating the same values is harmless.
     for (int tried = 1; tried < TRIES_MAX && !isApplied(answer); tried++) {
       Thread.sleep(RETRY_PAUSE_MILLIS);
       answer = client.call(call);
@@ -67,7 +79,7 @@ public final class Filling {
     if (!isApplied(answer)) {
       throw new IOException("cannot write the initial entries: " + answer);
     }
-    for (int entry = first; entry < end; entry++) {
+    for (int entry : batch) {
       registers.acknowledged(entry, 1);
     }
   }
@@ -77,7 +89,9 @@ public final class Filling {
   }
 
   /**
-   * Reads all entries, each until it is answered; what is wrong is told to the registers.
+   * Reads every entry that was written; the registers count wrong replies. Failed reads are
+   * repeated until one entry has stayed unreadable, so that a dead cluster does not cost that time
+   * for each.
    *
    * @return how many gave no answer
    */
@@ -91,7 +105,8 @@ public final class Filling {
         (thread, part) -> {
           StoreClient client = clients.get(thread);
           for (int entry = part * BATCH; entry < Math.min(total, (part + 1) * BATCH); entry++) {
-            if (!read(client, entry)) {
+            if (registers.wasWritten(entry)
+                && !read(client, entry, silent.get() == 0 ? TRIES_MAX : 1)) {
               silent.incrementAndGet();
             }
           }
@@ -99,12 +114,20 @@ public final class Filling {
     return silent.get();
   }
 
-  private boolean read(StoreClient client, int entry) throws InterruptedException {
-    for (int tried = 0; tried < TRIES_MAX; tried++) {
+  /** Reads the entries back. Returns how many are unreadable, plus all wrong replies of the run. */
+  public long countLost() throws IOException, InterruptedException {
+    long unread = read();
+    return unread + registers.wrongAnswers();
+  }
+
+  private boolean read(StoreClient client, int entry, int triesMax) throws InterruptedException {
+    for (int tried = 0; tried < triesMax; tried++) {
+      if (tried > 0) {
+        Thread.sleep(RETRY_PAUSE_MILLIS);
+      }
       if (registers.read(client, entry).outcome() instanceof Outcome.Returned) {
         return true;
       }
-      Thread.sleep(RETRY_PAUSE_MILLIS);
     }
     return false;
   }

@@ -60,6 +60,11 @@ public final class Registers {
     return begun.incrementAndGet(entry);
   }
 
+  /** Whether any write of an entry has begun. */
+  boolean wasWritten(int entry) {
+    return begun.get(entry) > 0;
+  }
+
   /** A write was acknowledged. */
   public void acknowledged(int entry, int write) {
     settle(entry, write);

@@ -2,10 +2,16 @@ package io.starling.chaos.scenario.filling;
 
 import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.Operator;
+import io.starling.chaos.harness.entries.Entries;
+import io.starling.chaos.harness.entries.Filling;
+import io.starling.chaos.harness.entries.Registers;
+import io.starling.chaos.harness.entries.SegmentKeys;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.harness.process.ServerProcess;
+import io.starling.chaos.harness.workload.ClientPool;
+import io.starling.chaos.harness.workload.Connecting;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
 import java.io.IOException;
@@ -16,9 +22,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.PrimitiveIterator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import redis.clients.jedis.Jedis;
+import java.util.stream.IntStream;
 
 /**
  * Fills all nodes of one cluster equally, and then grows six segments that share the first node.
@@ -28,6 +35,14 @@ final class FillRun {
   static final int SEGMENTS = 32;
   static final long LIMIT_BYTES = 20L << 20;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  /** The approximate size of an entry, with its key and overhead. */
+  private static final int ENTRY_BYTES = 8_192;
+
+  /** Each segment has about as many entries as would fill a node. Most are never written. */
+  private static final Entries ENTRIES =
+      new Entries(
+          (int) (SEGMENTS * LIMIT_BYTES / ENTRY_BYTES), ENTRY_BYTES - 80, 0, Entries.SIZE_MIN);
 
   private static final double PRELOAD = 0.5;
   private static final int GROWING = 6;
@@ -41,12 +56,23 @@ final class FillRun {
   private final ClusterUnderTest cluster;
   private final Operator operator;
   private final Consumer<String> progress;
-  private final SegmentWriter writer = new SegmentWriter(SEGMENTS);
+  private final Registers registers = new Registers(ENTRIES);
+
+  /** For each segment, the entries that have not been written yet. */
+  private final List<PrimitiveIterator.OfInt> unwritten =
+      IntStream.range(0, SEGMENTS).mapToObj(FillRun::entriesOf).toList();
 
   FillRun(Arena arena, Consumer<String> progress) {
     this.cluster = arena.cluster();
     this.operator = arena.operator();
     this.progress = progress;
+  }
+
+  private static PrimitiveIterator.OfInt entriesOf(int segment) {
+    SegmentKeys keys = new SegmentKeys(SEGMENTS, ENTRIES::key);
+    return IntStream.range(0, ENTRIES.count())
+        .filter(entry -> keys.segmentOf(entry) == segment)
+        .iterator();
   }
 
   /**
@@ -110,7 +136,8 @@ final class FillRun {
   /**
    * Sizes the other segments by iterative proportional fitting, so that all nodes hold the same.
    */
-  private void preload(List<SegmentReport> segments, List<Integer> growing) {
+  private void preload(List<SegmentReport> segments, List<Integer> growing)
+      throws IOException, InterruptedException {
     double[] sizes = new double[SEGMENTS];
     Arrays.setAll(sizes, segment -> growing.contains(segment) ? 0 : 1);
     List<NodeReport> nodes = operator.nodes();
@@ -126,9 +153,12 @@ final class FillRun {
         held.forEach(segment -> sizes[segment] *= factor);
       }
     }
-    try (Jedis client = connect()) {
+    try (ClientPool pool = connect()) {
+      Filling filling = new Filling(registers, pool.clients());
       for (int segment = 0; segment < SEGMENTS; segment++) {
-        writer.preload(client, segment, Math.round(sizes[segment] / SegmentWriter.ENTRY_BYTES));
+        long count = Math.round(sizes[segment] / ENTRY_BYTES);
+        filling.writeBatch(
+            IntStream.generate(unwritten.get(segment)::nextInt).limit(count).toArray());
       }
     }
   }
@@ -144,16 +174,21 @@ final class FillRun {
   }
 
   private FillReport.Run grow(List<Integer> growing, Duration fullAfter)
-      throws InterruptedException {
-    double writesUntilFull = (1 - PRELOAD) * LIMIT_BYTES / SegmentWriter.ENTRY_BYTES;
+      throws IOException, InterruptedException {
+    double writesUntilFull = (1 - PRELOAD) * LIMIT_BYTES / ENTRY_BYTES;
     int writes = (int) (DURATION * writesUntilFull);
     long fullest = 0;
+    List<String> errors = new ArrayList<>();
     long startNanos = System.nanoTime();
-    try (Jedis client = connect()) {
+    try (ClientPool pool = connect()) {
       for (int i = 0; i < writes; i++) {
         TimeUnit.NANOSECONDS.sleep(
             startNanos + (long) (i / writesUntilFull * fullAfter.toNanos()) - System.nanoTime());
-        writer.write(client, growing.get(i % GROWING));
+        int entry = unwritten.get(growing.get(i % GROWING)).nextInt();
+        registers
+            .write(pool.clients().getFirst(), entry)
+            .error()
+            .ifPresent(error -> errors.add(error.code()));
         if (i % 16 == 0) {
           fullest =
               operator.nodes().stream()
@@ -163,11 +198,12 @@ final class FillRun {
       }
       long copies =
           operator.nodes().stream().mapToLong(node -> node.load().moveTotals().done()).sum();
+      int refused = Collections.frequency(errors, "OOM");
       return new FillReport.Run(
           writes,
-          writer.refused(),
-          writer.failed(),
-          writer.countLost(client),
+          refused,
+          errors.size() - refused,
+          new Filling(registers, pool.clients()).countLost(),
           copies,
           100 * fullest / LIMIT_BYTES);
     }
@@ -179,8 +215,10 @@ final class FillRun {
     }
   }
 
-  private Jedis connect() {
-    Address address = cluster.addresses(ClientPort.ANY_KEY).getFirst();
-    return new Jedis(address.host(), address.port(), (int) TIMEOUT.toMillis());
+  /** One client of the first node that never repeats a request. */
+  private ClientPool connect() {
+    List<Address> first = cluster.addresses(ClientPort.ANY_KEY).subList(0, 1);
+    Connecting connecting = new Connecting(first, TIMEOUT, null, Connecting.Recovery.BY_CALLER);
+    return ClientPool.open(ClientPool.Library.JEDIS, ClientPort.ANY_KEY, connecting, 1);
   }
 }

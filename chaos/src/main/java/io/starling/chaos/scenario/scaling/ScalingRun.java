@@ -2,11 +2,18 @@ package io.starling.chaos.scenario.scaling;
 
 import io.starling.chaos.harness.arena.Arena;
 import io.starling.chaos.harness.arena.Operator;
+import io.starling.chaos.harness.entries.Entries;
+import io.starling.chaos.harness.entries.Filling;
+import io.starling.chaos.harness.entries.RegisterLoad;
+import io.starling.chaos.harness.entries.RegisterLoad.Traffic;
+import io.starling.chaos.harness.entries.Registers;
+import io.starling.chaos.harness.load.Latencies;
+import io.starling.chaos.harness.load.LatencyRecorder;
 import io.starling.chaos.harness.process.Address;
-import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.Poll;
 import io.starling.chaos.harness.process.ServerProcess;
 import io.starling.chaos.harness.process.StarlingNode;
+import io.starling.chaos.harness.workload.StoreClient;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.NodeHealth;
 import io.starling.node.admin.StatusReport;
@@ -17,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.DoubleSupplier;
 
 /**
  * Takes three nodes through a peak that needs four. The scarce resource is a declared network
@@ -37,6 +45,20 @@ final class ScalingRun {
           "--warm-up=2s",
           "--probation=2s");
 
+  private static final int PEAK_FACTOR = 2;
+  private static final int READERS = 4;
+  private static final int READS_PER_SECOND = 100;
+  private static final int WRITES_PER_SECOND = 50;
+
+  /** A small entry for every write of a run, and large ones whose reads amount to 2 MB/s. */
+  private static final Entries ENTRIES = new Entries(100_000, Entries.SIZE_MIN, 128, 20_000);
+
+  /** At full speed, writing the large entries would be a higher peak than the announced one. */
+  private static final Duration PRELOAD_PAUSE = Duration.ofMillis(40);
+
+  private final Registers registers = new Registers(ENTRIES);
+  private final LatencyRecorder reads = new LatencyRecorder();
+  private final LatencyRecorder writes = new LatencyRecorder();
   private final Arena arena;
   private final PrintWriter progress;
   private final AdminClient admin;
@@ -56,7 +78,7 @@ final class ScalingRun {
 
   ScalingResult run() throws IOException, InterruptedException {
     List<ServerProcess> nodes = arena.cluster().processes();
-    try (PeakLoad load = new PeakLoad(arena.cluster().addresses(ClientPort.CLUSTER).getFirst());
+    try (RegisterLoad load = new RegisterLoad(registers);
         AutoscalerProcess autoscaler =
             new AutoscalerProcess(
                 arena.directory(),
@@ -65,15 +87,35 @@ final class ScalingRun {
                 List.of(),
                 "--max=5",
                 "--interval=1s")) {
-      load.start();
-      return throughPeak(load, autoscaler);
+      Filling filling = new Filling(registers, arena.clients().clients());
+      for (int entry = ENTRIES.count(); entry < ENTRIES.total(); entry++) {
+        filling.writeBatch(entry);
+        Thread.sleep(PRELOAD_PAUSE);
+      }
+      return throughPeak(load, filling, autoscaler);
     }
   }
 
-  private ScalingResult throughPeak(PeakLoad load, AutoscalerProcess autoscaler)
+  private void start(RegisterLoad load, long peakFromMillis, long peakToMillis) {
+    DoubleSupplier readRate =
+        () -> {
+          long now = System.currentTimeMillis();
+          return READS_PER_SECOND * (now >= peakFromMillis && now < peakToMillis ? PEAK_FACTOR : 1);
+        };
+    List<StoreClient> clients = arena.clients().clients();
+    load.startReads(
+        clients.subList(0, READERS),
+        new Traffic(ENTRIES.count(), ENTRIES.large(), readRate, reads));
+    load.startWrites(
+        clients.get(READERS), new Traffic(0, ENTRIES.count(), () -> WRITES_PER_SECOND, writes));
+  }
+
+  private ScalingResult throughPeak(
+      RegisterLoad load, Filling filling, AutoscalerProcess autoscaler)
       throws IOException, InterruptedException {
     long from = System.currentTimeMillis() + QUIET.plus(LEAD).toMillis();
     long to = from + PEAK.toMillis();
+    start(load, from, to);
     admin.act(
         "event-add",
         Map.of(
@@ -84,9 +126,8 @@ final class ScalingRun {
             "to",
             Long.toString(to),
             "factor",
-            Integer.toString(PeakLoad.PEAK_FACTOR)),
+            Integer.toString(PEAK_FACTOR)),
         null);
-    load.peak(from, to);
     progress.printf("Announced a peak in %d s.%n", QUIET.plus(LEAD).toSeconds());
 
     long ordered =
@@ -108,16 +149,17 @@ final class ScalingRun {
     restart(autoscaler);
     long removed = await(autoscaler, "three nodes hold all copies", this::hasThreeCompleteNodes);
 
-    int lost = load.finishAndCountLost();
+    load.stop();
+    Latencies written = writes.endInterval();
     return new ScalingResult(
         (from - ordered) / 1000,
         (from - serving) / 1000,
         kept,
         (removed - to) / 1000,
         autoscaler.scriptsRun(),
-        load.acknowledged(),
-        load.failed(),
-        lost);
+        (int) written.count(),
+        (int) (written.errorCount() + reads.endInterval().errorCount()),
+        (int) filling.countLost());
   }
 
   private static boolean hasOrderedDrain(AutoscalerProcess autoscaler) throws IOException {

@@ -1,13 +1,12 @@
-package io.starling.chaos.benchmark.growth;
+package io.starling.chaos.harness.entries;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.checker.Call;
 import io.starling.chaos.checker.Outcome;
-import io.starling.chaos.harness.entries.Entries;
-import io.starling.chaos.harness.entries.Filling;
-import io.starling.chaos.harness.entries.Registers;
+import io.starling.chaos.harness.entries.RegisterLoad.Traffic;
+import io.starling.chaos.harness.load.LatencyRecorder;
 import io.starling.chaos.harness.workload.Answer;
 import io.starling.chaos.harness.workload.StoreClient;
 import java.time.Duration;
@@ -18,9 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-final class GrowLoadTest {
+final class RegisterLoadTest {
   private final Registers registers = new Registers(new Entries(40, 60, 4, 900));
-  private final Meter meter = new Meter(slice -> {});
+  private final LatencyRecorder small = new LatencyRecorder();
+  private final LatencyRecorder large = new LatencyRecorder();
   private final ConcurrentHashMap<String, String> store = new ConcurrentHashMap<>();
   private final AtomicInteger writes = new AtomicInteger();
 
@@ -51,11 +51,10 @@ final class GrowLoadTest {
     public void close() {}
   }
 
-  private void awaitRequests(Phase phase, int count) {
+  private static void awaitRequests(LatencyRecorder recorder, int count) {
     long deadline = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (meter.of(phase).small().count() < count) {
+    for (long done = 0; done < count; done += recorder.endInterval().count()) {
       assertTrue(System.nanoTime() - deadline < 0, "the load stalled");
-      meter.tick();
       LockSupport.parkNanos(5_000_000);
     }
   }
@@ -63,13 +62,11 @@ final class GrowLoadTest {
   private void run() throws Exception {
     List<StoreClient> clients = List.of(new Client(), new Client(), new Client());
     new Filling(registers, clients).write();
-    meter.enter(Phase.BEFORE);
-    GrowLoad load = new GrowLoad(registers, meter);
-    load.start(clients, 0, 40, 3_000);
-    load.start(clients.subList(0, 2), 40, 4, 300);
-    awaitRequests(Phase.BEFORE, 500);
+    RegisterLoad load = new RegisterLoad(registers);
+    load.startMixed(clients, new Traffic(0, 40, () -> 3_000, small));
+    load.startMixed(clients.subList(0, 2), new Traffic(40, 4, () -> 300, large));
+    awaitRequests(small, 500);
     load.stop();
-    meter.finish();
     assertEquals(0, new Filling(registers, clients).read());
   }
 
@@ -78,17 +75,44 @@ final class GrowLoadTest {
     run();
     assertEquals(List.of(), registers.examples());
     assertEquals(44, store.size());
-    assertTrue(meter.of(Phase.BEFORE).large().count() > 0);
+    assertTrue(large.endInterval().count() > 0);
   }
 
   @Test
   void acceptsMoreClientsThanEntries() throws Exception {
-    GrowLoad load = new GrowLoad(registers, meter);
-    load.start(List.of(new Client(), new Client(), new Client()), 0, 1, 3_000);
-    awaitRequests(Phase.WARMING, 100);
+    RegisterLoad load = new RegisterLoad(registers);
+    load.startMixed(
+        List.of(new Client(), new Client(), new Client()), new Traffic(0, 1, () -> 3_000, small));
+    awaitRequests(small, 100);
     load.stop();
     assertEquals(Set.of("entry:0"), store.keySet());
     assertEquals(List.of(), registers.examples());
+  }
+
+  @Test
+  void countsEachLostWriteAmongEntriesThatAreWrittenInTurn() throws Exception {
+    lossEvery = 10;
+    Registers many = new Registers(new Entries(1_000_000, 60, 0, 60));
+    RegisterLoad load = new RegisterLoad(many);
+    load.startWrites(new Client(), new Traffic(0, 1_000_000, () -> 3_000, small));
+    awaitRequests(small, 100);
+    load.stop();
+    assertEquals(writes.get() / 10, new Filling(many, List.of(new Client())).countLost());
+  }
+
+  @Test
+  void readsFindAMissingEntryOnlyWithinTheirRange() throws Exception {
+    List<StoreClient> clients = List.of(new Client(), new Client());
+    new Filling(registers, clients).write();
+    store.remove("entry:39");
+    store.remove("large:3");
+    RegisterLoad load = new RegisterLoad(registers);
+    load.startReads(clients, new Traffic(40, 4, () -> 3_000, large));
+    awaitRequests(large, 20);
+    load.stop();
+    assertEquals(
+        Set.of("large:3 returned nothing; expected a version from 1 to 1"),
+        Set.copyOf(registers.examples()));
   }
 
   @Test
