@@ -4,10 +4,9 @@ import static io.starling.chaos.report.Decimals.fixed;
 
 import io.starling.chaos.benchmark.growth.GrowingCluster;
 import io.starling.chaos.benchmark.growth.Growth;
-import io.starling.chaos.benchmark.growth.LoadedJoin;
+import io.starling.chaos.benchmark.growth.PhasedRun;
 import io.starling.chaos.benchmark.stage.Stage;
 import io.starling.chaos.harness.load.BenchLoad;
-import io.starling.chaos.harness.load.RunningLoad;
 import io.starling.chaos.harness.process.Address;
 import io.starling.chaos.harness.process.ClientPort;
 import io.starling.chaos.harness.process.ClusterUnderTest;
@@ -32,7 +31,7 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
 
   private static final int FLUSH_TIMEOUT_MILLIS = 30_000;
 
-  private record Loaded(LoadedJoin phases, String text) {}
+  private record Loaded(Growth join, String text) {}
 
   @Override
   public String run(Stage stage) throws IOException, InterruptedException {
@@ -42,7 +41,7 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
         warm.isPresent() ? warm.get() : stage.starlingWithSpare(oneSession)) {
       loaded = underLoad(nodes, warm.isPresent());
     }
-    double seconds = loaded.phases().join().growth().secondsFromJoin();
+    double seconds = loaded.join().secondsFromJoin();
     comparison.progress().println("join under load: " + fixed(seconds, 1) + " s");
     Growth idle = Join.starling().procedure().run(stage, entries);
     comparison.idleJoins().put(entries, idle);
@@ -64,7 +63,6 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
     }
     BenchLoad clients = Growth.fill(nodes, entries);
     GrowingCluster cluster = GrowingCluster.settled(nodes);
-    boolean quick = comparison.quick();
     double peak =
         warm
             ? clients
@@ -73,18 +71,17 @@ record JoinUnderLoad(Comparison comparison, int entries, double loadShare, boole
             : clients.peakRate(1);
     int rate = Math.max(1, (int) (peak * loadShare));
     comparison.progress().println("sending " + fixed(rate, 0) + " requests/s");
-    Duration before = Duration.ofSeconds(quick ? 8 : 15);
-
-    try (RunningLoad load = clients.start(rate, LOAD_MAX)) {
-      LoadedJoin phases = LoadedJoin.measure(cluster, entries, load, before);
+    try (PhasedRun run = new PhasedRun(clients.start(rate, LOAD_MAX))) {
+      run.baseline(Duration.ofSeconds(comparison.quick() ? 8 : 15));
+      Growth join = run.join(cluster, entries).growth();
       String text =
           """
           %d cluster clients send %.0f %% of their closed-loop peak of %,.0f requests/s, half of them \
           writes. Latency counts from when a request was due.
 
           %s"""
-              .formatted(clients.clients(), 100 * loadShare, peak, phases.table(load));
-      return new Loaded(phases, text);
+              .formatted(clients.clients(), 100 * loadShare, peak, run.table());
+      return new Loaded(join, text);
     }
   }
 

@@ -77,14 +77,14 @@ public final class LoadedGrowth {
 
   private void measureJoin(int rate) throws IOException, InterruptedException {
     Seals earlier = cluster.seals();
-    try (RunningLoad load = clients.start(rate, JOIN_LOAD)) {
+    try (PhasedRun run = new PhasedRun(clients.start(rate, JOIN_LOAD))) {
       long begin = System.nanoTime();
-      LoadedJoin phases = LoadedJoin.measure(cluster, clients.keyCount(), load, BEFORE);
-      JoinTimer.Result join = phases.join();
-      BenchResult result = load.await();
+      run.baseline(BEFORE);
+      JoinTimer.Result join = run.join(cluster, clients.keyCount());
+      BenchResult result = run.awaitLoad();
       report(
           "%s%n%,.0f copies transferred in %.1f s (%,.0f/s). Unanswered or unsent requests: %d.%s %s",
-          phases.table(load),
+          run.table(),
           join.growth().copies(),
           join.growth().secondsFromJoin(),
           join.growth().perSecondFromJoin(),
@@ -98,18 +98,18 @@ public final class LoadedGrowth {
     Seals earlier = cluster.seals();
     MoveRounds rounds = new MoveRounds();
     Histogram syncNanos = new Histogram(3);
-    try (RunningLoad load = clients.start(rate, MoveRounds.LENGTH);
+    try (PhasedRun run = new PhasedRun(clients.start(rate, MoveRounds.LENGTH));
         FileChannel file =
             FileChannel.open(syncFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         PacedLoad syncs = new PacedLoad()) {
       syncs.start(0, dueNanos -> timeSync(file, syncNanos));
-      rounds.run(cluster.manualMoves());
+      rounds.run(run, cluster.manualMoves());
       syncs.finish();
-      BenchResult unused = load.await();
+      BenchResult unused = run.awaitLoad();
       report(
           "%s%s Each seal includes a disk sync. A sync by another process took %.1f ms at p50"
               + " and %.1f ms at p99 during the rounds.",
-          rounds.report(load, cluster.manualMoves().status()),
+          rounds.report(run, cluster.manualMoves().status()),
           cluster.seals().since(earlier).text(),
           syncNanos.getValueAtPercentile(50) / 1e6,
           syncNanos.getValueAtPercentile(99) / 1e6);

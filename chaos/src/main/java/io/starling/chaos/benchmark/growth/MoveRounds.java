@@ -1,17 +1,18 @@
 package io.starling.chaos.benchmark.growth;
 
 import io.starling.chaos.harness.load.Latencies;
-import io.starling.chaos.harness.load.RunningLoad;
 import io.starling.chaos.report.Quantiles;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Alternates periods with and without moves under a continuous load. A checkpoint or a busy host
@@ -35,14 +36,7 @@ final class MoveRounds {
           .multipliedBy(ROUNDS);
 
   private final Map<Integer, String> targets = new TreeMap<>();
-  private final List<Timing> timings = new ArrayList<>();
   private int rejected;
-
-  private record Timing(long beginNanos, long movesNanos, long endNanos) {
-    Round of(RunningLoad load) {
-      return new Round(load.within(beginNanos, movesNanos), load.overlapping(movesNanos, endNanos));
-    }
-  }
 
   record Round(Latencies before, Latencies moving) {
     Round plus(Round other) {
@@ -51,11 +45,9 @@ final class MoveRounds {
   }
 
   /** Moves each chosen segment's primary copy to the node that has no copy of it. */
-  void run(ManualMoves moves) throws InterruptedException {
+  void run(PhasedRun run, ManualMoves moves) throws InterruptedException {
     for (int round = 0; round < ROUNDS; round++) {
-      long begin = System.nanoTime();
-      Thread.sleep(BASELINE);
-      long firstMove = System.nanoTime();
+      run.baseline(BASELINE);
       for (int move = 0; move < MOVES; move++) {
         SegmentReport segment = moves.segment(round * MOVES + move);
         NodeReport target = moves.nodeOtherThan(segment.members());
@@ -67,12 +59,14 @@ final class MoveRounds {
         Thread.sleep(MOVE_INTERVAL);
       }
       Thread.sleep(LAST_MOVE);
-      timings.add(new Timing(begin, firstMove, System.nanoTime()));
+      run.endMoves();
     }
   }
 
-  /** The results in Markdown, given the finished load and the final status. */
-  String report(RunningLoad load, StatusReport status) {
+  /** The results in Markdown, given the finished run and the final status. */
+  String report(PhasedRun run, StatusReport status) {
+    List<Latencies> before = run.latencies(PhasedRun.BEFORE);
+    List<Latencies> moving = run.latencies(PhasedRun.MOVES);
     long completed =
         status.segments().stream()
             .filter(segment -> segment.primary().equals(targets.get(segment.segment())))
@@ -80,14 +74,18 @@ final class MoveRounds {
     return "%d rounds of %d s without moves, then %d manual moves of a primary copy, %d ms apart."
             .formatted(ROUNDS, BASELINE.toSeconds(), MOVES, MOVE_INTERVAL.toMillis())
         + " Completed: %d of %d. Rejected: %d.%n%n".formatted(completed, ROUNDS * MOVES, rejected)
-        + table(timings.stream().map(timing -> timing.of(load)).toList());
+        + table(
+            IntStream.range(0, ROUNDS)
+                .mapToObj(i -> new Round(before.get(i), moving.get(i)))
+                .toList());
   }
 
   /** The latencies of all rounds combined, and the spread between rounds. */
   static String table(List<Round> rounds) {
     Round total = rounds.stream().reduce(Round::plus).orElseThrow();
-    PhaseTable table = new PhaseTable(total.before);
-    table.add("during moves", total.moving);
+    SequencedMap<String, Latencies> phases = new LinkedHashMap<>();
+    phases.put(PhasedRun.BEFORE, total.before);
+    phases.put(PhasedRun.MOVES, total.moving);
     Quantiles ratios =
         new Quantiles(rounds, each -> each.moving.millis(99) / each.before.millis(99));
     Quantiles baseline = new Quantiles(rounds, each -> each.before.millis(99));
@@ -95,7 +93,7 @@ final class MoveRounds {
         Locale.ROOT,
         "%s%nPer round, p99 ÷ before has a median of %.2f (range %.2f to %.2f). Without"
             + " moves, p99 is between %.1f and %.1f ms.%n",
-        table,
+        PhasedRun.table(phases),
         ratios.median(),
         ratios.at(0),
         ratios.at(1),

@@ -107,8 +107,8 @@ final class WritePauses {
             table.markdown(),
             timeouts,
             pauses.size() - accepted.size(),
-            PhaseTable.errors(failures, code -> code),
-            PhaseTable.errors(loadFailures, code -> code));
+            PhasedRun.errors(failures, code -> code),
+            PhasedRun.errors(loadFailures, code -> code));
   }
 
   private static void addRow(Table table, String name, Quantiles millis) {

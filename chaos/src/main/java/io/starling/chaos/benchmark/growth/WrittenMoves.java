@@ -2,7 +2,6 @@ package io.starling.chaos.benchmark.growth;
 
 import io.starling.chaos.harness.entries.SegmentKeys;
 import io.starling.chaos.harness.load.BenchLoad;
-import io.starling.chaos.harness.load.RunningLoad;
 import io.starling.chaos.harness.process.ClusterUnderTest;
 import io.starling.chaos.report.Quantiles;
 import io.starling.node.admin.NodeReport;
@@ -47,7 +46,7 @@ public final class WrittenMoves {
     double peak = writers.peakRate(PIPELINE);
     int rate = (int) (peak * LOAD_SHARE);
     progress.printf(Locale.ROOT, "peak throughput is %,.0f writes/s; sending %,d/s%n", peak, rate);
-    try (RunningLoad load = writers.start(rate, LOAD)) {
+    try (PhasedRun run = new PhasedRun(writers.start(rate, LOAD))) {
       return String.format(
           Locale.ROOT,
           """
@@ -60,7 +59,7 @@ public final class WrittenMoves {
           rate,
           peak,
           PIPELINE,
-          move(cluster, segments, target, load));
+          move(cluster, segments, target, run));
     }
   }
 
@@ -78,10 +77,10 @@ public final class WrittenMoves {
   }
 
   private static String move(
-      GrowingCluster cluster, List<Integer> segments, String targetId, RunningLoad load)
+      GrowingCluster cluster, List<Integer> segments, String targetId, PhasedRun run)
       throws IOException, InterruptedException {
     long begin = System.nanoTime();
-    Thread.sleep(BEFORE);
+    run.baseline(BEFORE);
     long requested = System.nanoTime();
     ManualMoves moves = cluster.manualMoves();
     NodeReport target = moves.node(targetId);
@@ -91,13 +90,10 @@ public final class WrittenMoves {
     List<String> keys =
         segments.stream().map(moves.keys().firstOfEach(1)::get).map(List::getFirst).toList();
     List<Long> arrivals = moves.awaitPrimary(target, keys, begin + LOAD.minus(AFTER).toNanos());
-    long end = System.nanoTime();
-    BenchResult result = load.await();
+    run.endMoves();
+    BenchResult result = run.awaitLoad();
 
     Quantiles seconds = new Quantiles(arrivals, nanos -> (nanos - requested) / 1e9);
-    PhaseTable table = new PhaseTable(load.within(begin, requested));
-    table.add("during moves", load.overlapping(requested, end));
-    table.add("after", load.within(end, System.nanoTime()));
     return String.format(
         Locale.ROOT,
         "**%d of %d moves finished** (first %.1f s, median %.1f s, last %.1f s). Errors:"
@@ -110,6 +106,6 @@ public final class WrittenMoves {
         result.totals().failureCount(),
         result.totals().redirects(),
         result.unanswered() + result.unsent(),
-        table);
+        run.table());
   }
 }
