@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 final class LinearizabilityLawsTest {
@@ -45,6 +46,7 @@ final class LinearizabilityLawsTest {
     assertInstanceOf(Verdict.NotLinearizable.class, checker.check(history));
   }
 
+  @Tag("long")
   @Property(tries = 200)
   void catchesALateReadOfAValueOverwrittenLongBefore(@ForAll long seed) {
     SplittableRandom random = new SplittableRandom(seed);
