@@ -55,32 +55,6 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The commit for the version option. A build without git has none. -->
-        <groupId>io.github.git-commit-id</groupId>
-        <artifactId>git-commit-id-maven-plugin</artifactId>
-        <version>9.2.0</version>
-        <configuration>
-          <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
-          <useNativeGit>true</useNativeGit>
-          <failOnNoGitDirectory>false</failOnNoGitDirectory>
-          <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
-          <abbrevLength>8</abbrevLength>
-          <includeOnlyProperties>
-            <includeOnlyProperty>^git.commit.id.abbrev$</includeOnlyProperty>
-            <includeOnlyProperty>^git.dirty$</includeOnlyProperty>
-          </includeOnlyProperties>
-          <generateGitPropertiesFile>true</generateGitPropertiesFile>
-          <generateGitPropertiesFilename>${project.build.outputDirectory}/io/starling/node/cli/git.properties</generateGitPropertiesFilename>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>revision</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <!-- The server and its operator commands, without the test tools. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -92,6 +66,46 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Records the commit for the version option, without the git program. Only in a clone: in a linked worktree,
+           the plugin would report the main checkout. -->
+      <id>commit</id>
+      <activation>
+        <file>
+          <exists>${basedir}/../.git/HEAD</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>io.github.git-commit-id</groupId>
+            <artifactId>git-commit-id-maven-plugin</artifactId>
+            <version>9.2.0</version>
+            <configuration>
+              <dotGitDirectory>${maven.multiModuleProjectDirectory}/.git</dotGitDirectory>
+              <gitDescribe>
+                <skip>true</skip>
+              </gitDescribe>
+              <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+              <abbrevLength>8</abbrevLength>
+              <includeOnlyProperties>
+                <includeOnlyProperty>^git.commit.id.abbrev$</includeOnlyProperty>
+                <includeOnlyProperty>^git.dirty$</includeOnlyProperty>
+              </includeOnlyProperties>
+              <generateGitPropertiesFile>true</generateGitPropertiesFile>
+              <generateGitPropertiesFilename>${project.build.outputDirectory}/io/starling/node/cli/git.properties</generateGitPropertiesFilename>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>revision</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- The test helpers of the layers below. A build that compiles no tests does not have them. -->
       <id>test-helpers</id>

@@ -22,7 +22,7 @@ final class ProgramVersion implements IVersionProvider {
     return new String[] {"starling " + version, "Java " + Runtime.version(), commit(git)};
   }
 
-  /** The build records nothing if it has no git or no repository. */
+  /** A build outside a clone records nothing. */
   static String commit(Properties git) {
     boolean modified = Boolean.parseBoolean(git.getProperty("git.dirty"));
     return "commit "
