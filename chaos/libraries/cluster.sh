@@ -4,6 +4,7 @@
 libraries=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 starling=${STARLING:-$libraries/../../starling}
 first_port=${PORT:-7390}
+node_count=3
 work=$(mktemp -d)
 password=test-$RANDOM$RANDOM$RANDOM
 export REDISCLI_AUTH=$password
@@ -42,9 +43,9 @@ answers() { [[ $(redis-cli -p "$(port_of "$1")" "${@:3}" 2>&1) =~ $2 ]]; }
 start_node() {
   local port
   port=$(port_of "$1")
-  "$starling" node --data "$work/data-$1" --bind 127.0.0.1 --password "$password" --port "$port" \
+  "$starling" node --data "$work/data-$1" --bind 127.0.0.1 ${password:+--password "$password"} --port "$port" \
     --cluster-port $((port + 1)) --peer-port $((port + 2)) --admin-port $((port + 3)) \
-    --seed "$(seq -s, -f 127.0.0.1:%g $((first_port + 2)) 4 $((first_port + 10)))" "${@:2}" >"$work/node-$1.log" 2>&1 &
+    --seed "$(seq -s, -f 127.0.0.1:%g $((first_port + 2)) 4 $((first_port + 4 * node_count - 2)))" "${@:2}" >"$work/node-$1.log" 2>&1 &
   pids[$1]=$!
 }
 
