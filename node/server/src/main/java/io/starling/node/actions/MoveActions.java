@@ -85,6 +85,11 @@ public final class MoveActions {
       return new Refused(noTarget(named, found.size()));
     }
     NodeId to = found.get(0);
+    NodeId successor = controller.balancer().automaticSuccessor(known.segment()).orElse(to);
+    if (!successor.equals(to)) {
+      return new Refused(
+          "the segment's primary role is moving to " + successor + ": retry in a few seconds");
+    }
     boolean roleOnly = known.hasMember(to);
     String what =
         roleOnly

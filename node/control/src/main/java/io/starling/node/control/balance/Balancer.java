@@ -280,6 +280,14 @@ public final class Balancer {
   }
 
   /**
+   * The node that is getting a segment's primary role without an operator's order. Such a handover
+   * may be too far along to stop, and an order would then be lost with the role.
+   */
+  public Optional<NodeId> automaticSuccessor(int segment) {
+    return pending.automaticSuccessor(segment);
+  }
+
+  /**
    * Moves a segment on an operator's order, in place of any pending decision. If the move makes
    * service worse it is rolled back, unless it repeats an order that was.
    */

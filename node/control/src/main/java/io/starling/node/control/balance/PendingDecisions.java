@@ -1,5 +1,6 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.control.migration.MigrationRequest;
@@ -8,6 +9,7 @@ import io.starling.storage.id.NodeId;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,6 +40,14 @@ final class PendingDecisions {
   boolean isUndone(int segment) {
     PendingDecision decision = bySegment.get(segment);
     return decision != null && decision.is(MoveKind.UNDO);
+  }
+
+  /** The node to which this primary has decided by itself to pass a segment's role. */
+  Optional<NodeId> automaticSuccessor(int segment) {
+    return Optional.ofNullable(bySegment.get(segment))
+        .filter(decision -> decision.wanted() != null && !decision.isManual())
+        .filter(decision -> decision.move() instanceof Move.PassRole)
+        .map(PendingDecision::target);
   }
 
   /** Forgets what no operator wants. */

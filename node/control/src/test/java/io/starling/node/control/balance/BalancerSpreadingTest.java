@@ -10,6 +10,7 @@ import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveKind;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,22 @@ class BalancerSpreadingTest extends BalancerFixture {
     world.place(30, 2, 0, 1, 1, 2, 3);
     decide(world);
     assertEquals(20, pending(world, MoveKind.SPREAD).size());
+  }
+
+  @Test
+  void namesTheSuccessorUntilAnAutomaticHandoverIsComplete() {
+    World world = new World(3);
+    for (int segment = 0; segment < 30; segment++) {
+      world.place(segment, 2, 0, 1, 1, 2, 3);
+    }
+    decide(world);
+    var move = pending(world, MoveKind.SPREAD).firstEntry();
+    assertEquals(
+        Optional.of(move.getValue().placement().primary()),
+        balancer.automaticSuccessor(move.getKey()));
+
+    comesTrue(world, move.getKey(), move.getValue());
+    assertEquals(Optional.empty(), balancer.automaticSuccessor(move.getKey()));
   }
 
   /** Three hours for a copy are no reason to give it up, nor for those that wait for it. */
