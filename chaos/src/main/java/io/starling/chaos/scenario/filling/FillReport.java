@@ -11,7 +11,7 @@ record FillReport(boolean held, Run reactive, Run predictive) implements Verdict
    *
    * @param refused writes answered with {@code OOM}
    * @param failed writes answered with another error
-   * @param lost acknowledged writes, the preload included, that were missing or wrong at the end
+   * @param lost entries, the preload included, that were missing, wrong or unreadable at the end
    * @param fullestPercent the highest memory use of any node, with copies on probation
    */
   record Run(long writes, long refused, long failed, long lost, long copies, long fullestPercent) {}

@@ -185,10 +185,12 @@ final class FillRun {
         TimeUnit.NANOSECONDS.sleep(
             startNanos + (long) (i / writesUntilFull * fullAfter.toNanos()) - System.nanoTime());
         int entry = unwritten.get(growing.get(i % GROWING)).nextInt();
-        registers
-            .write(pool.clients().getFirst(), entry)
-            .error()
-            .ifPresent(error -> errors.add(error.code()));
+        var error = registers.write(pool.clients().getFirst(), entry).error();
+        // The client puts its own failures in parentheses.
+        if (error.isPresent() && error.get().code().startsWith("(")) {
+          throw new IOException("a write got no reply " + error.get().code());
+        }
+        error.ifPresent(reply -> errors.add(reply.code()));
         if (i % 16 == 0) {
           fullest =
               operator.nodes().stream()

@@ -41,7 +41,7 @@ public record ScalingResult(
         "It was %s during the peak and gone %d s after it."
             .formatted(keptDuringPeak ? "kept" : "NOT kept", removedAfterSeconds),
         "Scripts run: " + String.join(", ", scripts),
-        "Writes: %,d acknowledged, %,d lost. Failed requests: %,d."
+        "Writes: %,d acknowledged. Wrong or missing values read: %,d. Failed requests: %,d."
             .formatted(acknowledged, lost, failed),
         result());
   }
