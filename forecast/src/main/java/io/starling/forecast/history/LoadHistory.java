@@ -69,6 +69,11 @@ public final class LoadHistory<Q extends Quantity> {
     return ring(resolution).last();
   }
 
+  /** The oldest observed cell that is remembered, or the {@linkplain #lastCell last} if none is. */
+  public long firstCell(Resolution resolution) {
+    return lastCell(resolution) - Math.max(0, ring(resolution).countSince(0) - 1);
+  }
+
   /** How much there was in a cell, within a 512th of it; none if it is not remembered. */
   public double amount(Resolution resolution, Q quantity, long cell) {
     return ring(resolution).amount(quantity.column(), cell);

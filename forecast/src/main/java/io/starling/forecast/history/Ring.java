@@ -57,9 +57,20 @@ final class Ring {
     }
     int count = Math.clamp(last - cell + 1, 0, length);
     while (count > 0 && amount(0, last - count + 1) == 0) {
-      count--;
+      count -= emptyRun(last - count + 1);
     }
     return count;
+  }
+
+  /**
+   * How many cells from an unobserved one on are surely unobserved; a missing page counts whole.
+   */
+  private int emptyRun(long cell) {
+    if (cell == last || pages[page(0, cell)] != null) {
+      return 1;
+    }
+    int slot = slot(cell);
+    return (int) Math.min(last - cell, Math.min(PAGE - slot % PAGE, length - slot));
   }
 
   /** How many of the cells before this one were observed. */

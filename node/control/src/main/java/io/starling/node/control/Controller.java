@@ -25,10 +25,8 @@ import io.starling.node.control.migration.MigrationMessage.ShedWanted;
 import io.starling.node.control.migration.MigrationMessage.TakeBack;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveEvent;
-import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.migration.Mover;
 import io.starling.node.control.migration.ReserveSize;
-import io.starling.node.control.placement.KnownSites;
 import io.starling.node.control.placement.PlacementReconciler;
 import io.starling.node.control.progress.MigrationTracker;
 import io.starling.node.control.progress.MoveSurvey;
@@ -67,7 +65,9 @@ public final class Controller {
   private final MaintenanceMonitor maintenance;
   private final GrowthMonitor growth;
   private final StatusReporter reporter;
+  private final RequiredMoves required;
   private final PlacementReconciler placement;
+  private final IdleDetector idleness;
   private final Balancer balancer;
   private final PlacementLog placementLog;
   private final Mover mover;
@@ -82,8 +82,6 @@ public final class Controller {
 
   private @Nullable Now measuredAt;
   private int knownNodes;
-  private @Nullable PlacementInput placedFor;
-  private SortedMap<Integer, MigrationRequest> structural = Collections.emptySortedMap();
   private SortedMap<Integer, MigrationRequest> decided = Collections.emptySortedMap();
 
   /**
@@ -101,7 +99,9 @@ public final class Controller {
     this.output = output;
     this.load = new LoadMonitor(settings.forecaster(), input.announcements());
     this.growth = new GrowthMonitor(load.history());
-    this.placement = newPlacement(settings, input);
+    this.required = new RequiredMoves(settings, input);
+    this.placement = required.placement();
+    this.idleness = new IdleDetector(input);
     this.maintenance = new MaintenanceMonitor(settings, input, placement, learned);
     this.health =
         new HealthMonitor(
@@ -137,25 +137,59 @@ public final class Controller {
    */
   public void tick(Now now) {
     this.now = now;
-    boolean due =
-        measuredAt == null
-            || now.monotonicNanos() - measuredAt.monotonicNanos() >= MEASURE_INTERVAL.toNanos();
+    boolean due = isDue(now);
     if (due) {
       measure();
-      forecast();
-      publish();
+    }
+    boolean idle = isIdle(now);
+    if (due) {
+      idleness.nextRound();
+      forecast(idle);
+      // A maintenance window or a failure risk may just have made this node leave.
+      idle = idle && isIdle(now);
+      if (idleness.shouldPublish()) {
+        publish();
+      }
+    }
+    if (!idle || (due && idleness.shouldPlan())) {
+      plan(due);
+    }
+  }
+
+  /** Whether a tick at this time measures, which it does once a second. */
+  public boolean isDue(Now now) {
+    return measuredAt == null
+        || now.monotonicNanos() - measuredAt.monotonicNanos() >= MEASURE_INTERVAL.toNanos();
+  }
+
+  /** Checks whether the cluster is idle. If so, a tick that is not due does nothing. */
+  public boolean isIdle(Now now) {
+    boolean hasWork =
+        load.servesCommands()
+            || isMoving()
+            || !balancer.isSettled(now.monotonicNanos())
+            || placement.own() != NodeLifecycle.STAYS
+            || !placement.away().isEmpty();
+    return idleness.observe(hasWork, balancer.isPaused(), now.monotonicNanos());
+  }
+
+  private boolean isMoving() {
+    return mover.movesIn() + mover.movesOut() > 0 || !input.scriptedMoves().isEmpty();
+  }
+
+  private void plan(boolean due) {
+    if (due) {
       output.preferSenders(CopySenders.preferredBy(settings.self(), input.statuses()));
     }
     List<SegmentSnapshot> segments = input.segments();
     if (!due && segments.size() > FREQUENT_ROUNDS_SEGMENTS_MAX && !placement.own().isLeaving()) {
       return;
     }
-    boolean changed = place(segments);
+    boolean changed = required.update(segments, input.members(), now.monotonicNanos());
     SortedMap<Integer, MigrationRequest> before = decided;
-    decided = balance(structural, due);
-    boolean moving = mover.movesIn() + mover.movesOut() > 0 || !input.scriptedMoves().isEmpty();
-    if (due || changed || moving || !decided.equals(before)) {
-      placementLog.observe(segments, structural, now.wallMillis());
+    decided = balance(due);
+    if (due || changed || isMoving() || !decided.equals(before)) {
+      placementLog.observe(segments, required.requests(), now.wallMillis());
       migrate(decided, segments);
     }
     if (mover.movesIn() > 0) {
@@ -169,12 +203,20 @@ public final class Controller {
     health.measure(input.sampleHealth(load, now), input.pastFailures(now));
   }
 
-  private void forecast() {
-    load.forecast(now);
-    if (!settings.forecaster().distance().isZero()) {
-      growth.observe(spaceSample(), now);
+  private void forecast(boolean idle) {
+    if (!idle) {
+      load.estimateSkippedRounds(balancer.outlook());
     }
-    load.estimate(balancer.outlook(), now);
+    if (idleness.shouldPlan()) {
+      load.forecast(now);
+      if (!settings.forecaster().distance().isZero()) {
+        growth.observe(spaceSample(), now);
+      }
+      load.estimate(balancer.outlook(), now);
+    } else {
+      load.forecastWhileIdle(now);
+      balancer.heard(input.statuses(), now.monotonicNanos());
+    }
     maintenance.run(balancer, now);
     health.forecast(input.statuses(), balancer.isPaused(), now);
   }
@@ -203,51 +245,18 @@ public final class Controller {
         now);
   }
 
-  private record PlacementInput(
-      List<SegmentSnapshot> segments,
-      SortedMap<Integer, Placement<NodeId>> desired,
-      List<NodeId> leaving) {}
-
-  /**
-   * Updates the placements that replica count, zones and departures require, whatever the load.
-   * Returns false if nothing that they depend on has changed.
-   */
-  private boolean place(List<SegmentSnapshot> segments) {
-    SortedMap<Integer, Placement<NodeId>> desired = placement.run(now.monotonicNanos());
-    List<NodeId> leaving =
-        input.members().stream().map(Member::nodeId).filter(node -> !stays(node)).toList();
-    PlacementInput previous = placedFor;
-    placedFor = new PlacementInput(segments, desired, leaving);
-    if (placedFor.equals(previous)) {
-      return false;
-    }
-    TreeMap<Integer, MigrationRequest> required = new TreeMap<>();
-    for (SegmentSnapshot segment : segments) {
-      Configuration current = segment.configuration();
-      Placement<NodeId> target = desired.get(current.segment());
-      if (target != null) {
-        MoveKind kind =
-            Collections.disjoint(current.members(), leaving) ? MoveKind.FILL : MoveKind.DRAIN;
-        required.put(current.segment(), new MigrationRequest(target, kind, segment.bytes()));
-      }
-    }
-    structural = required;
-    return true;
-  }
-
   /** Adds the moves that load calls for. A new node is considered without waiting a second. */
-  private SortedMap<Integer, MigrationRequest> balance(
-      SortedMap<Integer, MigrationRequest> required, boolean measured) {
+  private SortedMap<Integer, MigrationRequest> balance(boolean measured) {
     if (!settings.balancing()) {
-      return required;
+      return required.requests();
     }
     List<NodeStatus> statuses = input.statuses();
     if (measured || statuses.size() > knownNodes) {
       output.spreadReads(hotSegments.observe(statuses));
-      balancer.decide(balancerInput(), required, now.monotonicNanos(), now.wallMillis());
+      balancer.decide(balancerInput(), required.requests(), now.monotonicNanos(), now.wallMillis());
     }
     knownNodes = statuses.size();
-    return balancer.wanted(required);
+    return balancer.wanted(required.requests());
   }
 
   private void migrate(
@@ -324,7 +333,8 @@ public final class Controller {
 
   /** What the balancer would decide now; empty until every node's status is known. */
   public Optional<Preview> preview(Now now) {
-    return balancer.preview(balancerInput(), structural, now.monotonicNanos(), now.wallMillis());
+    return balancer.preview(
+        balancerInput(), required.requests(), now.monotonicNanos(), now.wallMillis());
   }
 
   /** The result of the last round's place and balance steps for a segment. */
@@ -426,32 +436,6 @@ public final class Controller {
       }
     }
     return progress;
-  }
-
-  private static PlacementReconciler newPlacement(
-      ControllerSettings settings, ControllerInput input) {
-    KnownSites sites = new KnownSites();
-    return new PlacementReconciler(
-        settings.self(),
-        settings.spread().replicas(),
-        settings.grace(),
-        settings.evacuation(),
-        input.configurations(),
-        input::members,
-        node -> reportedLifecycle(node, input),
-        () -> sites.of(input.members(), input.statuses(), input.memoryLimit().refuses()));
-  }
-
-  private static NodeLifecycle reportedLifecycle(NodeId node, ControllerInput input) {
-    if (input.isStopping(node)) {
-      return NodeLifecycle.STOPS;
-    }
-    for (NodeStatus status : input.statuses()) {
-      if (status.nodeId().equals(node)) {
-        return status.report().leave();
-      }
-    }
-    return NodeLifecycle.STAYS;
   }
 
   private final class MoverOutput implements Mover.Output {

@@ -29,6 +29,7 @@ public final class LoadMonitor {
   private final NodeForecaster forecaster;
   private final LoadTracker tracker;
   private @Nullable LoadSample previous;
+  private @Nullable Now skippedAt;
   private volatile float operationsPerSecond;
 
   LoadMonitor(ForecasterSettings settings, Announcements announcements) {
@@ -65,8 +66,31 @@ public final class LoadMonitor {
     tracker.project();
   }
 
+  /** Replaces {@link #forecast} and {@link #estimate}: the segments keep their last figures. */
+  void forecastWhileIdle(Now now) {
+    forecaster.run(now.wallMillis(), this::primaries);
+    tracker.projectNode();
+    skippedAt = now;
+  }
+
+  /**
+   * Call it before {@link #forecast}, so that new load is not taken to have lasted for those
+   * rounds.
+   */
+  void estimateSkippedRounds(OutlookTracker outlook) {
+    if (skippedAt != null) {
+      estimate(outlook, skippedAt);
+    }
+  }
+
+  /** Whether a local primary had a command in the last interval. */
+  boolean servesCommands() {
+    return tracker.commandsPerSecond() > 0;
+  }
+
   /** Passes the latest measurement and forecasts to the balancer's estimate. */
   void estimate(OutlookTracker outlook, Now now) {
+    skippedAt = null;
     outlook.update(
         load().capacity(),
         load().segments(),

@@ -16,6 +16,7 @@ import io.starling.node.load.NodeLoad;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
@@ -27,6 +28,8 @@ final class StatusReporter {
   private final LoadMonitor load;
   private final GrowthMonitor growth;
   private NavigableSet<Integer> unserved = new TreeSet<>();
+  private List<SegmentLoad> ranked = List.of();
+  private List<HeavySegment> heaviest = List.of();
 
   StatusReporter(
       ControllerSettings settings, ControllerInput input, LoadMonitor load, GrowthMonitor growth) {
@@ -64,7 +67,16 @@ final class StatusReporter {
         reserve,
         moves,
         health,
-        measured.heaviest(NodeReport.HEAVIEST_MAX).stream().map(StatusReporter::heavy).toList());
+        heaviest(measured));
+  }
+
+  private List<HeavySegment> heaviest(NodeLoad measured) {
+    if (!measured.segments().equals(ranked)) {
+      ranked = measured.segments();
+      heaviest =
+          measured.heaviest(NodeReport.HEAVIEST_MAX).stream().map(StatusReporter::heavy).toList();
+    }
+    return heaviest;
   }
 
   private Holdings holdings(NodeLifecycle lifecycle) {

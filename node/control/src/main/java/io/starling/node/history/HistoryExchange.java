@@ -4,8 +4,8 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.node.history.HistoryMessage.HistoryReply;
 import io.starling.node.history.HistoryMessage.HistoryWanted;
 import io.starling.storage.id.NodeId;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -42,6 +42,9 @@ public final class HistoryExchange {
   private final LoadHistoryStore book;
   private final Output output;
   private final TreeMap<Integer, Part> parts = new TreeMap<>();
+  private List<Configuration> visited = List.of();
+  private long visitedAtMillis;
+  private long visitAtMillis;
 
   /** Where messages go. */
   @FunctionalInterface
@@ -96,11 +99,18 @@ public final class HistoryExchange {
   }
 
   /**
-   * Lets time pass; about once a second.
+   * Lets time pass; about once a second. Unchanged segments are visited when a question is due, and
+   * every ten seconds.
    *
    * @param known the latest configuration of each segment
    */
-  public void tick(Collection<Configuration> known, long nowMillis) {
+  public void tick(List<Configuration> known, long nowMillis) {
+    if (nowMillis >= visitedAtMillis && nowMillis < visitAtMillis && known.equals(visited)) {
+      return;
+    }
+    visited = List.copyOf(known);
+    visitedAtMillis = nowMillis;
+    visitAtMillis = nowMillis + FIRST_PAUSE_MILLIS;
     TreeMap<Integer, Configuration> due = new TreeMap<>();
     for (Configuration configuration : known) {
       int segment = configuration.segment();
@@ -110,6 +120,7 @@ public final class HistoryExchange {
               .ledBy(configuration.primary(), nowMillis);
       if (configuration.hasMember(self)) {
         part = part.asMember(nowMillis);
+        visitAtMillis = Math.min(visitAtMillis, part.askAtMillis());
         if (nowMillis >= part.askAtMillis() && book.takes(segment)) {
           due.put(segment, configuration);
         }

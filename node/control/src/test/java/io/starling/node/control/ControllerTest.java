@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.starling.forecast.risk.FailureModel;
 import io.starling.forecast.risk.NodeHealth;
+import io.starling.forecast.shed.Placement;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.gossip.agreement.Configuration;
@@ -14,7 +15,9 @@ import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.gossip.status.Resources;
+import io.starling.gossip.status.Stamp;
 import io.starling.gossip.transport.PeerAddress;
+import io.starling.node.chains.ChainSummary;
 import io.starling.node.control.balance.SpreadSettings;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.forecast.ForecasterSettings;
@@ -22,8 +25,12 @@ import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationSettings;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.load.DemandCount;
 import io.starling.node.load.HotSegments.Hot;
+import io.starling.node.load.KeyShares;
+import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.MachineReading;
+import io.starling.node.load.SegmentMeasure;
 import io.starling.node.metrics.LatencyBuckets;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.TargetConfiguration;
@@ -33,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +48,8 @@ class ControllerTest {
   private static final NodeId SELF = new NodeId(1, 1);
   private static final NodeId PEER = new NodeId(2, 2);
   private static final Configuration ALONE = new Configuration(0, 1, SELF, List.of(SELF));
+  private static final List<String> FULL_ROUND =
+      List.of("load", "health", "publish", "balance", "migrate");
 
   private final FakeNode node = new FakeNode();
   private final Controller controller =
@@ -60,18 +70,21 @@ class ControllerTest {
           node,
           node);
 
+  private static Now at(long millis) {
+    return new Now(millis * 1_000_000, millis);
+  }
+
   private List<String> tickAt(long millis) {
     node.calls.clear();
-    controller.tick(new Now(millis * 1_000_000, millis));
+    controller.tick(at(millis));
     return node.calls;
   }
 
   @Test
   void measuresOnceASecondAndDoesNothingBetweenIfNothingChanged() {
-    List<String> full = List.of("load", "health", "publish", "balance", "migrate");
-    assertEquals(full, tickAt(0));
+    assertEquals(FULL_ROUND, tickAt(0));
     assertEquals(List.of(), tickAt(999));
-    assertEquals(full, tickAt(1000));
+    assertEquals(FULL_ROUND, tickAt(1000));
   }
 
   @Test
@@ -98,12 +111,87 @@ class ControllerTest {
     assertEquals(MoveKind.DRAIN, controller.decided(0).orElseThrow().kind());
   }
 
+  /** Returns the time of the last tick, after which three rounds plan nothing. */
+  private long becomeIdle() {
+    node.configurations.learned(ALONE);
+    controller.adopted(ALONE, new Now(0, 0));
+    tickAt(0);
+    node.peerReport = node.published;
+    for (long millis = 1000; millis < 30_000; millis += 1000) {
+      if (tickAt(millis).contains("balance") && controller.isIdle(at(millis)) && millis > 15_000) {
+        return millis;
+      }
+    }
+    throw new AssertionError("the cluster did not become idle");
+  }
+
+  @Test
+  void anIdleClusterMeasuresEverySecondButPublishesAndPlansLessOften() {
+    long start = becomeIdle();
+    assertEquals(List.of("load", "health"), tickAt(start + 1000));
+    assertEquals(List.of("load", "health", "publish"), tickAt(start + 2000));
+    assertEquals(List.of("load", "health"), tickAt(start + 3000));
+    assertEquals(FULL_ROUND, tickAt(start + 4000));
+  }
+
+  @Test
+  void theFirstCommandEndsIdlenessInTheRoundThatMeasuresIt() {
+    long start = becomeIdle();
+    node.reads = 1;
+    assertEquals(FULL_ROUND, tickAt(start + 1000));
+    assertEquals(FULL_ROUND, tickAt(start + 2000));
+  }
+
+  @Test
+  void theLoadOfAPeerEndsIdleness() {
+    long start = becomeIdle();
+    NodeReport idle = node.peerReport;
+    node.peerReport =
+        new NodeReport(
+            idle.endpoints(),
+            idle.utilisation(),
+            100,
+            idle.holdings(),
+            idle.leave(),
+            idle.load(),
+            idle.reserve(),
+            idle.moves(),
+            idle.health(),
+            idle.heaviest());
+    assertEquals(FULL_ROUND, tickAt(start + 1000));
+  }
+
+  @Test
+  void anIdleNodeStartsADrainWithTheNextTick() {
+    long start = becomeIdle();
+    controller.placement().leave(NodeLifecycle.DRAINS);
+    tickAt(start + 250);
+    assertEquals(List.of(PEER), node.offeredTo);
+  }
+
+  @Test
+  void anIdleNodeStartsAnOrderedMoveWithTheNextTick() {
+    long start = becomeIdle();
+    controller.order(ALONE, new Placement<>(PEER, List.of(PEER)), at(start));
+    tickAt(start + 250);
+    assertEquals(List.of(PEER), node.offeredTo);
+  }
+
+  @Test
+  void aNewConfigurationEndsIdleness() {
+    long start = becomeIdle();
+    node.configurations.learned(new Configuration(0, 2, SELF, List.of(SELF)));
+    assertFalse(controller.isIdle(at(start + 250)));
+  }
+
   private static final class FakeNode extends HealthyNode {
     final List<String> calls = new ArrayList<>();
     final List<NodeId> offeredTo = new ArrayList<>();
     final KnownConfigurations configurations = new KnownConfigurations(1, () -> 0);
     NodeReport published;
+    NodeReport peerReport;
     long commands;
+    long reads;
 
     @Override
     public List<Member> members() {
@@ -114,7 +202,11 @@ class ControllerTest {
 
     @Override
     public List<NodeStatus> statuses() {
-      return List.of();
+      return peerReport == null
+          ? List.of()
+          : List.of(
+              new NodeStatus(SELF, Stamp.NONE, published),
+              new NodeStatus(PEER, Stamp.NONE, peerReport));
     }
 
     @Override
@@ -138,10 +230,23 @@ class ControllerTest {
     @Override
     public LoadSample sampleLoad(Now now) {
       calls.add("load");
+      SegmentMeasure segment =
+          new SegmentMeasure(
+              0, true, 1, 100, 0, 0, KeyShares.NONE, new DemandCount(reads, 0, 0, 0, 0, 0, 0));
       return new LoadSample(
           new Resources(1, 1e9, 1e9, 1e9),
           new MachineReading(now.monotonicNanos(), 0, 0, 0, 0),
-          List.of(),
+          List.of(
+              new LoopMeasure(
+                  now.monotonicNanos(),
+                  now.wallMillis(),
+                  0,
+                  0,
+                  0,
+                  List.of(segment),
+                  List.of(),
+                  ChainSummary.NONE,
+                  new TreeMap<>())),
           new long[LatencyBuckets.BOUNDED + 1],
           commands);
     }

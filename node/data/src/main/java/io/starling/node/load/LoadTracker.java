@@ -119,6 +119,15 @@ public final class LoadTracker {
             sums.get(i).add(load.recent().here(), load.ahead().get(i).here(), expected.get(i));
           }
         });
+    publish(segments, ahead(sums));
+  }
+
+  /** Like {@link #project}, but the segments keep the figures of its last call. */
+  public void projectNode() {
+    publish(load.segments(), load.ahead());
+  }
+
+  private void publish(List<SegmentLoad> segments, List<LoadAhead> ahead) {
     Resources used = machine.used(byLoop.stream().mapToDouble(LoopSeries::cores).sum());
     load =
         new NodeLoad(
@@ -129,7 +138,7 @@ public final class LoadTracker {
             latency.p99Millis(),
             segments,
             roundTrips(loops),
-            ahead(sums),
+            ahead,
             loopLoads(segments));
   }
 

@@ -151,6 +151,10 @@ public final class TickSchedule {
     active.clear(segment);
   }
 
+  public boolean areAllQuiescent() {
+    return active.isEmpty();
+  }
+
   public boolean isQuiescent(int segment) {
     return !active.get(segment);
   }

@@ -138,7 +138,7 @@ final class Heartbeats {
     requestForNewPrimaries(now);
     long nowNanos = now.monotonicNanos();
     if (nowNanos - renewAtNanos >= 0) {
-      renewAtNanos = nowNanos + renewalNanos;
+      renewAtNanos = nowNanos + untilNextRenewal(now);
       byGrantor(context.schedule().possiblePrimaries(replicas::get))
           .forEach(
               (peer, asked) ->
@@ -146,6 +146,17 @@ final class Heartbeats {
                       .ask(peer, asked, nowNanos)
                       .forEach(message -> output.send(peer, message)));
     }
+  }
+
+  /**
+   * Idle loops renew at the same wall-clock times, so that each handles its own heartbeat and those
+   * of its peers in one burst. The interval is never longer for it.
+   */
+  private long untilNextRenewal(Now now) {
+    long aligned = renewalNanos - Math.floorMod(now.wallMillis() * 1_000_000, renewalNanos);
+    return context.schedule().areAllQuiescent() && aligned >= renewalNanos / 8
+        ? aligned
+        : renewalNanos;
   }
 
   /** A new primary cannot serve without leases, so it does not wait for the next renewal. */

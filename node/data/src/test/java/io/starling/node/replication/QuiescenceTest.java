@@ -43,6 +43,17 @@ class QuiescenceTest {
   }
 
   @Test
+  void anIdleLoopRenewsAtMultiplesOfTheIntervalOnTheWallClock() {
+    long renewalMillis = LeaseSettings.DEFAULT.renewal().toMillis();
+    for (int tick = 0; tick < 50; tick++) {
+      group.tick();
+      long sleepMillis = primary.shard.sleep(Long.MAX_VALUE, () -> {}) / 1_000_000;
+      assertTrue(sleepMillis <= renewalMillis, "sleeps for " + sleepMillis + " ms");
+      assertEquals(0, (group.now().wallMillis() + sleepMillis) % renewalMillis);
+    }
+  }
+
+  @Test
   void aWriteWakesTheLoopAndItsOwnSegmentOnly() {
     AtomicBoolean woken = new AtomicBoolean();
     assertTrue(primary.shard.sleep(Long.MAX_VALUE, () -> woken.set(true)) > 0);

@@ -29,10 +29,8 @@ import java.util.random.RandomGenerator;
 final class ClusterGossip {
   private static final int MESSAGE_BYTES_MAX = 64 << 10;
 
-  /** After this many rounds with the same configurations and members, most rounds are skipped. */
+  /** After this many rounds with the same configurations and members, there is one a second. */
   private static final int SETTLED_ROUNDS = 20;
-
-  private static final int SETTLED_SLOWDOWN = 4;
 
   private final PeerTransport transport;
   private final Executor executor;
@@ -120,12 +118,12 @@ final class ClusterGossip {
    * Compares configurations with one peer, and asks members whose status is missing: nothing is
    * decided without it, and a newcomer waits to be filled. In the executor, some times a second.
    */
-  void compare(List<NodeId> members) {
+  void compare(List<NodeId> members, boolean newSecond) {
     boolean same = lastDigest == assignments.digest() && lastMembers.equals(members);
     unchangedRounds = same ? unchangedRounds + 1 : 0;
     lastDigest = assignments.digest();
     lastMembers = members;
-    if (unchangedRounds < SETTLED_ROUNDS || unchangedRounds % SETTLED_SLOWDOWN == 0) {
+    if (unchangedRounds < SETTLED_ROUNDS || newSecond) {
       assignmentExchange.tick(members);
     }
     if (members.stream().anyMatch(member -> statusExchange.status(member).isEmpty())) {

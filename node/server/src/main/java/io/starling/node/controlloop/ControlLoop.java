@@ -41,7 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class ControlLoop {
   private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
   private static final long TICK_MILLIS = 250;
-  private static final long TICKS_PER_SECOND = 1000 / TICK_MILLIS;
 
   /** Move numbers are the start time shifted by this, so that no restart reuses one. */
   private static final int MOVE_NUMBER_BITS = 20;
@@ -64,7 +63,6 @@ public final class ControlLoop {
   private final LearnedPersistence learned;
   private final MigrationThrottle throttle;
   private final ProcessorShare training;
-  private long ticks;
   private boolean startScheduled;
   private volatile boolean started;
 
@@ -181,7 +179,9 @@ public final class ControlLoop {
   /** Subscribes to gossip and membership, so that a new node does not wait for the next tick. */
   public void listen() {
     gossip.listen(() -> guarded(this::tick));
-    node.membership().addListener(new Arrivals(thread, () -> gossip.compare(node.liveNodes())));
+    node.membership()
+        .addListener(
+            new Arrivals(thread, () -> gossip.compare(node.liveNodes(), /* newSecond= */ false)));
   }
 
   /**
@@ -193,7 +193,14 @@ public final class ControlLoop {
     started = true;
     var unused =
         thread.scheduleWithFixedDelay(
-            () -> guarded(() -> around.accept(this::tick)), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+            () -> guarded(() -> tickUnlessIdle(around)), 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tickUnlessIdle(Consumer<Runnable> around) {
+    Now now = now();
+    if (controller.isDue(now) || !controller.isIdle(now)) {
+      around.accept(this::tick);
+    }
   }
 
   private void tick() {
@@ -201,14 +208,15 @@ public final class ControlLoop {
       return;
     }
     Now now = now();
+    boolean newSecond = controller.isDue(now);
     // Guarded on its own, so that a failing controller does not stop gossip and persistence.
     guarded(() -> controller.tick(now));
     guarded(() -> throttle.run(now));
-    gossip.compare(node.liveNodes());
+    gossip.compare(node.liveNodes(), newSecond);
     moveLog
         .takeDue(controller.migrations().report().underWay() == 0, now.monotonicNanos())
         .forEach(LOG::info);
-    if (ticks++ % TICKS_PER_SECOND == 0) {
+    if (newSecond) {
       history.run(now.wallMillis());
       coAccess.run(now.monotonicNanos());
       decisions.run();

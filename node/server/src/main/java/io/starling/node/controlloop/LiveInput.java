@@ -47,6 +47,10 @@ record LiveInput(
 
   @Override
   public List<SegmentSnapshot> segments() {
+    if (node.loops().all().size() == 1) {
+      // The same instance while nothing changes, which makes comparisons free.
+      return node.loops().all().getFirst().snapshot();
+    }
     List<SegmentSnapshot> segments = new ArrayList<>();
     node.loops().all().forEach(loop -> segments.addAll(loop.snapshot()));
     return segments;

@@ -27,11 +27,21 @@ import java.io.File;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Reads load and health from the event loops, the JVM, the kernel and the disk. */
 final class NodeSensors {
   private static final int DISK_ERROR_HOURS = 24;
+
+  /** A node without commands reads the container's limits, which take many files, this seldom. */
+  private static final long LIMITS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Concurrent cycles are left out: they do not pause the application. */
+  private final List<GarbageCollectorMXBean> collectors =
+      ManagementFactory.getGarbageCollectorMXBeans().stream()
+          .filter(collector -> !collector.getName().endsWith("Cycles"))
+          .toList();
 
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
@@ -42,6 +52,10 @@ final class NodeSensors {
   private final Resources machine;
   private final DiskTrafficSensor diskTraffic;
   private volatile CpuCapacity cpu;
+  private double cores = MachineResources.cores();
+  private long memoryLimitBytes = system.getTotalMemorySize();
+  private long limitsReadAtNanos = System.nanoTime();
+  private long previousCommands;
   private long diskUsedBytes;
 
   NodeSensors(NodeParts node) {
@@ -49,12 +63,11 @@ final class NodeSensors {
     this.diskTraffic = new DiskTrafficSensor(Path.of("/"), node.disk()::journalPosition);
     this.directory = node.settings().data().directory().toFile();
     this.machine = MachineResources.resources(directory);
-    this.cpu = readCpu(node);
+    this.cpu = cpuCapacity(node, cores);
   }
 
-  private static CpuCapacity readCpu(NodeParts node) {
+  private static CpuCapacity cpuCapacity(NodeParts node, double cores) {
     ProcessSettings process = node.settings().process();
-    double cores = MachineResources.cores();
     return CpuCapacity.of(
         cores, process.withinRequest(cores), process.loops(), node.disk().level().current());
   }
@@ -71,7 +84,15 @@ final class NodeSensors {
   }
 
   LoadSample load(Now now) {
-    cpu = readCpu(node);
+    long commands = node.metrics().commandCount();
+    if (commands != previousCommands
+        || now.monotonicNanos() - limitsReadAtNanos >= LIMITS_INTERVAL_NANOS) {
+      limitsReadAtNanos = now.monotonicNanos();
+      cores = MachineResources.cores();
+      memoryLimitBytes = system.getTotalMemorySize();
+    }
+    previousCommands = commands;
+    cpu = cpuCapacity(node, cores);
     long total = directory.getTotalSpace();
     if (total > 0) { // Zero means that the call failed: keep the previous value.
       diskUsedBytes = total - directory.getUsableSpace();
@@ -89,7 +110,7 @@ final class NodeSensors {
             cpu.spare()),
         node.loops().all().stream().map(NodeLoop::measure).toList(),
         node.metrics().latencyCounts(),
-        node.metrics().commandCount());
+        commands);
   }
 
   /**
@@ -97,11 +118,11 @@ final class NodeSensors {
    * process limit and the machine, because either kills the process.
    */
   NodeHealth health(LoadMonitor load, Now now) {
-    NodeReading reading = read(load.load(), now);
+    ResidentMemory resident = ResidentMemory.read();
+    NodeReading reading = read(load.load(), resident, now);
     load.history().observed(reading);
-    double limit = system.getTotalMemorySize();
-    double memoryUsed =
-        Math.max(limit > 0 ? ResidentMemory.ownBytes() / limit : 0, reading.memoryUsed());
+    double limit = (double) memoryLimitBytes;
+    double memoryUsed = Math.max(limit > 0 ? resident.ownBytes() / limit : 0, reading.memoryUsed());
     return meter.take(
         reading,
         new Levels(
@@ -110,7 +131,7 @@ final class NodeSensors {
             load.load().utilisation().disk()));
   }
 
-  private NodeReading read(NodeLoad load, Now now) {
+  private NodeReading read(NodeLoad load, ResidentMemory resident, Now now) {
     DataDisk disk = node.disk();
     return new NodeReading(
         now.monotonicNanos(),
@@ -119,7 +140,7 @@ final class NodeSensors {
         system.getProcessCpuTime(),
         kernel.stolenNanos(),
         kernel.waited(),
-        ResidentMemory.bytes(),
+        resident.bytes(),
         kernel.memoryUsed(),
         gcPauseMillis(),
         disk.thread().syncCount(),
@@ -150,11 +171,11 @@ final class NodeSensors {
     return errors;
   }
 
-  /** Concurrent cycles are left out: they do not pause the application. */
-  private static long gcPauseMillis() {
-    return ManagementFactory.getGarbageCollectorMXBeans().stream()
-        .filter(collector -> !collector.getName().endsWith("Cycles"))
-        .mapToLong(GarbageCollectorMXBean::getCollectionTime)
-        .sum();
+  private long gcPauseMillis() {
+    long millis = 0;
+    for (GarbageCollectorMXBean collector : collectors) {
+      millis += collector.getCollectionTime();
+    }
+    return millis;
   }
 }

@@ -13,8 +13,6 @@ import java.util.regex.Pattern;
  */
 public final class KernelFigures {
   private static final Pattern GROUP = Pattern.compile("(?m)^0::/(.*)$");
-  private static final Pattern ALL_MEMORY = Pattern.compile("(?m)^MemTotal: +(\\d+) kB$");
-  private static final Pattern AVAILABLE = Pattern.compile("(?m)^MemAvailable: +(\\d+) kB$");
 
   /** Of proc(5): user nice system idle iowait irq softirq steal, of all processors together. */
   private static final Pattern STEAL = Pattern.compile("^cpu +(?:\\d+ ){7}(\\d+)");
@@ -63,8 +61,8 @@ public final class KernelFigures {
   /** The part of the machine's memory that nobody can have without taking it from others. */
   public double memoryUsed() {
     String told = read("proc/meminfo");
-    long all = number(ALL_MEMORY, told);
-    return all == 0 ? 0 : 1 - (double) number(AVAILABLE, told) / all;
+    long all = KernelFiles.bytes(told, "MemTotal").orElse(0);
+    return all == 0 ? 0 : 1 - (double) KernelFiles.bytes(told, "MemAvailable").orElse(0) / all;
   }
 
   private static long number(Pattern pattern, String text) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,7 +14,22 @@ final class KernelFiles {
   /** Finds the process's cgroup v2 path in /proc/self/cgroup. */
   static final Pattern V2_GROUP = Pattern.compile("(?m)^0::/(.*)$");
 
+  private static final Pattern KILOBYTES = Pattern.compile("[ \\t]+(\\d{1,15}) kB");
+
   private KernelFiles() {}
+
+  /** The value of a line such as {@code VmRSS: 64 kB}, in bytes. */
+  static OptionalLong bytes(String text, String field) {
+    String label = field + ":";
+    int line = text.startsWith(label) ? 0 : text.indexOf("\n" + label) + 1;
+    if (!text.startsWith(label, line)) {
+      return OptionalLong.empty();
+    }
+    Matcher value = KILOBYTES.matcher(text).region(line + label.length(), text.length());
+    return value.lookingAt()
+        ? OptionalLong.of(1024 * Long.parseLong(value.group(1)))
+        : OptionalLong.empty();
+  }
 
   /** The stripped content; empty if the file cannot be read. */
   static String read(Path file) {

@@ -74,7 +74,7 @@ public final class NodeFacts implements ServerFacts {
   public MemoryUse memory() {
     MemoryLimit limit = quota.limit();
     return new MemoryUse(
-        quota.usedBytes(), ResidentMemory.bytes(), limit.bytes(), limit.policy().toString());
+        quota.usedBytes(), ResidentMemory.read().bytes(), limit.bytes(), limit.policy().toString());
   }
 
   @Override

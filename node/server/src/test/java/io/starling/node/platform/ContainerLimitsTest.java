@@ -34,8 +34,8 @@ final class ContainerLimitsTest {
   @Test
   void residentMemoryIsReadInKilobytes() {
     String status = "VmRSS:\t    2048 kB\nRssAnon:\t      64 kB\n";
-    assertEquals(OptionalLong.of(65_536), ResidentMemory.parse(status, "RssAnon"));
-    assertEquals(OptionalLong.empty(), ResidentMemory.parse("", "VmRSS"));
+    assertEquals(OptionalLong.of(65_536), KernelFiles.bytes(status, "RssAnon"));
+    assertEquals(OptionalLong.empty(), KernelFiles.bytes("", "VmRSS"));
   }
 
   private void write(String name, String line) throws IOException {

@@ -4,6 +4,7 @@ import io.starling.forecast.shed.Placement;
 import io.starling.forecast.shed.Policy;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.LoadOutlook;
+import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.balance.Reason.Kind;
 import io.starling.node.control.learned.LearnedValues;
 import io.starling.node.control.migration.MigrationMessage;
@@ -97,6 +98,11 @@ public final class Balancer {
   /** The latest decisions. */
   public DecisionLog log() {
     return log;
+  }
+
+  /** Keeps {@link #statusAge} current in a second without a decision. */
+  public void heard(List<NodeStatus> statuses, long nowNanos) {
+    state.ages.observe(statuses, nowNanos);
   }
 
   /** The time since a new status of a node was seen, to within a second. Thread-safe. */
@@ -374,6 +380,11 @@ public final class Balancer {
   /** Another node has brought a segment here on purpose. */
   public void moved(Moved news, long nowMillis) {
     memory.moved(news.segment(), nowMillis);
+  }
+
+  /** Whether no move is pending and no node is being filled. */
+  public boolean isSettled(long nowNanos) {
+    return !hasPendingMoves() && !planner.spreading.isFilling(nowNanos);
   }
 
   /** Whether any move that was decided has not ended yet. */

@@ -37,7 +37,7 @@ final class ShortTermForecaster {
     long oldest = current - Resolution.MINUTE.cells() + 1;
     if (nextMinute < oldest || nextMinute > current) {
       model = null;
-      nextMinute = oldest;
+      nextMinute = history.firstCell(Resolution.MINUTE);
     }
     boolean supported =
         minutes[0] > 0 && minutes[minutes.length - 1] <= ShortTermModel.HORIZON_MINUTES_MAX;

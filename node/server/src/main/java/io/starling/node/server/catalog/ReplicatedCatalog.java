@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -61,6 +62,7 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
       new ScheduledThreadPoolExecutor(
           1, Threads.daemon("starling-catalog"), new ThreadPoolExecutor.DiscardPolicy());
   private final SecureRandom random = new SecureRandom();
+  private final SplittableRandom messageIds = new SplittableRandom(random.nextLong());
   private final MemoryCatalog published = new MemoryCatalog();
   private final BlockingQueue<CatalogReplica.Update> updates = new LinkedBlockingQueue<>();
   private final Semaphore updatePermits = new Semaphore(UPDATES_MAX);
@@ -266,7 +268,7 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
 
     @Override
     public void send(NodeId to, CatalogMessage message) {
-      for (byte[] part : MessageParts.split(random.nextLong(), CatalogCodec.encode(message))) {
+      for (byte[] part : MessageParts.split(messageIds.nextLong(), CatalogCodec.encode(message))) {
         if (!transport.send(to, PeerKind.CATALOG, Unpooled.wrappedBuffer(part))) {
           return;
         }

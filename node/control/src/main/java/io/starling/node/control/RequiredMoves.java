@@ -1,0 +1,96 @@
+package io.starling.node.control;
+
+import io.starling.forecast.shed.Placement;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.node.control.migration.MigrationRequest;
+import io.starling.node.control.migration.MoveKind;
+import io.starling.node.control.placement.KnownSites;
+import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.NodeId;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The placements that replica count, zones and departures require, whatever the load. */
+final class RequiredMoves {
+  private final PlacementReconciler placement;
+  private @Nullable Basis basis;
+  private SortedMap<Integer, MigrationRequest> requests = Collections.emptySortedMap();
+
+  private record Basis(
+      List<SegmentSnapshot> segments,
+      SortedMap<Integer, Placement<NodeId>> desired,
+      List<NodeId> leaving) {}
+
+  RequiredMoves(ControllerSettings settings, ControllerInput input) {
+    this.placement = newPlacement(settings, input);
+  }
+
+  PlacementReconciler placement() {
+    return placement;
+  }
+
+  /** The result of the last {@link #update}, by segment. */
+  SortedMap<Integer, MigrationRequest> requests() {
+    return requests;
+  }
+
+  /** Returns false if nothing that the placements depend on has changed. */
+  boolean update(List<SegmentSnapshot> segments, List<Member> members, long nowNanos) {
+    SortedMap<Integer, Placement<NodeId>> desired = placement.run(nowNanos);
+    List<NodeId> leaving =
+        members.stream()
+            .map(Member::nodeId)
+            .filter(node -> placement.leaveOf(node).isLeaving())
+            .toList();
+    Basis previous = basis;
+    basis = new Basis(segments, desired, leaving);
+    if (basis.equals(previous)) {
+      return false;
+    }
+    TreeMap<Integer, MigrationRequest> required = new TreeMap<>();
+    for (SegmentSnapshot segment : segments) {
+      Configuration current = segment.configuration();
+      Placement<NodeId> target = desired.get(current.segment());
+      if (target != null) {
+        MoveKind kind =
+            Collections.disjoint(current.members(), leaving) ? MoveKind.FILL : MoveKind.DRAIN;
+        required.put(current.segment(), new MigrationRequest(target, kind, segment.bytes()));
+      }
+    }
+    requests = required;
+    return true;
+  }
+
+  private static PlacementReconciler newPlacement(
+      ControllerSettings settings, ControllerInput input) {
+    KnownSites sites = new KnownSites();
+    return new PlacementReconciler(
+        settings.self(),
+        settings.spread().replicas(),
+        settings.grace(),
+        settings.evacuation(),
+        input.configurations(),
+        input::members,
+        node -> reportedLifecycle(node, input),
+        () -> sites.of(input.members(), input.statuses(), input.memoryLimit().refuses()));
+  }
+
+  private static NodeLifecycle reportedLifecycle(NodeId node, ControllerInput input) {
+    if (input.isStopping(node)) {
+      return NodeLifecycle.STOPS;
+    }
+    for (NodeStatus status : input.statuses()) {
+      if (status.nodeId().equals(node)) {
+        return status.report().leave();
+      }
+    }
+    return NodeLifecycle.STAYS;
+  }
+}
