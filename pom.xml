@@ -591,7 +591,7 @@
               <exclude>io/starling/storage/directory/**</exclude>
               <exclude>io/starling/storage/journal/JournalFile*</exclude>
               <exclude>io/starling/storage/journal/JournalTail*</exclude>
-              <exclude>io/starling/storage/journal/MappedJournal*</exclude>
+              <exclude>io/starling/storage/journal/FileJournal*</exclude>
               <exclude>io/starling/storage/mapfile/FileHead*</exclude>
               <exclude>io/starling/storage/mapfile/MapAudit*</exclude>
               <exclude>io/starling/storage/metadata/FileMetadataStore*</exclude>

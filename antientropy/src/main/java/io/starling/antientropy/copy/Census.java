@@ -275,7 +275,10 @@ public final class Census {
 
   /** The memory that they take, at most: any page may belong to a retired head that is paged. */
   public long garbageBytes() {
-    KeyTally live = live();
+    if (databases == DatabaseMap.INITIAL) {
+      return garbage.bytes();
+    }
+    KeyTally live = mapped;
     return all.bytes() - live.bytes() + (all.paged() > live.paged() ? pageBytes : garbage.bytes());
   }
 
@@ -285,6 +288,16 @@ public final class Census {
 
   public boolean hasPagedStrings() {
     return pagedStrings > 0;
+  }
+
+  /** Whether no value is large or has pages. */
+  public boolean hasOnlySmallEntries() {
+    return largeValues == 0 && pagedValues == 0;
+  }
+
+  /** Whether no value is large, and no string has pages. */
+  public boolean hasOnlySmallStrings() {
+    return largeValues == 0 && pagedStrings == 0;
   }
 
   /** No page belongs to a file with a higher id. */

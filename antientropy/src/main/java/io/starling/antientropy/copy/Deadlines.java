@@ -2,7 +2,6 @@ package io.starling.antientropy.copy;
 
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.storage.entry.EntryHeader;
-import io.starling.storage.entry.Key;
 import java.util.Arrays;
 
 /**
@@ -12,16 +11,16 @@ import java.util.Arrays;
 final class Deadlines {
   private long[] earliestByRank = {};
 
-  void add(Key key, EntryHeader header) {
-    if (!header.expires()) {
+  void add(long keyHash, long expireAtMillis) {
+    if (expireAtMillis == EntryHeader.NEVER) {
       return;
     }
     if (earliestByRank.length == 0) {
       earliestByRank = new long[ScanOrder.LEAF_COUNT];
       Arrays.fill(earliestByRank, Long.MAX_VALUE);
     }
-    int rank = ScanOrder.rankOf(ScanOrder.leafOf(key.placementHash()));
-    earliestByRank[rank] = Math.min(earliestByRank[rank], header.expireAtMillis());
+    int rank = ScanOrder.rankOf(ScanOrder.leafOf(keyHash));
+    earliestByRank[rank] = Math.min(earliestByRank[rank], expireAtMillis);
   }
 
   /** Forgets the bounds of leaves whose entries are about to be added again. */

@@ -6,66 +6,121 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
+import io.starling.storage.record.EncodedEntries;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
+import io.starling.storage.record.WriteScratch;
 import io.starling.storage.segment.EntrySize;
+import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreFullException;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Journals entries as one record and puts them into the store, all or none. */
 final class EntryWriter {
   private final TrackedStore entries;
+  private final SegmentStore store;
   private final SegmentJournal journal;
 
   EntryWriter(TrackedStore entries, SegmentJournal journal) {
     this.entries = entries;
+    this.store = entries.store();
     this.journal = journal;
   }
 
-  /** Writes a put of one entry, whose key holds {@code held}. */
-  void putOne(Write.Put put, @Nullable EntryHeader held) {
-    KeyedEntry only = put.entries().get(0);
-    boolean unused = entries.store().admit(growth(only, held), only.entry().value().length);
+  /** Writes one entry, whose key holds {@code held}. */
+  void putOne(KeyedEntry only, @Nullable EntryHeader held) {
+    EncodedEntries encoded = EncodedEntries.of(List.of(only));
+    Lookup lookup = Lookup.of(only.key(), held);
+    EntryRecord record = new EntryRecord().read(encoded.bytes(), 0, only.key().placementHash());
+    putOne(new Write.Put(only.entry().version(), encoded), lookup, record, growth(record, lookup));
+  }
+
+  private void putOne(Write.Put put, Lookup held, EntryRecord record, long growth) {
+    boolean unused = store.admit(growth, record.valueLength);
     journal.append(put);
     try {
-      entries.put(only.key(), held, only.entry());
+      entries.put(held, record);
     } catch (StoreFullException full) {
-      journal.takeBack(put.entries(), entries.store(), full);
+      journal.takeBack(put.entries(), store, full);
       throw full;
     }
   }
 
   /** Writes those entries that pass a test against what their keys hold. Keys must be distinct. */
-  void putAll(List<KeyedEntry> offered, BiPredicate<Entry, @Nullable EntryHeader> wanted) {
-    List<KeyedEntry> taken = new ArrayList<>(offered.size());
-    List<@Nullable EntryHeader> replaced = new ArrayList<>(offered.size());
-    long growth = 0;
-    int longest = 0;
-    for (KeyedEntry each : offered) {
-      EntryHeader held = entries.store().header(each.key());
-      if (wanted.test(each.entry(), held)) {
-        taken.add(each);
-        replaced.add(held);
-        growth += growth(each, held);
-        longest = Math.max(longest, each.entry().value().length);
-      }
-    }
-    if (taken.isEmpty()) {
+  void putAll(Write.Put offered, BiPredicate<EntryRecord, Lookup> wanted) {
+    if (!(offered.entries() instanceof EncodedEntries encoded)) {
+      putAll(new Write.Put(offered.version(), EncodedEntries.of(offered.entries())), wanted);
       return;
     }
-    Write.Put put = new Write.Put(taken.get(0).entry().version(), taken);
-    if (taken.size() == 1) {
-      putOne(put, replaced.get(0));
-    } else if (entries.store().admit(put.setsValue() ? growth : 0, longest)) {
-      journal.append(put);
-      for (int i = 0; i < taken.size(); i++) {
-        entries.put(taken.get(i).key(), replaced.get(i), taken.get(i).entry());
+    WriteScratch scratch = store.scratch();
+    try {
+      putWanted(offered, encoded, wanted, scratch);
+    } finally {
+      scratch.release(encoded.size());
+    }
+  }
+
+  private void putWanted(
+      Write.Put put,
+      EncodedEntries encoded,
+      BiPredicate<EntryRecord, Lookup> wanted,
+      WriteScratch scratch) {
+    EntryRecord record = scratch.record();
+    int count = encoded.size();
+    Lookup held = null;
+    BitSet unwanted = null;
+    long growth = 0;
+    int longest = 0;
+    for (int i = 0, at = 0; i < count; i++, at = record.end) {
+      held = scratch.lookup(i).of(record.read(encoded.bytes(), at));
+      store.find(held, /* withValue= */ false);
+      if (!wanted.test(record, held)) {
+        unwanted = unwanted == null ? new BitSet() : unwanted;
+        unwanted.set(i);
       }
+      growth += growth(record, held);
+      longest = Math.max(longest, record.valueLength);
+    }
+    if (unwanted != null) {
+      putExcept(encoded, unwanted);
+    } else if (held != null && count == 1) {
+      putOne(put, held, record, growth);
+    } else if (store.admit(EncodedEntries.setsValue(put) ? growth : 0, longest)) {
+      putAdmitted(put, encoded, scratch);
     } else {
       putOrUndo(put);
+    }
+  }
+
+  private void putAdmitted(Write.Put put, EncodedEntries encoded, WriteScratch scratch) {
+    journal.append(put);
+    EntryRecord record = scratch.record();
+    byte[] bytes = encoded.bytes();
+    for (int i = 0, at = 0; at < bytes.length; i++, at = record.end) {
+      Lookup held = scratch.lookup(i);
+      entries.put(held, record.read(bytes, at, held.keyHash));
+    }
+  }
+
+  private void putExcept(List<KeyedEntry> offered, BitSet unwanted) {
+    if (unwanted.cardinality() < offered.size()) {
+      putWhateverIsHeld(
+          IntStream.range(0, offered.size())
+              .filter(i -> !unwanted.get(i))
+              .mapToObj(offered::get)
+              .toList());
+    }
+  }
+
+  private void putWhateverIsHeld(List<KeyedEntry> all) {
+    if (!all.isEmpty()) {
+      putAll(new Write.Put(all.getFirst().entry().version(), all), (entry, held) -> true);
     }
   }
 
@@ -75,7 +130,7 @@ final class EntryWriter {
     try {
       entries.putAll(steps);
     } catch (StoreFullException refusal) {
-      journal.takeBack(put.entries(), entries.store(), refusal);
+      journal.takeBack(put.entries(), store, refusal);
       throw refusal;
     }
   }
@@ -92,7 +147,7 @@ final class EntryWriter {
             byKey.putIfAbsent(
                 key, new KeyedEntry(key, Entry.tombstone(Version.ZERO, EntryHeader.BATCH))));
     List<KeyedEntry> all = List.copyOf(byKey.values());
-    putAll(all, (entry, held) -> true);
+    putWhateverIsHeld(all);
     removeForgotten(all);
   }
 
@@ -109,9 +164,7 @@ final class EntryWriter {
     }
   }
 
-  private static long growth(KeyedEntry now, @Nullable EntryHeader held) {
-    return held == null
-        ? EntrySize.of(now.key(), now.entry().header())
-        : (long) now.entry().value().length - held.valueLength();
+  private static long growth(EntryRecord now, Lookup held) {
+    return held.present ? (long) now.valueLength - held.valueLength : EntrySize.of(now);
   }
 }

@@ -9,6 +9,8 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.mapfile.Prefetch;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreExtent;
@@ -57,10 +59,12 @@ public final class SegmentCopy {
   // Those of the entries, one cache miss nearer to every read.
   private final SegmentStore store;
   private final Census census;
+  private final MerkleTree tree;
 
   private final SegmentJournal journal;
   private final EntryWriter writer;
   private final PurgeSweep sweep;
+  private final BiPredicate<EntryRecord, Lookup> isNews = this::isNews;
   private Version floor;
   private Version lastPurge = Version.ZERO;
   private Version purgedThrough = Version.ZERO;
@@ -70,6 +74,7 @@ public final class SegmentCopy {
     this.entries = entries;
     this.store = entries.store();
     this.census = entries.census();
+    this.tree = entries.tree();
     this.journal = journal;
     this.writer = new EntryWriter(entries, journal);
     this.sweep = new PurgeSweep(entries);
@@ -154,7 +159,7 @@ public final class SegmentCopy {
    */
   public long apply(Write write) {
     switch (write) {
-      case Write.Put put -> applyPut(put);
+      case Write.Put put -> writer.putAll(put, isNews);
       case Write.Floor raised -> {
         if (raised.version().isAfter(floor)) {
           replaceFloor(raised.version());
@@ -170,23 +175,10 @@ public final class SegmentCopy {
     return journal.lastPosition();
   }
 
-  private void applyPut(Write.Put put) {
-    if (put.entries().size() == 1) {
-      KeyedEntry only = put.entries().get(0);
-      EntryHeader held = header(only.key());
-      if (isNews(only.entry(), held)) {
-        writer.putOne(put, held);
-      }
-      return;
-    }
-    writer.putAll(put.entries(), this::isNews);
-  }
-
-  private boolean isNews(Entry entry, @Nullable EntryHeader held) {
-    return entry.version().isAfter(floor)
-        && entry
-            .version()
-            .isAfter(held == null || sweep.covers(held) ? purgedThrough : held.version());
+  private boolean isNews(EntryRecord entry, Lookup held) {
+    boolean gone =
+        !held.present || ((held.flags & EntryHeader.TOMBSTONE) != 0 && sweep.covers(held.header()));
+    return entry.isAfter(floor) && (gone ? entry.isAfter(purgedThrough) : entry.isAfter(held));
   }
 
   /**
@@ -214,7 +206,7 @@ public final class SegmentCopy {
    * @throws StoreFullException and {@link OutcomeUnknownException} as {@link #apply}
    */
   public void replace(KeyedEntry only, @Nullable EntryHeader held) {
-    writer.putOne(new Write.Put(only.entry().version(), List.of(only)), held);
+    writer.putOne(only, held);
   }
 
   /** Forgets a key without leaving a tombstone. For synchronisation. */
@@ -356,11 +348,16 @@ public final class SegmentCopy {
   }
 
   /** A key is about to be read or written: see {@link SegmentStore#prefetch}. */
-  public void prefetch(Key key, boolean toWrite, Prefetch group) {
+  public void prefetch(long keyHash, boolean toWrite, Prefetch group) {
     if (toWrite) {
-      entries.tree().prefetch(key, group);
+      tree.prefetch(keyHash, group);
     }
-    store.prefetch(key, group);
+    store.prefetch(keyHash, Lookup.NO_PLACE, group);
+  }
+
+  /** See {@link SegmentStore#find}. */
+  public boolean find(Lookup lookup, boolean withValue) {
+    return store.find(lookup, withValue);
   }
 
   /** Whether no entry has a value of more than 16 KiB. */

@@ -9,6 +9,8 @@ import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreFullException;
@@ -138,25 +140,51 @@ final class TrackedStore {
 
   /** Notes a version that leaves no entry of its own, such as that of a flush. */
   void saw(Version version) {
-    if (version.isAfter(highest())) {
-      highestEpoch = version.epoch();
-      highestSequence = version.sequence();
+    saw(version.epoch(), version.sequence());
+  }
+
+  private void saw(long epoch, long sequence) {
+    if (epoch == highestEpoch ? sequence > highestSequence : epoch > highestEpoch) {
+      highestEpoch = epoch;
+      highestSequence = sequence;
     }
   }
 
-  /** Replaces what is held for a key, which is {@code old}. */
-  void put(Key key, @Nullable EntryHeader old, Entry now) {
-    // The repair of a damaged entry puts back the same one.
-    if (snapshots.any() && !now.header().equals(old)) {
-      Entry original = snapshots.beforeChange(store, key, old);
-      store.replace(key, old, now);
-      snapshots.changed(key, original, now.header());
+  private void put(Key key, @Nullable EntryHeader old, Entry now) {
+    put(Lookup.of(key, old), EntryRecord.of(key, now));
+  }
+
+  /** Replaces what a lookup has just found for a key. */
+  void put(Lookup held, EntryRecord now) {
+    if (snapshots != OpenSnapshots.NONE) {
+      putForSnapshots(held, now);
     } else {
-      store.replace(key, old, now);
+      store.replace(held, now);
     }
-    track(key, old, now.header());
-    if (now.header().type() == ValueType.SYSTEM) {
-      census.systemEntry(key, now.value());
+    tree.replace(held, now);
+    boolean system = now.isSystem();
+    if (system || !held.present || !held.hasShapeOf(now)) {
+      Key key = now.key();
+      census.replace(key, held.headerOrNull(), now.header());
+      if (system) {
+        census.systemEntry(key, now.value());
+      }
+    }
+    if (now.expireAtMillis != EntryHeader.NEVER) {
+      deadlines.add(now.keyHash, now.expireAtMillis);
+    }
+    saw(now.epoch, now.sequence);
+  }
+
+  private void putForSnapshots(Lookup held, EntryRecord now) {
+    Key key = now.key();
+    EntryHeader old = held.headerOrNull();
+    // The repair of a damaged entry puts back the same one.
+    boolean changes = !now.header().equals(old);
+    Entry original = changes ? snapshots.beforeChange(store, key, old) : null;
+    store.replace(held, now);
+    if (changes) {
+      snapshots.changed(key, original, now.header());
     }
   }
 
@@ -294,7 +322,7 @@ final class TrackedStore {
         rank,
         runEnd(rank),
         (leaf, key, header, value) -> {
-          deadlines.add(key, header);
+          deadlines.add(key.placementHash(), header.expireAtMillis());
           visitor.visit(leaf, key, header, value);
         });
   }
@@ -328,7 +356,7 @@ final class TrackedStore {
     census.replace(key, old, now);
     if (now != null) {
       saw(now.version());
-      deadlines.add(key, now);
+      deadlines.add(key.placementHash(), now.expireAtMillis());
     }
     return true;
   }

@@ -5,6 +5,7 @@ import com.dynatrace.hash4j.hashing.Hashing;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
+import io.starling.storage.record.EntryView;
 
 /**
  * One 64-bit number for a key and all that it maps to, the value by its hash. Every field goes
@@ -21,12 +22,33 @@ final class EntryHash {
     return XXH3.hashBytesToLong(key.bytes());
   }
 
+  static long ofKey(EntryView entry) {
+    return XXH3.hashBytesToLong(entry.keyBytes, entry.keyOffset, entry.keyLength);
+  }
+
   static long of(long keyHash, EntryHeader header) {
     Version version = header.version();
-    long when = XXH3.hashLongLongLongToLong(keyHash, version.epoch(), version.sequence());
-    long flagsAndLength = (long) header.flags() << 32 | header.valueLength();
-    long what =
-        XXH3.hashLongLongLongToLong(header.expireAtMillis(), flagsAndLength, header.valueHash());
-    return XXH3.hashLongLongToLong(when, what);
+    return of(
+        XXH3.hashLongLongLongToLong(keyHash, version.epoch(), version.sequence()),
+        header.expireAtMillis(),
+        header.flags(),
+        header.valueLength(),
+        header.valueHash());
+  }
+
+  static long of(long keyHash, EntryView entry) {
+    return of(
+        XXH3.hashLongLongLongToLong(keyHash, entry.epoch, entry.sequence),
+        entry.expireAtMillis,
+        entry.flags,
+        entry.valueLength,
+        entry.valueHash);
+  }
+
+  private static long of(
+      long keyAndVersion, long expireAtMillis, int flags, int valueLength, long valueHash) {
+    return XXH3.hashLongLongToLong(
+        keyAndVersion,
+        XXH3.hashLongLongLongToLong(expireAtMillis, (long) flags << 32 | valueLength, valueHash));
   }
 }

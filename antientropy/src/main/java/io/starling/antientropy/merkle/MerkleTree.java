@@ -6,6 +6,8 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.Prefetch;
+import io.starling.storage.record.EntryView;
+import io.starling.storage.record.Lookup;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +34,8 @@ public final class MerkleTree {
    * Has the processor fetch the leaf of a key that may be about to change, and does not wait for
    * it. The leaves of hundreds of copies are in no cache, and Java has no other way to ask.
    */
-  public void prefetch(Key key, Prefetch group) {
-    group.add(leaves, ScanOrder.leafOf(key.placementHash()));
+  public void prefetch(long keyHash, Prefetch group) {
+    group.add(leaves, ScanOrder.leafOf(keyHash));
   }
 
   /**
@@ -54,6 +56,19 @@ public final class MerkleTree {
     } else if (old != null && now == null) {
       entryCounts[leaf]--;
     }
+  }
+
+  /** The same, for a record that is put. */
+  public void replace(Lookup held, EntryView now) {
+    int leaf = ScanOrder.leafOf(now.keyHash);
+    long keyHash = EntryHash.ofKey(now);
+    if (held.present) {
+      leaves[leaf] -= EntryHash.of(keyHash, held);
+    } else {
+      entryCounts[leaf]++;
+    }
+    leaves[leaf] += EntryHash.of(keyHash, now);
+    rootFloor = null;
   }
 
   /** Forgets every entry. */

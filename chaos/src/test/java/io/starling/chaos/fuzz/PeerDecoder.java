@@ -31,6 +31,7 @@ import io.starling.node.wire.ReplicaCodec;
 import io.starling.node.wire.WakeUpCodec;
 import io.starling.node.wire.bundle.BundleReader;
 import io.starling.node.wire.bundle.BundleWriter;
+import io.starling.storage.id.FeatureLevel;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -120,7 +121,7 @@ enum PeerDecoder {
 
   /** Leaves out what the writer would not put into one bundle. */
   private static byte[] recodeBundle(byte[] bytes) {
-    BundleWriter writer = new BundleWriter();
+    BundleWriter writer = new BundleWriter(() -> FeatureLevel.LATEST);
     BundleReader.read(
         bytes,
         bytes.length,

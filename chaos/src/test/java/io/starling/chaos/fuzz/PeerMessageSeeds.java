@@ -94,6 +94,7 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.ClusterId;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.segment.StoreExtent;
@@ -224,7 +225,7 @@ public final class PeerMessageSeeds {
 
   private void replicaMessage(ReplicaMessage message) {
     add(PeerDecoder.REPLICA, ReplicaCodec.toProto(message).toByteArray());
-    BundleWriter bundle = new BundleWriter();
+    BundleWriter bundle = new BundleWriter(() -> FeatureLevel.LATEST);
     SegmentRequest request = new SegmentRequest(5, List.of(new byte[] {'k'}), Levels.DEFAULT);
     if (bundle.add(message) && bundle.add(new ForwardMessage.Forward(9, request))) {
       add(PeerDecoder.BUNDLE, Arrays.copyOf(bundle.bytes(), bundle.length()));

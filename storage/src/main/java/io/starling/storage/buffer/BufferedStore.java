@@ -7,6 +7,9 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.Prefetch;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
+import io.starling.storage.record.WriteScratch;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.EntrySize;
 import io.starling.storage.segment.SegmentStore;
@@ -16,7 +19,9 @@ import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -38,17 +43,14 @@ final class BufferedStore implements SegmentStore {
 
   private final SegmentStore map;
   private final WriteBehind owner;
-  private EntryBuffer open = new EntryBuffer();
-  private EntryBuffer sealed = new EntryBuffer();
-
-  /** Whether a layer began with {@link #clear}, and so hides those below it. */
-  private boolean openClears;
-
-  private boolean sealedClears;
-  private boolean hasOpen;
-  private boolean hasSealed;
+  private @Nullable BufferedChanges open;
+  private @Nullable BufferedChanges sealed;
   private boolean writesThrough;
   private int nextSealed;
+
+  /** Whether the map has yet to be cleared for the sealed changes. */
+  private boolean clearDue;
+
   private long entryCount;
   private long usedBytes;
 
@@ -71,59 +73,90 @@ final class BufferedStore implements SegmentStore {
 
   @Override
   public @Nullable Entry get(Key key) {
-    int at = hasOpen ? open.find(key) : ABSENT;
-    if (at != ABSENT) {
-      return open.entry(at);
+    if (isClean()) {
+      return map.get(key);
     }
-    at = findSealed(key);
-    if (at != ABSENT) {
-      return sealed.entry(at);
-    }
-    return hidesMap() ? null : map.get(key);
+    Lookup lookup = owner.lookup().of(key);
+    Entry entry =
+        find(lookup, /* withValue= */ true) ? new Entry(lookup.header(), lookup.value()) : null;
+    lookup.release();
+    return entry;
   }
 
   @Override
   public @Nullable EntryHeader header(Key key) {
-    int at = hasOpen ? open.find(key) : ABSENT;
-    if (at != ABSENT) {
-      return open.header(at);
+    Lookup lookup = owner.lookup().of(key);
+    return find(lookup, /* withValue= */ false) ? lookup.header() : null;
+  }
+
+  @Override
+  public boolean find(Lookup lookup, boolean withValue) {
+    if (failure != null) {
+      throw failure;
     }
-    at = findSealed(key);
-    if (at != ABSENT) {
-      return sealed.header(at);
+    BufferedChanges layer = open;
+    if (layer != null) {
+      int at = layer.find(lookup);
+      if (at != ABSENT) {
+        lookup.setPlace(layer.buffer().place(at));
+        return layer.read(at, owner.view(), lookup, withValue);
+      }
+      if (layer.clears()) {
+        return false;
+      }
     }
-    return hidesMap() ? null : map.header(key);
+    layer = sealed;
+    if (layer != null) {
+      // The drain may move the entry, so it has no known place.
+      int at = layer.find(lookup);
+      if (at != ABSENT) {
+        return layer.read(at, owner.view(), lookup, withValue);
+      }
+      if (clearDue) {
+        return false;
+      }
+    }
+    return map.find(lookup, withValue);
   }
 
   @Override
   public byte[] range(Key key, int from, int to) {
-    boolean buffered = (hasOpen && open.find(key) != ABSENT) || findSealed(key) != ABSENT;
-    return buffered ? SegmentStore.super.range(key, from, to) : map.range(key, from, to);
-  }
-
-  private int findSealed(Key key) {
-    return hasSealed && !openClears ? sealed.find(key) : ABSENT;
+    BufferedChanges layer = open != null && open.hides(key) ? open : sealed;
+    int at = layer == null ? ABSENT : layer.find(key);
+    if (layer == null || at == ABSENT) {
+      return map.range(key, from, to);
+    }
+    EntryRecord record = layer.buffer().read(at, owner.view());
+    Objects.checkFromToIndex(from, to, record.valueLength);
+    return Arrays.copyOfRange(
+        record.keyBytes, record.valueOffset() + from, record.valueOffset() + to);
   }
 
   private boolean hidesMap() {
-    return openClears || sealedClears;
+    return (open != null && open.clears()) || clearDue;
   }
 
   /** Whether the map's entry of this key is superseded. */
   boolean hides(Key key) {
-    return hidesMap() || open.find(key) != ABSENT || findSealed(key) != ABSENT;
+    return hidesMap()
+        || (open != null && open.find(key) != ABSENT)
+        || (sealed != null && sealed.find(key) != ABSENT);
   }
 
   @Override
-  public void prefetch(Key key, Prefetch group) {
-    if (hasOpen) {
-      open.prefetchSlot(key, group);
-      open.prefetchNextRecord(group);
+  public void prefetch(long keyHash, long place, Prefetch group) {
+    if (open != null) {
+      open.prefetch(keyHash, group);
     }
-    if (hasSealed) {
-      sealed.prefetchSlot(key, group);
+    if (sealed != null) {
+      sealed.prefetch(keyHash, group);
     }
-    map.prefetch(key, group);
+    map.prefetch(keyHash, place, group);
+  }
+
+  @Override
+  public WriteScratch scratch() {
+    return owner.scratch();
   }
 
   @Override
@@ -163,21 +196,26 @@ final class BufferedStore implements SegmentStore {
 
   @Override
   public void put(Key key, Entry entry) {
-    replace(key, readableHeader(key), entry);
+    EntrySize.check(key.length(), entry.value().length);
+    replace(Lookup.of(key, readableHeader(key)), EntryRecord.of(key, entry));
   }
 
   @Override
-  public void replace(Key key, @Nullable EntryHeader held, Entry entry) {
+  public void replace(Lookup held, EntryRecord record) {
     if (writesThrough) {
-      map.put(key, entry);
+      map.put(record, Lookup.NO_PLACE);
       countMap();
       return;
     }
-    EntrySize.check(key, entry);
-    buffer(key, entry);
-    discount(key, held);
-    entryCount++;
-    usedBytes += EntrySize.of(key, entry.header());
+    EntrySize.check(record.keyLength, record.valueLength);
+    if (held.present) {
+      buffer(record, held.placeFor(record));
+      usedBytes += record.valueLength - held.valueLength;
+    } else {
+      buffer(record, Lookup.NO_PLACE);
+      entryCount++;
+      usedBytes += EntrySize.of(record);
+    }
   }
 
   /** A tombstone leaves the map at once: that changes no value, and a purge removes millions. */
@@ -187,7 +225,9 @@ final class BufferedStore implements SegmentStore {
     if (writesThrough || (held != null && held.isTombstone() && !hides(key))) {
       map.remove(key);
     } else {
-      buffer(key, null);
+      BufferedChanges layer = openLayer();
+      layer.buffer().forget(layer.chain(), key);
+      owner.buffered();
     }
     discount(key, held);
   }
@@ -208,11 +248,16 @@ final class BufferedStore implements SegmentStore {
     }
   }
 
-  private void buffer(Key key, @Nullable Entry entry) {
-    long before = open.bytes();
-    open.put(key, entry);
-    hasOpen = true;
-    owner.buffered(open.bytes() - before);
+  private void buffer(EntryRecord record, long place) {
+    (open == null ? openLayer() : open).put(record, place);
+    owner.buffered();
+  }
+
+  private BufferedChanges openLayer() {
+    if (open == null) {
+      open = new BufferedChanges(owner.openBuffer(), /* clears= */ false);
+    }
+    return open;
   }
 
   @Override
@@ -220,10 +265,8 @@ final class BufferedStore implements SegmentStore {
     if (writesThrough) {
       map.clear();
     } else {
-      owner.buffered(-open.bytes());
-      open.reset();
-      hasOpen = true;
-      openClears = true;
+      open = new BufferedChanges(owner.openBuffer(), /* clears= */ true);
+      owner.buffered();
       owner.hurry();
     }
     entryCount = 0;
@@ -253,38 +296,35 @@ final class BufferedStore implements SegmentStore {
 
   @Override
   public void scan(int slice, EntryVisitor visitor) {
+    if (failure != null) {
+      throw failure;
+    }
     if (isClean()) {
       map.scan(slice, visitor);
       return;
     }
+    BufferedChanges top = open;
+    if (top != null && (!top.scan(slice, sliceCount(), visitor) || top.clears())) {
+      return;
+    }
     EntryVisitor belowOpen =
-        (key, header, value) -> open.find(key) != ABSENT || visitor.visit(key, header, value);
-    if (scan(open, slice, visitor)
-        && !openClears
-        && scan(sealed, slice, belowOpen)
-        && !sealedClears) {
+        (key, header, value) ->
+            (top != null && top.hides(key)) || visitor.visit(key, header, value);
+    if ((sealed == null || sealed.scan(slice, sliceCount(), belowOpen)) && !clearDue) {
       map.scan(slice, (key, header, value) -> hides(key) || visitor.visit(key, header, value));
     }
-  }
-
-  private boolean scan(EntryBuffer layer, int slice, EntryVisitor visitor) {
-    int sliceCount = sliceCount();
-    for (int next = layer.first(); next != ABSENT; next = layer.next(next)) {
-      int at = next;
-      EntryHeader header = layer.isInSlice(at, slice, sliceCount) ? layer.header(at) : null;
-      if (header != null && !visitor.visit(layer.key(at), header, () -> layer.value(at))) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Keys with buffered changes are omitted. */
   @Override
   public SliceImage image(int slice) {
     Set<Key> buffered = new LinkedHashSet<>();
-    collectKeys(open, slice, buffered);
-    collectKeys(sealed, slice, buffered);
+    if (open != null) {
+      open.collectKeys(slice, sliceCount(), buffered);
+    }
+    if (sealed != null) {
+      sealed.collectKeys(slice, sliceCount(), buffered);
+    }
     SliceImage mapped = hidesMap() ? (entries, omitted) -> {} : map.image(slice);
     return (entries, omitted) -> {
       mapped.read(
@@ -302,15 +342,6 @@ final class BufferedStore implements SegmentStore {
     };
   }
 
-  private void collectKeys(EntryBuffer layer, int slice, Set<Key> keys) {
-    int sliceCount = sliceCount();
-    for (int at = layer.first(); at != ABSENT; at = layer.next(at)) {
-      if (layer.isInSlice(at, slice, sliceCount)) {
-        keys.add(layer.key(at));
-      }
-    }
-  }
-
   /** Syncs the map. Buffered changes are durable through the journal only. */
   @Override
   public void sync() {
@@ -323,7 +354,7 @@ final class BufferedStore implements SegmentStore {
   }
 
   boolean isClean() {
-    return !hasOpen && !hasSealed;
+    return open == null && sealed == null;
   }
 
   /** Whether the map has refused changes, whose journal records must therefore be kept. */
@@ -335,37 +366,22 @@ final class BufferedStore implements SegmentStore {
     return refusal != null && !(refusal instanceof StoreUnavailableException);
   }
 
-  long bufferedBytes() {
-    return open.bytes() + sealed.bytes();
-  }
-
-  /**
-   * Seals the open changes; false if there is nothing to drain. An idle store soon frees its
-   * arrays.
-   */
+  /** Seals the open changes; false if there is nothing to drain. */
   boolean seal() {
-    if (failure != null) {
+    BufferedChanges layer = failure == null ? open : null;
+    open = null;
+    sealed = layer;
+    if (layer == null) {
       return false;
     }
-    if (!hasOpen) {
-      open.reset();
-      sealed.reset();
-      return false;
-    }
-    EntryBuffer empty = sealed;
-    sealed = open;
-    open = empty;
-    sealedClears = openClears;
-    openClears = false;
-    hasSealed = true;
-    hasOpen = false;
+    clearDue = layer.clears();
     refusedInRound = false;
-    nextSealed = sealed.first();
+    nextSealed = layer.buffer().first(layer.chain());
     return true;
   }
 
   boolean isDraining() {
-    return hasSealed && failure == null;
+    return sealed != null;
   }
 
   /**
@@ -373,77 +389,76 @@ final class BufferedStore implements SegmentStore {
    */
   long drain(Prefetch prefetch) {
     try {
-      if (sealedClears) {
+      if (clearDue) {
         map.clear();
-        sealedClears = false;
+        clearDue = false;
         return GROUP_BYTES / 4; // It may have created a file.
       }
       long resizes = map.resizeCount();
-      long bytes = drainGroup(prefetch);
+      long bytes = drainGroup(Objects.requireNonNull(sealed).buffer(), prefetch);
       bytes += RESIZE_BYTES * (map.resizeCount() - resizes);
       if (nextSealed == ABSENT) {
         endDrain();
       }
       return bytes;
     } catch (StoreFailedException failed) {
+      // Reads fail from now on, and the journal keeps the changes.
       failure = failed;
+      sealed = null;
       return 0;
     }
   }
 
-  private long drainGroup(Prefetch prefetch) {
-    Key[] keys = new Key[GROUP_ENTRIES];
+  private long drainGroup(EntryBuffer buffer, Prefetch prefetch) {
     int count = 0;
-    long bytes = 0;
-    for (int at = nextSealed;
-        at != ABSENT && count < keys.length && bytes < GROUP_BYTES;
-        at = sealed.next(at)) {
-      Key key = sealed.key(at);
-      keys[count++] = key;
-      map.prefetch(key, prefetch);
-      bytes += EntrySize.of(key, sealed.valueLength(at));
+    for (int at = nextSealed; at != ABSENT && count < GROUP_ENTRIES; at = buffer.next(at)) {
+      map.prefetch(buffer.keyHash(at), buffer.place(at), prefetch);
+      count++;
     }
     prefetch.run();
-    for (int i = 0; i < count; i++) {
-      write(keys[i], sealed.entry(nextSealed));
-      nextSealed = sealed.next(nextSealed);
+    EntryRecord record = new EntryRecord();
+    long bytes = 0;
+    for (; count > 0 && bytes < GROUP_BYTES; count--) {
+      buffer.read(nextSealed, record);
+      long place = buffer.place(nextSealed);
+      if (place == EntryBuffer.REMOVAL) {
+        map.remove(record.key());
+      } else {
+        write(record, place);
+      }
+      bytes += record.end - record.start;
+      nextSealed = buffer.next(nextSealed);
     }
     return bytes;
   }
 
-  private void write(Key key, @Nullable Entry entry) {
-    if (entry == null) {
-      map.remove(key);
-      return;
-    }
+  private void write(EntryRecord record, long place) {
     try {
-      map.put(key, entry);
+      map.put(record, place);
     } catch (StoreFullException full) {
-      writeIntoReserve(key, entry);
+      writeIntoReserve(record);
     }
   }
 
   /** What does not fit joins the open changes, where a later delete or flush can supersede it. */
-  private void writeIntoReserve(Key key, Entry entry) {
+  private void writeIntoReserve(EntryRecord record) {
     try {
-      owner.disk().usingReserve(() -> map.put(key, entry));
+      owner.disk().usingReserve(() -> map.put(record, Lookup.NO_PLACE));
     } catch (StoreFullException full) {
       refusal = full;
       refusedInRound = true;
-      if (!openClears && open.find(key) == ABSENT) {
-        buffer(key, entry);
+      if (open == null || !open.hides(record.key())) {
+        buffer(record, Lookup.NO_PLACE);
       }
     }
   }
 
   private void endDrain() {
-    owner.released(sealed.bytes());
-    sealed.reset();
-    hasSealed = false;
+    sealed = null;
     if (!refusedInRound) {
       refusal = null;
     }
-    if (!hasOpen) {
+    if (open == null) {
       countMap();
     }
   }

@@ -1,160 +1,190 @@
 package io.starling.storage.buffer;
 
+import static io.starling.storage.record.RecordLayout.INT;
+import static io.starling.storage.record.RecordLayout.LONG;
+
 import io.starling.storage.entry.Entry;
-import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.Prefetch;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.EntryView;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
- * The latest change of each key, serialised into one reusable array. Changes live until the next
- * disk sync; as objects they would be copied by every young collection.
+ * The latest change of each key of a loop's stores, as records in arrays that are reused. Changes
+ * live until the next disk sync; as objects they would be copied by every young collection.
  *
- * <p>A record is addressed by its offset. A rewrite replaces it in place if it fits.
+ * <p>A change has an address: the number of its block and its offset there. The changes of one
+ * store form a {@link Chain}. A rewrite replaces its change in place if it fits.
  */
 final class EntryBuffer {
   static final int ABSENT = -1;
 
-  private static final VarHandle LONG =
-      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final VarHandle INT =
-      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+  // Offsets within a change. Its record follows, unless that is kept by reference.
+  private static final int KEY_HASH = 0;
+  private static final int PLACE = 8;
+  private static final int NEXT = 16;
+  private static final int CHAIN = 20;
+  private static final int CAPACITY = 24;
+  private static final int REFERENCE = 28;
+  private static final int RECORD = 32;
 
-  // Offsets within a record. The value follows the key.
-  private static final int EPOCH = 0;
-  private static final int SEQUENCE = 8;
-  private static final int DEADLINE = 16;
-  private static final int VALUE_HASH = 24;
-  private static final int KEY_HASH = 32;
-  private static final int FLAGS = 36;
-  private static final int VALUE_LENGTH = 40;
-  private static final int VALUE_CAPACITY = 44;
-  private static final int KEY_LENGTH = 48;
-  private static final int KEY = 52;
+  /** In the place field: the key is forgotten. */
+  static final long REMOVAL = -1;
 
-  // In the place of flags.
-  private static final int REMOVAL = -1;
-  private static final int MOVED = -2;
+  /** In the chain field: a later change has taken its place. */
+  private static final int MOVED = 0;
 
-  /** Longer values are kept by reference. */
+  private static final int BLOCK_BITS = 16;
+  private static final int BLOCK_BYTES = 1 << BLOCK_BITS;
+  private static final int OFFSET_MASK = BLOCK_BYTES - 1;
   private static final int INLINE_BYTES_MAX = 8 << 10;
-
-  private static final int BYTES_MIN = 512;
-  private static final int SLOTS_MIN = 16;
-  private static final int OVERSIZE_FACTOR = 4;
-  private static final int SMALL_BYTES_MAX = 128 << 10;
+  private static final int SLOTS_MIN = 64;
+  private static final int OVERSIZE_FACTOR = 8;
   private static final int DECAY_DIVISOR = 16;
+  private static final Entry FORGOTTEN = Entry.tombstone(Version.ZERO, 0);
 
-  private final Map<Integer, byte[]> largeValues = new TreeMap<>();
-  private byte[] records = new byte[BYTES_MIN];
+  /** The changes of one store in one buffer, oldest first. */
+  static final class Chain {
+    private final int id;
+    private int first = ABSENT;
+    private int last = ABSENT;
 
-  /** Linear probing. A slot is the high half of the key's hash and the offset plus 1; or 0. */
+    private Chain(int id) {
+      this.id = id;
+    }
+  }
+
+  /** Records that are too long for a block, each in an array of its own. */
+  private final List<byte[]> references = new ArrayList<>();
+
+  private byte[][] blocks = {};
+
+  /** Linear probing. A slot is the high half of the key's hash and the address plus 1; or 0. */
   private long[] slots = new long[SLOTS_MIN];
 
+  private int mask = SLOTS_MIN - 1;
   private int end;
   private int count;
+  private int chains;
   private int recentBytes;
-  private long largeBytes;
+  private int recentCount;
+  private long referencedBytes;
 
-  /** The length of {@link #slots} less 1, known without waiting for the array's memory. */
-  private int mask = SLOTS_MIN - 1;
-
-  void prefetchSlot(Key key, Prefetch group) {
-    group.add(slots, tag(key.placementHash()) & mask);
+  /** A chain that is valid until {@link #reset}. */
+  Chain newChain() {
+    return new Chain(++chains);
   }
 
-  void prefetchNextRecord(Prefetch group) {
-    group.add(records, end + KEY);
+  void prefetch(long keyHash, Prefetch group) {
+    group.add(slots, (int) (keyHash >>> Integer.SIZE) & mask);
   }
 
-  /** The record of a key, or {@link #ABSENT}. */
-  int find(Key key) {
-    return count == 0 ? ABSENT : (int) slots[slotOf(key)] - 1;
+  /** The change of a key, or {@link #ABSENT}. */
+  int find(Chain chain, EntryView key) {
+    return (int) slots[slotOf(chain, key)] - 1;
   }
 
-  private int slotOf(Key key) {
-    int tag = tag(key.placementHash());
-
-    int slot = tag & mask;
-    while (slots[slot] != 0 && !(tag(slots[slot]) == tag && hasKey((int) slots[slot] - 1, key))) {
-      slot = (slot + 1) & mask;
+  private int slotOf(Chain chain, EntryView key) {
+    int tag = (int) (key.keyHash >>> Integer.SIZE);
+    for (int slot = tag & mask; ; slot = (slot + 1) & mask) {
+      long held = slots[slot];
+      if (held == 0
+          || ((int) (held >>> Integer.SIZE) == tag && hasKey((int) held - 1, chain, key))) {
+        return slot;
+      }
     }
-    return slot;
   }
 
-  private static int tag(long hashOrSlot) {
-    return (int) (hashOrSlot >>> Integer.SIZE);
-  }
-
-  private boolean hasKey(int at, Key key) {
-    return Arrays.equals(records, at + KEY, valueAt(at), key.bytes(), 0, key.length());
-  }
-
-  /** Records what a key maps to; null for its removal. */
-  void put(Key key, @Nullable Entry entry) {
-    int length = entry == null ? 0 : entry.value().length;
-    int at = place(key, length > INLINE_BYTES_MAX ? 0 : length);
-    INT.set(records, at + VALUE_LENGTH, length);
-    if (entry == null) {
-      INT.set(records, at + FLAGS, REMOVAL);
-      return;
+  private boolean hasKey(int address, Chain chain, EntryView key) {
+    byte[] block = blocks[address >>> BLOCK_BITS];
+    int at = address & OFFSET_MASK;
+    if ((int) INT.get(block, at + CHAIN) != chain.id) {
+      return false;
     }
-    EntryHeader header = entry.header();
-    LONG.set(records, at + EPOCH, header.version().epoch());
-    LONG.set(records, at + SEQUENCE, header.version().sequence());
-    LONG.set(records, at + DEADLINE, header.expireAtMillis());
-    LONG.set(records, at + VALUE_HASH, header.valueHash());
-    INT.set(records, at + FLAGS, header.flags());
+    int reference = (int) INT.get(block, at + REFERENCE);
+    return reference == ABSENT
+        ? EntryRecord.hasKey(block, at + RECORD, key.keyBytes, key.keyOffset, key.keyLength)
+        : EntryRecord.hasKey(
+            references.get(reference), 0, key.keyBytes, key.keyOffset, key.keyLength);
+  }
+
+  void forget(Chain chain, Key key) {
+    put(chain, EntryRecord.of(key, FORGOTTEN), REMOVAL);
+  }
+
+  /** Records what a key maps to, and where in its map that goes. May keep the record's array. */
+  void put(Chain chain, EntryRecord record, long place) {
+    int length = record.end - record.start;
+    int address = roomFor(chain, record, length > INLINE_BYTES_MAX ? 0 : length);
+    byte[] block = blocks[address >>> BLOCK_BITS];
+    int at = address & OFFSET_MASK;
+    LONG.set(block, at + PLACE, place);
     if (length > INLINE_BYTES_MAX) {
-      largeValues.put(at, entry.value());
-      largeBytes += length;
+      byte[] bytes = record.keyBytes;
+      INT.set(block, at + REFERENCE, references.size());
+      references.add(
+          bytes.length == length ? bytes : Arrays.copyOfRange(bytes, record.start, record.end));
+      referencedBytes += length;
     } else {
-      System.arraycopy(entry.value(), 0, records, at + KEY + key.length(), length);
+      INT.set(block, at + REFERENCE, ABSENT);
+      System.arraycopy(record.keyBytes, record.start, block, at + RECORD, length);
     }
   }
 
-  /** A value that has outgrown its record gets twice its length, since it may keep growing. */
-  private int place(Key key, int valueBytes) {
+  /** A record that has outgrown its room gets twice its length, since it may keep growing. */
+  private int roomFor(Chain chain, EntryRecord record, int length) {
     if (2 * count >= slots.length) {
       growSlots();
     }
-    int slot = slotOf(key);
+    long hash = record.keyHash;
+    int slot = slotOf(chain, record);
     int old = (int) slots[slot] - 1;
     if (old == ABSENT) {
       count++;
-      return append(slot, key, valueBytes);
+      return append(chain, slot, hash, length);
     }
-    if (intAt(old + VALUE_LENGTH) > INLINE_BYTES_MAX) {
-      largeBytes -= intAt(old + VALUE_LENGTH);
-      largeValues.remove(old);
+    int reference = intAt(old, REFERENCE);
+    if (reference != ABSENT) {
+      referencedBytes -= references.set(reference, FORGOTTEN.value()).length;
     }
-    if (valueBytes <= intAt(old + VALUE_CAPACITY)) {
+    if (length <= intAt(old, CAPACITY)) {
       return old;
     }
-    INT.set(records, old + FLAGS, MOVED);
-    return append(slot, key, 2 * valueBytes);
+    INT.set(blocks[old >>> BLOCK_BITS], (old & OFFSET_MASK) + CHAIN, MOVED);
+    return append(chain, slot, hash, 2 * length);
   }
 
-  private int append(int slot, Key key, int valueCapacity) {
-    int at = end;
-    end = Math.addExact(at, KEY + key.length() + valueCapacity);
-    if (end > records.length) {
-      records = Arrays.copyOf(records, Math.addExact(end, end / 2));
+  private int append(Chain chain, int slot, long keyHash, int capacity) {
+    int address = allocate(RECORD + capacity);
+    byte[] block = blocks[address >>> BLOCK_BITS];
+    int at = address & OFFSET_MASK;
+    LONG.set(block, at + KEY_HASH, keyHash);
+    INT.set(block, at + NEXT, ABSENT);
+    INT.set(block, at + CHAIN, chain.id);
+    INT.set(block, at + CAPACITY, capacity);
+    if (chain.last == ABSENT) {
+      chain.first = address;
+    } else {
+      INT.set(blocks[chain.last >>> BLOCK_BITS], (chain.last & OFFSET_MASK) + NEXT, address);
     }
-    INT.set(records, at + KEY_HASH, (int) key.placementHash());
-    INT.set(records, at + VALUE_CAPACITY, valueCapacity);
-    INT.set(records, at + KEY_LENGTH, key.length());
-    System.arraycopy(key.bytes(), 0, records, at + KEY, key.length());
-    slots[slot] = ((long) tag(key.placementHash()) << Integer.SIZE) | (at + 1L);
-    return at;
+    chain.last = address;
+    slots[slot] = (keyHash & -1L << Integer.SIZE) | (address + 1L);
+    return address;
+  }
+
+  private int allocate(int length) {
+    int left = BLOCK_BYTES - (end & OFFSET_MASK);
+    int address = length <= left ? end : Math.addExact(end, left);
+    if (address >>> BLOCK_BITS == blocks.length) {
+      blocks = Arrays.copyOf(blocks, blocks.length + 1);
+      blocks[blocks.length - 1] = new byte[BLOCK_BYTES];
+    }
+    end = Math.addExact(address, length);
+    return address;
   }
 
   private void growSlots() {
@@ -163,7 +193,7 @@ final class EntryBuffer {
     mask = slots.length - 1;
     for (long each : old) {
       if (each != 0) {
-        int slot = tag(each) & mask;
+        int slot = (int) (each >>> Integer.SIZE) & mask;
         while (slots[slot] != 0) {
           slot = (slot + 1) & mask;
         }
@@ -172,100 +202,77 @@ final class EntryBuffer {
     }
   }
 
-  /** The first record, or {@link #ABSENT}. */
-  int first() {
-    return skipMoved(0);
+  /** The first change of a chain, or {@link #ABSENT}. */
+  int first(Chain chain) {
+    int first = chain.first;
+    return first == ABSENT || intAt(first, CHAIN) != MOVED ? first : next(first);
   }
 
-  /** The record after this one, or {@link #ABSENT}. */
-  int next(int at) {
-    return skipMoved(endOf(at));
+  /** The change after this one in its chain, or {@link #ABSENT}. */
+  int next(int address) {
+    int next = address;
+    do {
+      next = (int) INT.get(blocks[next >>> BLOCK_BITS], (next & OFFSET_MASK) + NEXT);
+    } while (next != ABSENT
+        && (int) INT.get(blocks[next >>> BLOCK_BITS], (next & OFFSET_MASK) + CHAIN) == MOVED);
+    return next;
   }
 
-  private int skipMoved(int from) {
-    int at = from;
-    while (at < end && intAt(at + FLAGS) == MOVED) {
-      at = endOf(at);
-    }
-    return at < end ? at : ABSENT;
+  long keyHash(int address) {
+    return (long) LONG.get(blocks[address >>> BLOCK_BITS], (address & OFFSET_MASK) + KEY_HASH);
   }
 
-  boolean isInSlice(int at, int slice, int sliceCount) {
-    return (intAt(at + KEY_HASH) & (sliceCount - 1)) == slice;
+  /** Whether the change forgets its key. Only the key of its record means anything then. */
+  boolean isRemoval(int address) {
+    return place(address) == REMOVAL;
   }
 
-  Key key(int at) {
-    return Key.of(Arrays.copyOfRange(records, at + KEY, valueAt(at)));
+  /** See {@link Lookup#placeFor}. That of a removal is valid in no map. */
+  long place(int address) {
+    return (long) LONG.get(blocks[address >>> BLOCK_BITS], (address & OFFSET_MASK) + PLACE);
   }
 
-  /** Null for a removal. */
-  @Nullable EntryHeader header(int at) {
-    int flags = intAt(at + FLAGS);
-    return flags == REMOVAL
-        ? null
-        : new EntryHeader(
-            new Version(longAt(at + EPOCH), longAt(at + SEQUENCE)),
-            longAt(at + DEADLINE),
-            flags,
-            intAt(at + VALUE_LENGTH),
-            longAt(at + VALUE_HASH));
-  }
-
-  /** Null for a removal. */
-  @Nullable Entry entry(int at) {
-    EntryHeader header = header(at);
-    return header == null ? null : new Entry(header, value(at));
-  }
-
-  byte[] value(int at) {
-    int length = valueLength(at);
-    return length > INLINE_BYTES_MAX
-        ? Objects.requireNonNull(largeValues.get(at))
-        : Arrays.copyOfRange(records, valueAt(at), valueAt(at) + length);
-  }
-
-  int valueLength(int at) {
-    return intAt(at + VALUE_LENGTH);
+  /** Moves a view to the record of a change, until the buffer changes. */
+  EntryRecord read(int address, EntryRecord view) {
+    byte[] block = blocks[address >>> BLOCK_BITS];
+    int at = address & OFFSET_MASK;
+    int reference = (int) INT.get(block, at + REFERENCE);
+    long hash = (long) LONG.get(block, at + KEY_HASH);
+    return reference == ABSENT
+        ? view.read(block, at + RECORD, hash)
+        : view.read(references.get(reference), 0, hash);
   }
 
   long bytes() {
-    return end + largeBytes;
+    return end + referencedBytes;
   }
 
   /**
-   * Empties the buffer, and keeps its arrays unless they were mostly unused. Rounds vary with the
-   * disk's latency, so a small array is judged by several of them: replacing it each time fills the
-   * old generation with garbage.
+   * Empties the buffer, and keeps the arrays that recent rounds have used. Rounds vary with the
+   * disk's latency, and replacing the arrays each time would fill the old generation with garbage.
    */
   void reset() {
-    int decayed = end == 0 ? recentBytes / 2 : recentBytes - recentBytes / DECAY_DIVISOR;
-    recentBytes = Math.max(end, records.length > SMALL_BYTES_MAX ? 0 : decayed);
-    if (records.length > BYTES_MIN && records.length / OVERSIZE_FACTOR > recentBytes) {
-      records = new byte[BYTES_MIN];
-      slots = new long[SLOTS_MIN];
-      mask = SLOTS_MIN - 1;
+    recentBytes =
+        Math.max(end, end == 0 ? recentBytes / 2 : recentBytes - recentBytes / DECAY_DIVISOR);
+    recentCount = Math.max(count, recentCount / 2);
+    int kept = Math.ceilDiv(recentBytes, BLOCK_BYTES);
+    if (kept < blocks.length) {
+      blocks = Arrays.copyOf(blocks, kept);
+    }
+    if (slots.length > SLOTS_MIN && slots.length / OVERSIZE_FACTOR > recentCount) {
+      slots = new long[slots.length / 2];
+      mask = slots.length - 1;
     } else if (count > 0) {
       Arrays.fill(slots, 0);
     }
-    largeValues.clear();
-    largeBytes = 0;
+    references.clear();
+    referencedBytes = 0;
     end = 0;
     count = 0;
+    chains = 0;
   }
 
-  private int valueAt(int at) {
-    return at + KEY + intAt(at + KEY_LENGTH);
-  }
-
-  private int endOf(int at) {
-    return valueAt(at) + intAt(at + VALUE_CAPACITY);
-  }
-
-  private int intAt(int offset) {
-    return (int) INT.get(records, offset);
-  }
-
-  private long longAt(int offset) {
-    return (long) LONG.get(records, offset);
+  private int intAt(int address, int field) {
+    return (int) INT.get(blocks[address >>> BLOCK_BITS], (address & OFFSET_MASK) + field);
   }
 }

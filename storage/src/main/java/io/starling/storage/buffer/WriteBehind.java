@@ -2,6 +2,9 @@ package io.starling.storage.buffer;
 
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.Prefetch;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
+import io.starling.storage.record.WriteScratch;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreUnavailableException;
 import java.util.ArrayDeque;
@@ -61,13 +64,26 @@ public final class WriteBehind {
   }
 
   private final Disk disk;
-  private final Limits limits;
+  private final long syncAt;
+  private final long journalSyncAt;
+  private final long delayAt;
+  private final long refuseAt;
   private final TreeMap<Integer, BufferedStore> stores = new TreeMap<>();
   private final Deque<BufferedStore> draining = new ArrayDeque<>();
   private final Prefetch prefetch = new Prefetch(BufferedStore.GROUP_ENTRIES);
+  private final WriteScratch scratch = new WriteScratch();
+  private final Lookup lookup = new Lookup();
+  private final EntryRecord view = new EntryRecord();
+  private EntryBuffer open = new EntryBuffer();
+  private EntryBuffer sealed = new EntryBuffer();
+
+  /** Of both buffers. */
   private long bytes;
+
+  private long sealedBytes;
   private long sealedPosition = NO_ROUND;
   private long sealedAtNanos;
+  private long shrunkAtNanos;
   private long nowNanos;
   private boolean dirty;
   private boolean hurried;
@@ -80,9 +96,13 @@ public final class WriteBehind {
 
   public WriteBehind(Disk disk, Limits limits, long nowNanos) {
     this.disk = disk;
-    this.limits = limits;
+    this.syncAt = limits.syncAt();
+    this.journalSyncAt = limits.journalSyncAt();
+    this.delayAt = limits.delayAt();
+    this.refuseAt = limits.refuseAt();
     this.nowNanos = nowNanos;
     this.sealedAtNanos = nowNanos;
+    this.shrunkAtNanos = nowNanos;
     this.appliedPosition = disk.journalPosition();
   }
 
@@ -96,7 +116,6 @@ public final class WriteBehind {
     BufferedStore store = stores.remove(segment);
     if (store != null) {
       draining.remove(store);
-      released(store.bufferedBytes());
     }
   }
 
@@ -108,7 +127,7 @@ public final class WriteBehind {
 
   /** Whether writers should wait for the disk. Waiting does not help a map that cannot grow. */
   public boolean isBacklogged() {
-    return bytes >= limits.delayAt() && !stuck;
+    return bytes >= delayAt && !stuck;
   }
 
   /** The journal position up to which every change is in its map. For any thread. */
@@ -131,6 +150,15 @@ public final class WriteBehind {
       step();
     } else {
       appliedPosition = disk.journalPosition();
+      shrinkIfIdle();
+    }
+  }
+
+  private void shrinkIfIdle() {
+    if (nowNanos - shrunkAtNanos >= SEAL_AFTER_NANOS) {
+      shrunkAtNanos = nowNanos;
+      open.reset();
+      sealed.reset();
     }
   }
 
@@ -147,6 +175,7 @@ public final class WriteBehind {
   /** Writes all changes at once, after the journal's last sync; false if some did not fit. */
   public boolean flush() {
     drain(Long.MAX_VALUE);
+    sealed.reset();
     seal();
     drain(Long.MAX_VALUE);
     endRound();
@@ -182,13 +211,17 @@ public final class WriteBehind {
   private boolean isUrgent() {
     return hurried
         || (!stuck
-            && (bytes >= limits.syncAt()
-                || disk.journalPosition() - appliedPosition >= limits.journalSyncAt()));
+            && (bytes >= syncAt || disk.journalPosition() - appliedPosition >= journalSyncAt));
   }
 
   private void seal() {
     sealedPosition = disk.journalPosition();
     sealedAtNanos = nowNanos;
+    EntryBuffer empty = sealed;
+    sealed = open;
+    open = empty;
+    sealedBytes = sealed.bytes();
+    bytes = sealedBytes;
     for (BufferedStore store : stores.values()) {
       if (store.seal()) {
         draining.add(store);
@@ -207,9 +240,19 @@ public final class WriteBehind {
   }
 
   private void endRound() {
-    lacksSpace = stores.values().stream().anyMatch(BufferedStore::lacksSpace);
-    stuck = stores.values().stream().anyMatch(BufferedStore::isStuck);
-    dirty = !stores.values().stream().allMatch(BufferedStore::isClean);
+    sealed.reset();
+    sealedBytes = 0;
+    bytes = open.bytes();
+    boolean refused = false;
+    stuck = false;
+    dirty = bytes > 0;
+    for (BufferedStore store : stores.values()) {
+      refused |= store.lacksSpace();
+      stuck |= store.isStuck();
+      dirty |= !store.isClean();
+    }
+    lacksSpace = refused;
+    dirty |= stuck;
     if (!stuck) {
       appliedPosition = sealedPosition;
     }
@@ -236,21 +279,36 @@ public final class WriteBehind {
     if (stopped) {
       throw new StoreUnavailableException("the node is stopping");
     }
-    if (bytes >= limits.refuseAt()) {
+    if (bytes >= refuseAt) {
       throw new StoreUnavailableException("too many writes are waiting for the disk");
     }
   }
 
-  void buffered(long moreBytes) {
-    bytes += moreBytes;
-    dirty = true;
-    if (bytes >= limits.syncAt() && !awaitsSync) {
-      stepLater();
-    }
+  EntryBuffer openBuffer() {
+    return open;
   }
 
-  void released(long fewerBytes) {
-    bytes -= fewerBytes;
+  WriteScratch scratch() {
+    return scratch;
+  }
+
+  /** For a store's own lookups. */
+  Lookup lookup() {
+    return lookup;
+  }
+
+  /** For a store to read a buffered record. */
+  EntryRecord view() {
+    return view;
+  }
+
+  /** The open buffer has changed. */
+  void buffered() {
+    bytes = sealedBytes + open.bytes();
+    dirty = true;
+    if (!awaitsSync && !awaitsTurn && bytes >= syncAt) {
+      stepLater();
+    }
   }
 
   /** A flush frees disk space only once it reaches the map. */

@@ -3,9 +3,12 @@ package io.starling.storage.chronicle;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.mapfile.EntryFinder;
 import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.EntrySize;
 import io.starling.storage.segment.SegmentStore;
@@ -106,9 +109,44 @@ public final class ChronicleSegmentStore implements SegmentStore {
   }
 
   @Override
-  public void prefetch(Key key, Prefetch group) {
-    if (isUsable()) {
-      group.add(entries.finder(), key.placementHash());
+  public boolean find(Lookup lookup, boolean withValue) {
+    checkUsable();
+    try {
+      EntryFinder finder = entries.finder();
+      if (!finder.find(lookup.keyBytes, lookup.keyOffset, lookup.keyLength, lookup.keyHash)) {
+        return false;
+      }
+      if (!RecordReader.readHead(finder, lookup)) {
+        throw new DamagedEntryException(lookup.key());
+      }
+      if (!lookup.inParts) {
+        lookup.setPlace(entries.placeOfFound());
+      }
+      if (withValue) {
+        readValue(finder, lookup);
+      }
+      return true;
+    } catch (InternalError e) {
+      throw failed(e);
+    }
+  }
+
+  private void readValue(StoredValue stored, Lookup lookup) {
+    int length = lookup.valueLength;
+    byte[] value =
+        lookup.inParts
+            ? partsOf(lookup.key(), lookup.partsId(), length)
+            : RecordReader.inlineValue(stored, length);
+    if (Entry.hashValue(value) != lookup.valueHash) {
+      throw new DamagedEntryException(lookup.key());
+    }
+    lookup.setValue(value);
+  }
+
+  @Override
+  public void prefetch(long keyHash, long place, Prefetch group) {
+    if (failure == null && !closed) {
+      entries.prefetch(keyHash, place, group);
     }
   }
 
@@ -139,34 +177,54 @@ public final class ChronicleSegmentStore implements SegmentStore {
 
   @Override
   public void put(Key key, Entry entry) {
-    EntrySize.check(key, entry);
+    EntrySize.check(key.length(), entry.value().length);
     checkUsable();
     try {
       if (entry.value().length <= INLINE_LENGTH_MAX) {
-        replace(key, entry.header(), writer.withValue(key, entry));
+        replace(key, entry.value().length, writer.withValue(key, entry));
       } else {
-        putInParts(key, entry);
+        putInParts(key, entry.header(), entry.value(), 0);
       }
     } catch (InternalError e) {
       throw failed(e);
     }
   }
 
-  private void putInParts(Key key, Entry entry) {
-    ValueParts target = partsForWriting(entry.value().length);
-    long id = target.write(entry.value());
+  @Override
+  public void put(EntryRecord record, long place) {
+    checkUsable();
     try {
-      replace(key, entry.header(), writer.withParts(key, entry.header(), id));
+      if (entries.overwriteAt(place, record)) {
+        return;
+      }
+      EntrySize.check(record.keyLength, record.valueLength);
+      if (record.valueLength > INLINE_LENGTH_MAX) {
+        putInParts(record.key(), record.header(), record.keyBytes, record.valueOffset());
+      } else {
+        replace(record.key(), record.valueLength, writer.withValue(record));
+      }
+    } catch (InternalError e) {
+      throw failed(e);
+    }
+  }
+
+  private void putInParts(Key key, EntryHeader header, byte[] bytes, int valueOffset) {
+    int length = header.valueLength();
+    ValueParts target = partsForWriting(length);
+    long id = target.write(bytes, valueOffset, length);
+    try {
+      replace(key, length, writer.withParts(key, header, id));
     } catch (StoreFullException full) {
-      target.remove(id, entry.value().length);
+      target.remove(id, length);
       throw full;
     }
   }
 
-  private void replace(Key key, EntryHeader header, HeapBytes record) {
+  private void replace(Key key, int valueLength, HeapBytes record) {
     boolean replaces = lookUp(key) != null;
     entries.putLookedUp(key.bytes(), key.placementHash(), record, replaces);
-    usedBytes += EntrySize.of(key, header);
+    writer.release();
+    usedBytes += EntrySize.of(key, valueLength);
     if (replaces) {
       forgetHeld(key);
     }
@@ -369,8 +427,12 @@ public final class ChronicleSegmentStore implements SegmentStore {
   }
 
   private byte[] partsOf(Key key, RecordReader record) {
+    return partsOf(key, record.partsId(), record.valueLength());
+  }
+
+  private byte[] partsOf(Key key, long id, int length) {
     ValueParts at = parts;
-    byte[] value = at == null ? null : at.read(record.partsId(), record.valueLength());
+    byte[] value = at == null ? null : at.read(id, length);
     if (value == null) {
       throw new DamagedEntryException(key);
     }

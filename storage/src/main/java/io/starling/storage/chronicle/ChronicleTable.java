@@ -2,8 +2,10 @@ package io.starling.storage.chronicle;
 
 import io.starling.storage.mapfile.EntryFinder;
 import io.starling.storage.mapfile.Findings;
+import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
+import io.starling.storage.record.EntryRecord;
 import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;
 import java.nio.file.Path;
@@ -57,6 +59,9 @@ final class ChronicleTable {
   private ShrinkPolicy shrinking;
   private boolean growsGradually;
   private long resizeCount;
+
+  /** Rises whenever entries move or vanish other than by a change of their own keys. */
+  private int generation = 1;
 
   private ChronicleTable(TableFiles files, DiskSpace space, FixedTable table, boolean presized) {
     this.shrinking = new ShrinkPolicy(presized);
@@ -118,6 +123,7 @@ final class ChronicleTable {
   /** Looks at every entry once and forgets those that are not wanted. */
   void retain(Predicate<MapEntry<byte[], byte[]>> wanted) {
     cancelResize();
+    generation++;
     table.retain(wanted);
   }
 
@@ -129,6 +135,30 @@ final class ChronicleTable {
   /** The entry of a key, until the table changes; null if there is none. */
   @Nullable StoredValue find(byte[] key, long keyHash) {
     return finder.find(key, keyHash) ? finder : null;
+  }
+
+  /** The place of the entry that the finder has just found: the generation and its first chunk. */
+  long placeOfFound() {
+    return (long) generation << Integer.SIZE | finder.chunk();
+  }
+
+  void prefetch(long keyHash, long place, Prefetch group) {
+    if (place >>> Integer.SIZE == generation) {
+      group.add(finder, keyHash, (int) place);
+    } else {
+      group.add(finder, keyHash);
+    }
+  }
+
+  /**
+   * Copies a record over the entry at a place. False if the table has changed too much for that.
+   */
+  boolean overwriteAt(long place, EntryRecord record) {
+    if (resize != null || place >>> Integer.SIZE != generation) {
+      return false;
+    }
+    file.markDirty();
+    return finder.overwriteAt((int) place, record);
   }
 
   /**
@@ -297,6 +327,7 @@ final class ChronicleTable {
     table = target;
     finder = target.finder();
     resizeCount++;
+    generation++;
     growsGradually = isLarge(target);
     shrinking = new ShrinkPolicy(/* presized= */ false);
   }
@@ -317,6 +348,7 @@ final class ChronicleTable {
 
   /** Forgets everything, in a small new file if there is room for one. */
   void clear(TableShape initial) {
+    generation++;
     file.markDirty();
     cancelResize();
     if (table.shape().equals(initial)) {

@@ -3,6 +3,7 @@ package io.starling.storage.chronicle;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.EntryJudge;
+import io.starling.storage.record.RecordLayout;
 import io.starling.storage.segment.EntrySize;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,6 +1,7 @@
 package io.starling.storage.chronicle;
 
 import io.starling.storage.mapfile.EntryJudge;
+import io.starling.storage.record.RecordLayout;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 

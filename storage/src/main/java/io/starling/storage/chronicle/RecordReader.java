@@ -1,29 +1,35 @@
 package io.starling.storage.chronicle;
 
-import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
-import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.StoredValue;
+import io.starling.storage.record.Lookup;
+import io.starling.storage.record.RecordLayout;
 import java.util.Arrays;
 
 /**
- * Reads what {@link RecordWriter} wrote. One object serves all calls of its owner: it holds what
- * the last {@link #read} found.
+ * Reads the records of a table. One object serves all calls of its owner: it holds what the last
+ * {@link #read} found.
  */
 final class RecordReader {
-  private final byte[] head = new byte[RecordLayout.HEAD_LENGTH_MAX];
+  private final Lookup found = new Lookup();
 
-  private int headLength;
-  private int valueLength;
-  private boolean intact;
+  /** Reads the head of a record where it lies; false if it is damaged. */
+  static boolean readHead(StoredValue stored, Lookup into) {
+    int length = stored.valueLength();
+    stored.read(0, into.head, 0, Math.min(length, RecordLayout.HEAD_LENGTH_MAX));
+    return into.decodeHead(length);
+  }
 
-  /**
-   * Reads the head of a record where it lies; nothing of the value. The key is part of the
-   * checksum.
-   */
-  void read(byte[] key, StoredValue found) {
-    found.read(0, head, 0, Math.min(found.valueLength(), head.length));
-    decode(key, found.valueLength());
+  /** The value behind a head that is intact and names no parts. */
+  static byte[] inlineValue(StoredValue stored, int valueLength) {
+    byte[] value = new byte[valueLength];
+    stored.read(stored.valueLength() - valueLength, value, 0, valueLength);
+    return value;
+  }
+
+  /** Reads the head of a record where it lies. The key is part of the checksum. */
+  void read(byte[] key, StoredValue stored) {
+    boolean unused = readHead(stored, found.of(key, 0, key.length, /* hash= */ 0));
   }
 
   /** The same of a record that is on the heap. */
@@ -33,33 +39,8 @@ final class RecordReader {
 
   /** The same of a record in part of an array. */
   void read(byte[] key, byte[] bytes, int offset, int length) {
-    System.arraycopy(bytes, offset, head, 0, Math.min(length, head.length));
-    decode(key, length);
-  }
-
-  private void decode(byte[] key, long size) {
-    intact = false;
-    headLength = 0;
-    valueLength = 0;
-    if (size < RecordLayout.FIXED_LENGTH) {
-      return;
-    }
-    int wanted = RecordLayout.headLength(head[RecordLayout.FLAGS]);
-    if (size < wanted) {
-      return;
-    }
-    headLength = wanted;
-    valueLength =
-        inParts() ? RecordLayout.getInt(head, partsOffset()) : Math.toIntExact(size) - wanted;
-    intact =
-        valueLength >= 0
-            && valueLength <= Entry.VALUE_LENGTH_MAX
-            && RecordLayout.getInt(head, RecordLayout.CHECKSUM)
-                == RecordChecksum.of(key, head, wanted);
-    if (!intact) {
-      // A length that is damaged would be counted when the record is forgotten.
-      valueLength = Math.toIntExact(size) - wanted;
-    }
+    System.arraycopy(bytes, offset, found.head, 0, Math.min(length, RecordLayout.HEAD_LENGTH_MAX));
+    boolean unused = found.of(key, 0, key.length, /* hash= */ 0).decodeHead(length);
   }
 
   /**
@@ -67,55 +48,33 @@ final class RecordReader {
    * is then what lies in the record.
    */
   boolean intact() {
-    return intact;
+    return found.present;
   }
 
   /** Whether the value lies in parts elsewhere. */
   boolean inParts() {
-    return (head[RecordLayout.FLAGS] & RecordLayout.IN_PARTS) != 0;
+    return found.inParts;
   }
 
   long partsId() {
-    return RecordLayout.getLong(head, partsOffset() + Integer.BYTES);
+    return found.partsId();
   }
 
   int valueLength() {
-    return valueLength;
+    return found.valueLength;
   }
 
   EntryHeader header() {
-    int flags = head[RecordLayout.FLAGS];
-    Version version =
-        new Version(
-            Integer.toUnsignedLong(RecordLayout.getInt(head, RecordLayout.EPOCH)),
-            RecordLayout.getLong(head, RecordLayout.SEQUENCE));
-    long expireAtMillis =
-        (flags & RecordLayout.EXPIRES) != 0
-            ? RecordLayout.getLong(head, RecordLayout.FIXED_LENGTH)
-            : EntryHeader.NEVER;
-    return new EntryHeader(
-        version,
-        expireAtMillis,
-        RecordLayout.entryFlags(flags),
-        valueLength,
-        RecordLayout.getLong(head, RecordLayout.VALUE_HASH));
+    return found.header();
   }
 
   /** The value of an intact record that is not in parts, and on the heap. */
   byte[] inlineValue(byte[] stored) {
-    return Arrays.copyOfRange(stored, headLength, headLength + valueLength);
+    return Arrays.copyOfRange(stored, stored.length - valueLength(), stored.length);
   }
 
   /** The same of one that was read where it lies. */
-  byte[] inlineValue(StoredValue found) {
-    byte[] value = new byte[valueLength];
-    found.read(headLength, value, 0, valueLength);
-    return value;
-  }
-
-  private int partsOffset() {
-    return (head[RecordLayout.FLAGS] & RecordLayout.EXPIRES) != 0
-        ? RecordLayout.FIXED_LENGTH + Long.BYTES
-        : RecordLayout.FIXED_LENGTH;
+  byte[] inlineValue(StoredValue stored) {
+    return inlineValue(stored, valueLength());
   }
 }

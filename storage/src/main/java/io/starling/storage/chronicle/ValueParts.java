@@ -2,6 +2,7 @@ package io.starling.storage.chronicle;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.starling.storage.mapfile.StoredValue;
+import io.starling.storage.record.RecordLayout;
 import io.starling.storage.segment.StoreFullException;
 import java.util.Set;
 import net.openhft.chronicle.hash.Data;
@@ -58,21 +59,22 @@ final class ValueParts {
    *
    * @throws StoreFullException if there is no room; then nothing has changed
    */
-  long write(byte[] value) {
-    table.reserve(value.length);
+  long write(byte[] bytes, int offset, int valueLength) {
+    table.reserve(valueLength);
     long id = nextId++;
     // No field: it refers to the value, and each segment would keep its last one on the heap.
     HeapBytes part = new HeapBytes();
     try {
-      for (int at = 0; at < value.length; at += PART_LENGTH) {
-        int length = Math.min(PART_LENGTH, value.length - at);
+      for (int at = 0; at < valueLength; at += PART_LENGTH) {
+        int length = Math.min(PART_LENGTH, valueLength - at);
         long keyHash = setKey(id, at / PART_LENGTH);
-        RecordLayout.putInt(checksum, 0, records.checksum(keyBytes, value, at, length));
-        table.put(keyBytes, keyHash, part.set(checksum, checksum.length, value, at, length));
+        RecordLayout.putInt(checksum, 0, records.checksum(keyBytes, bytes, offset + at, length));
+        table.put(
+            keyBytes, keyHash, part.set(checksum, checksum.length, bytes, offset + at, length));
       }
       return id;
     } catch (StoreFullException full) {
-      remove(id, value.length);
+      remove(id, valueLength);
       throw full;
     }
   }

@@ -43,6 +43,11 @@ public record Entry(EntryHeader header, byte[] value) {
     return Hashing.xxh3_64().hashBytesToLong(value);
   }
 
+  /** The same of a value in part of an array. */
+  public static long hashValue(byte[] bytes, int offset, int length) {
+    return Hashing.xxh3_64().hashBytesToLong(bytes, offset, length);
+  }
+
   public Version version() {
     return header.version();
   }

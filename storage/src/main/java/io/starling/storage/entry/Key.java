@@ -15,19 +15,24 @@ public final class Key implements Comparable<Key> {
   private final byte[] bytes;
   private final long placementHash;
 
-  private Key(byte[] bytes) {
+  private Key(byte[] bytes, long placementHash) {
     this.bytes = bytes;
-    this.placementHash = Hashing.xxh64().hashBytesToLong(bytes);
+    this.placementHash = placementHash;
   }
 
   /** Takes over {@code bytes}, which nobody may write to from then on. */
   public static Key of(byte[] bytes) {
-    return new Key(bytes);
+    return new Key(bytes, Hashing.xxh64().hashBytesToLong(bytes));
+  }
+
+  /** The same, if their {@link #placementHash} is known. */
+  public static Key of(byte[] bytes, long placementHash) {
+    return new Key(bytes, placementHash);
   }
 
   /** The UTF-8 bytes of a text. */
   public static Key of(String text) {
-    return new Key(text.getBytes(StandardCharsets.UTF_8));
+    return of(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** The bytes themselves, not a copy: read only. */

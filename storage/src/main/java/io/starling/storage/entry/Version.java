@@ -20,7 +20,12 @@ public record Version(long epoch, long sequence) implements Comparable<Version> 
 
   /** Whether this is a later write than {@code other}. */
   public boolean isAfter(Version other) {
-    return compareTo(other) > 0;
+    return epoch == other.epoch ? sequence > other.sequence : epoch > other.epoch;
+  }
+
+  /** The same, for a version in its parts. */
+  public boolean isAfter(long otherEpoch, long otherSequence) {
+    return epoch == otherEpoch ? sequence > otherSequence : epoch > otherEpoch;
   }
 
   @Override

@@ -16,18 +16,23 @@ public final class HashSlot {
 
   /** The slot of a key, 0 to 16383. */
   public static int of(byte[] key) {
-    int open = indexOf(key, '{', 0);
-    if (open >= 0) {
-      int close = indexOf(key, '}', open + 1);
-      if (close > open + 1) {
-        return crc(key, open + 1, close) & (COUNT - 1);
-      }
-    }
-    return crc(key, 0, key.length) & (COUNT - 1);
+    return of(key, 0, key.length);
   }
 
-  private static int indexOf(byte[] bytes, char wanted, int from) {
-    for (int i = from; i < bytes.length; i++) {
+  /** The same of a key in part of an array. */
+  public static int of(byte[] bytes, int from, int to) {
+    int open = indexOf(bytes, '{', from, to);
+    if (open >= 0) {
+      int close = indexOf(bytes, '}', open + 1, to);
+      if (close > open + 1) {
+        return crc(bytes, open + 1, close) & (COUNT - 1);
+      }
+    }
+    return crc(bytes, from, to) & (COUNT - 1);
+  }
+
+  private static int indexOf(byte[] bytes, char wanted, int from, int to) {
+    for (int i = from; i < to; i++) {
       if (bytes[i] == wanted) {
         return i;
       }

@@ -16,7 +16,7 @@ public record SegmentLayout(int segmentCount) {
 
   /** The segment that holds a hash slot. */
   public int segmentOfSlot(int slot) {
-    return slot / slotsPerSegment();
+    return slot * segmentCount / HashSlot.COUNT;
   }
 
   /** The segment that holds a key. */

@@ -12,13 +12,13 @@ import java.util.function.LongSupplier;
  * position and syncing: what was recorded up to the position is then in its store.
  */
 public final class Checkpoint {
-  private final MappedJournal journal;
+  private final FileJournal journal;
   private final StoreCatalogue stores;
   private final TurnBarrier loops;
   private final LongSupplier appliedPosition;
 
   /** For stores that are written directly. */
-  public Checkpoint(MappedJournal journal, StoreCatalogue stores, TurnBarrier loops) {
+  public Checkpoint(FileJournal journal, StoreCatalogue stores, TurnBarrier loops) {
     this(journal, stores, loops, journal::position);
   }
 
@@ -26,10 +26,7 @@ public final class Checkpoint {
    * @param appliedPosition of the journal, up to which no change is waiting in a buffer
    */
   public Checkpoint(
-      MappedJournal journal,
-      StoreCatalogue stores,
-      TurnBarrier loops,
-      LongSupplier appliedPosition) {
+      FileJournal journal, StoreCatalogue stores, TurnBarrier loops, LongSupplier appliedPosition) {
     this.appliedPosition = appliedPosition;
     this.journal = journal;
     this.stores = stores;

@@ -1,6 +1,7 @@
 package io.starling.storage.journal;
 
-import java.lang.invoke.VarHandle;
+import static io.starling.storage.record.RecordLayout.INT;
+
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -9,8 +10,8 @@ import java.util.zip.CRC32C;
  * eight.
  *
  * <p>The checksum is mixed with the position, so that what an earlier use of a recycled file left
- * behind is never taken for a record. Payload first, length last: a process that dies in between
- * leaves no record.
+ * behind is never taken for a record. A process that dies in the middle of a write leaves a last
+ * record whose checksum is wrong.
  */
 final class Frame {
   static final int HEAD_LENGTH = 2 * Integer.BYTES;
@@ -26,14 +27,29 @@ final class Frame {
   }
 
   /**
-   * Makes the payload that was written behind the place of the head a record.
-   *
-   * @param position of the frame in the journal
+   * Makes the payload that was written behind the place of the head a frame, which has no position
+   * yet.
    */
-  static void seal(ByteBuffer file, int offset, int payloadLength, long position, CRC32C crc) {
-    file.putInt(offset + CHECKSUM, checksum(file, offset, payloadLength, position, crc));
-    VarHandle.releaseFence();
-    file.putInt(offset, payloadLength);
+  static int close(byte[] frames, int offset, int payloadLength, CRC32C crc) {
+    crc.reset();
+    crc.update(frames, offset + HEAD_LENGTH, payloadLength);
+    INT.set(frames, offset, payloadLength);
+    INT.set(frames, offset + CHECKSUM, (int) crc.getValue());
+    return (int) length(payloadLength);
+  }
+
+  /** Binds the frames in the first bytes of an array to their positions, the first to this one. */
+  static void place(byte[] frames, int length, long position) {
+    for (int offset = 0; offset < length; ) {
+      int payloadLength = (int) INT.get(frames, offset);
+      int crc = (int) INT.get(frames, offset + CHECKSUM);
+      INT.set(frames, offset + CHECKSUM, placed(crc, position + offset, payloadLength));
+      offset += (int) length(payloadLength);
+    }
+  }
+
+  private static int placed(int crc, long position, int payloadLength) {
+    return crc ^ mixed(position ^ ((long) payloadLength << 40));
   }
 
   /** Length of the payload of the record at an offset, or -1 if there is no whole record. */
@@ -56,7 +72,7 @@ final class Frame {
     file.limit(offset + HEAD_LENGTH + payloadLength).position(offset + HEAD_LENGTH);
     crc.update(file);
     file.limit(file.capacity());
-    return (int) crc.getValue() ^ mixed(position ^ ((long) payloadLength << 40));
+    return placed((int) crc.getValue(), position, payloadLength);
   }
 
   /** The finalizer of MurmurHash3: every bit of the position counts. */

@@ -1,5 +1,8 @@
 package io.starling.storage.journal;
 
+import static io.starling.storage.record.RecordLayout.INT;
+import static io.starling.storage.record.RecordLayout.LONG;
+
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -9,6 +12,8 @@ import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
+import io.starling.storage.record.EncodedEntries;
+import io.starling.storage.record.EntryRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +32,33 @@ final class JournalCodec {
   private static final int REMOVED = 4;
   private static final int RESET = 5;
 
+  /**
+   * A put whose entries are {@link EntryRecord}s; from feature level 3, in place of {@link #PUT}.
+   */
+  private static final int RECORDS = 6;
+
   private static final int KIND_LENGTH = Integer.BYTES;
   private static final int VERSION_LENGTH = 2 * Long.BYTES;
   private static final int ENTRY_LENGTH = VERSION_LENGTH + 2 * Long.BYTES + 3 * Integer.BYTES;
 
+  private static final int RECORDS_HEAD_LENGTH = KIND_LENGTH + VERSION_LENGTH + Integer.BYTES;
+
   private JournalCodec() {}
+
+  /** Bytes that {@link #encodeRecords} writes. */
+  static int length(EncodedEntries entries) {
+    return RECORDS_HEAD_LENGTH + entries.bytes().length;
+  }
+
+  static void encodeRecords(
+      int segment, Version version, EncodedEntries entries, byte[] out, int at) {
+    INT.set(out, at, RECORDS << KIND_SHIFT | segment);
+    LONG.set(out, at + KIND_LENGTH, version.epoch());
+    LONG.set(out, at + KIND_LENGTH + Long.BYTES, version.sequence());
+    INT.set(out, at + KIND_LENGTH + VERSION_LENGTH, entries.size());
+    byte[] records = entries.bytes();
+    System.arraycopy(records, 0, out, at + RECORDS_HEAD_LENGTH, records.length);
+  }
 
   /** Bytes that {@link #encode} writes; a long, for a batch may exceed what a record holds. */
   static long length(JournalRecord record) {
@@ -108,6 +135,7 @@ final class JournalCodec {
     int kind = kindAndSegment >>> KIND_SHIFT;
     return switch (kind) {
       case PUT -> new Written(segment, new Write.Put(decodeVersion(in), decodeEntries(in)));
+      case RECORDS -> new Written(segment, new Write.Put(decodeVersion(in), decodeRecords(in)));
       case FLOOR -> new Written(segment, new Write.Floor(decodeVersion(in)));
       case PURGE -> new Written(segment, new Write.Purge(decodeVersion(in), decodeVersion(in)));
       case REMOVED -> new Removed(segment, Key.of(bytes(in, in.remaining())));
@@ -118,6 +146,12 @@ final class JournalCodec {
 
   private static Version decodeVersion(ByteBuffer in) {
     return new Version(in.getLong(), in.getLong());
+  }
+
+  private static EncodedEntries decodeRecords(ByteBuffer in) {
+    int count = in.getInt();
+    return EncodedEntries.parse(
+        bytes(in, in.remaining()), count, /* version= */ null, new EntryRecord());
   }
 
   private static List<KeyedEntry> decodeEntries(ByteBuffer in) {

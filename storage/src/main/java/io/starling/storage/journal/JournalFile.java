@@ -6,24 +6,17 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.zip.CRC32C;
-import net.openhft.chronicle.core.Jvm;
-import net.openhft.chronicle.core.OS;
-import net.openhft.chronicle.core.cleaner.CleanerServiceLocator;
-import net.openhft.posix.MAdviseFlag;
-import net.openhft.posix.PosixAPI;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One file of a journal. Its head says at which position it begins and at which one the file before
  * it ended, so that a file that was left torn is told from one that was damaged later.
  *
- * <p>The disk space is taken when the file is made: writing to mapped memory that has none would be
- * a fault, not an error.
+ * <p>The disk space is taken when the file is made, so that a write which was applied cannot be
+ * refused.
  */
 final class JournalFile {
   static final int HEAD_LENGTH = 32;
@@ -41,17 +34,14 @@ final class JournalFile {
   /** Of a sector that is damaged so much is lost at most. */
   private static final int STRETCH = 64 << 10;
 
-  /** With fewer syncs, large pages save more in page faults than they cost in writes. */
-  private static final int FREQUENT_SYNCS = 64;
+  /** The JDK copies what is written from the heap into a buffer of that size, which it keeps. */
+  private static final int WRITE_BYTES_MAX = 256 << 10;
 
   private final RandomAccessFile file;
   private final int length;
   private Path path;
   private long base;
   private int end;
-  private int syncs;
-  private boolean smallPages;
-  private @Nullable ByteBuffer mapped;
 
   private JournalFile(Path path, RandomAccessFile file, int length) {
     this.path = path;
@@ -100,54 +90,34 @@ final class JournalFile {
     return name.equals(SPARE) || name.equals(SPARE_AHEAD);
   }
 
-  /** Gives a spare file its place in the journal, and its memory. */
-  void begin(long base, long previousEnd, boolean syncedOften) throws IOException {
-    ByteBuffer buffer =
-        file.getChannel().map(MapMode.READ_WRITE, 0, length).order(ByteOrder.LITTLE_ENDIAN);
-    if (syncedOften) {
-      disableReadAhead(buffer);
-    }
-    buffer.putLong(0, MAGIC).putLong(8, base).putLong(16, previousEnd).putLong(24, 0);
-    buffer.putInt(24, headChecksum(buffer)).putInt(SYNCED_END, HEAD_LENGTH);
+  /** Gives a spare file its place in the journal. */
+  void begin(long base, long previousEnd) throws IOException {
+    ByteBuffer head = ByteBuffer.allocate(HEAD_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+    head.putLong(0, MAGIC).putLong(8, base).putLong(16, previousEnd);
+    head.putInt(24, headChecksum(head)).putInt(SYNCED_END, HEAD_LENGTH);
+    end = 0;
+    append(head.array(), HEAD_LENGTH);
     Path named = path.resolveSibling(String.format("%016x%s", base, SUFFIX));
     Files.move(path, named, StandardCopyOption.ATOMIC_MOVE);
     this.path = named;
     this.base = base;
-    this.end = HEAD_LENGTH;
-    this.syncs = 0;
-    this.smallPages = syncedOften;
-    this.mapped = buffer;
   }
 
-  /**
-   * Linux reads a mapped file ahead in pages of up to 2 MiB, and a sync writes all of a changed
-   * page. Without read-ahead the pages are small.
-   */
-  private static void disableReadAhead(ByteBuffer buffer) {
-    if (OS.isLinux()) {
-      int unused =
-          PosixAPI.posix().madvise(Jvm.address(buffer), buffer.capacity(), MAdviseFlag.MADV_RANDOM);
+  /** Writes the first bytes of an array at the end. */
+  void append(byte[] bytes, int count) throws IOException {
+    for (int done = 0; done < count; ) {
+      done +=
+          file.getChannel()
+              .write(
+                  ByteBuffer.wrap(bytes, done, Math.min(count - done, WRITE_BYTES_MAX)),
+                  end + done);
     }
-  }
-
-  void countSync() {
-    syncs++;
-  }
-
-  boolean wasSyncedOften() {
-    return syncs >= FREQUENT_SYNCS;
-  }
-
-  /**
-   * A recycled file keeps its cached pages, so one whose pages were too large is not used again.
-   */
-  boolean isWorthRecycling() {
-    return smallPages || !wasSyncedOften();
+    end += count;
   }
 
   /** Makes a file that is no longer needed a spare one. */
   void recycle() throws IOException {
-    unmap();
+
     Path spare = path.resolveSibling(SPARE);
     Files.move(path, spare, StandardCopyOption.ATOMIC_MOVE);
     path = spare;
@@ -185,22 +155,6 @@ final class JournalFile {
       return true;
     } catch (IOException damagedSector) {
       return false;
-    }
-  }
-
-  /** What is mapped at present. */
-  ByteBuffer memory() {
-    if (mapped == null) {
-      throw new IllegalStateException(path + " is not mapped");
-    }
-    return mapped;
-  }
-
-  /** Gives the memory back; the bytes stay in the file. */
-  void unmap() {
-    if (mapped != null) {
-      CleanerServiceLocator.cleanerService().clean(mapped);
-      mapped = null;
     }
   }
 
@@ -260,7 +214,7 @@ final class JournalFile {
   }
 
   void close() {
-    unmap();
+
     try {
       file.close();
     } catch (IOException e) {

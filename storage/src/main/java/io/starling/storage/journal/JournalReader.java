@@ -1,6 +1,6 @@
 package io.starling.storage.journal;
 
-import io.starling.storage.journal.MappedJournal.Visitor;
+import io.starling.storage.journal.FileJournal.Visitor;
 import io.starling.storage.journal.ReplaySummary.Damage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,9 +3,8 @@ package io.starling.storage.journal;
 /**
  * The measures of a journal.
  *
- * @param fileLength bytes of one file, 64 KiB to 1 GiB. One is mapped at a time, so this is also
- *     what the journal keeps resident at most. A record that does not fit gets a larger file of its
- *     own
+ * @param fileLength bytes of one file, 64 KiB to 1 GiB. A record that does not fit gets a larger
+ *     file of its own
  */
 public record JournalSettings(int fileLength) {
   private static final int LENGTH_MIN = 64 * 1024;

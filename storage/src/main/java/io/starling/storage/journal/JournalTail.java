@@ -27,7 +27,7 @@ public final class JournalTail {
     }
     List<JournalFile> files = new ArrayList<>();
     try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-      for (Path path : MappedJournal.sorted(directory)) {
+      for (Path path : FileJournal.sorted(directory)) {
         if (JournalFile.isName(path.getFileName().toString())) {
           files.add(JournalFile.open(path));
         }

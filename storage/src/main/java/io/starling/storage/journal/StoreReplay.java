@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * <p>Floors and purges are applied ahead of their turn, so no record costs a scan: {@link #sweep}
  * applies them to what a store holds, and {@link #visit} to what the journal adds.
  */
-public final class StoreReplay implements MappedJournal.Visitor {
+public final class StoreReplay implements FileJournal.Visitor {
   private final IntFunction<Optional<SegmentStore>> stores;
   private final Sweeps sweeps;
 

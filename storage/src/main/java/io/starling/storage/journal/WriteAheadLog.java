@@ -5,8 +5,8 @@ import io.starling.storage.entry.Write;
 
 /**
  * Where a change of a segment is recorded before its store is touched. A record survives the death
- * of the process from the moment append returns, and power loss from the moment its position is
- * synced; whoever syncs tells the core.
+ * of the process before anything that shows it leaves the node, and power loss from the moment its
+ * position is synced; whoever syncs tells the core.
  */
 public interface WriteAheadLog {
   /**

@@ -61,6 +61,11 @@ public final class StoredKeys {
     return Key.of(out.put(clientKey.bytes()).array());
   }
 
+  /** Whether a client key in part of an array is its own stored key. False for a few that are. */
+  public static boolean isOwnHead(long space, byte[] bytes, int offset, int length) {
+    return space == 0 && (length == 0 || bytes[offset] != PREFIX[0]);
+  }
+
   /** The space of a head. Accepts any bytes, since level 1 stores client keys unescaped. */
   public static long spaceOf(Key head) {
     long space = 0;

@@ -3,6 +3,7 @@ package io.starling.storage.keyspace;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Write;
+import io.starling.storage.record.EncodedEntries;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,8 @@ public record TransactionRecord(Kind kind, TransactionId id, int peer) {
 
   /** Whether other segments rely on a write, so that it must be on disk before it commits. */
   public static boolean requiresSync(Write write) {
-    if (write instanceof Write.Put put) {
+    if (write instanceof Write.Put put
+        && !(put.entries() instanceof EncodedEntries encoded && !encoded.hasSystemEntry())) {
       for (int i = 0; i < put.entries().size(); i++) {
         Write.KeyedEntry each = put.entries().get(i);
         if (each.entry().header().type() == ValueType.SYSTEM

@@ -1,5 +1,6 @@
 package io.starling.storage.mapfile;
 
+import io.starling.storage.record.EntryRecord;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -31,6 +32,19 @@ public final class EntryFinder implements StoredValue {
   private final MapGeometry geometry;
   private final SliceCapacity room;
   private final long slicesAddress;
+
+  // Of the geometry, in the form that each lookup needs.
+  private final int sliceMask;
+  private final int sliceBits;
+  private final long sliceLength;
+  private final int slotMask;
+  private final int slotLength;
+  private final int slotKeyBits;
+  private final long slotKeyMask;
+  private final int entriesOffset;
+  private final int chunks;
+  private final int chunkLength;
+
   private final EntryPlace place = new EntryPlace();
   private final PointerBytesStore memory = new PointerBytesStore();
 
@@ -39,11 +53,22 @@ public final class EntryFinder implements StoredValue {
 
   private long slotKey;
   private int slot;
+  private int chunk;
 
   private EntryFinder(MapGeometry geometry, SliceCapacity room, long slicesAddress) {
     this.geometry = geometry;
     this.room = room;
     this.slicesAddress = slicesAddress;
+    this.sliceMask = geometry.slices() - 1;
+    this.sliceBits = Integer.numberOfTrailingZeros(geometry.slices());
+    this.sliceLength = geometry.sliceLength();
+    this.slotMask = geometry.slots() - 1;
+    this.slotLength = geometry.slotLength();
+    this.slotKeyBits = geometry.slotKeyBits();
+    this.slotKeyMask = (1L << slotKeyBits) - 1;
+    this.entriesOffset = geometry.entriesOffset();
+    this.chunks = geometry.chunks();
+    this.chunkLength = geometry.chunkLength();
   }
 
   /** For a map that is new, or was audited. */
@@ -61,26 +86,71 @@ public final class EntryFinder implements StoredValue {
    * @param keyHash XXH64 of the key with seed 0, by which Chronicle Map places it
    */
   public boolean find(byte[] key, long keyHash) {
-    slice = sliceAddress(keyHash);
-    slotKey = geometry.slotKey(keyHash);
-    slot = geometry.firstSlot(slotKey);
-    for (int i = 0; i < geometry.slots(); i++) {
-      long at = geometry.slotAt(slice, slot);
+    return find(key, 0, key.length, keyHash);
+  }
+
+  /** The same for a key in part of an array. */
+  public boolean find(byte[] key, int offset, int length, long keyHash) {
+    slice = slicesAddress + (keyHash & sliceMask) * sliceLength;
+    slotKey = slotKeyOf(keyHash);
+    slot = (int) slotKey & slotMask;
+    for (int left = slotMask; left >= 0; left--) {
+      long at = slotAt(slice, slot);
       if (at == 0) {
         return false;
       }
-      if (geometry.keyOf(at) == slotKey && isAt(geometry.chunkOf(at), key)) {
+      chunk = (int) (at >>> slotKeyBits);
+      if ((at & slotKeyMask) == slotKey && hasKey(key, offset, length)) {
         return true;
       }
-      slot = geometry.nextSlot(slot);
+      slot = (slot + 1) & slotMask;
     }
     return false;
   }
 
+  /** See {@link MapGeometry#slotKey}. */
+  private long slotKeyOf(long keyHash) {
+    long key = (keyHash >>> sliceBits) & slotKeyMask;
+    return key == 0 ? slotKeyMask : key;
+  }
+
+  private long slotAt(long sliceAddress, int index) {
+    long address = sliceAddress + (long) index * slotLength;
+    return slotLength == Integer.BYTES
+        ? Integer.toUnsignedLong(MEMORY.readInt(address))
+        : MEMORY.readLong(address);
+  }
+
+  /**
+   * The first chunk of the entry that was found. It stays there until it is removed or changes its
+   * size.
+   */
+  public int chunk() {
+    return chunk;
+  }
+
+  /**
+   * Copies a record over the entry of its key, which {@link #find} once found at a chunk and which
+   * has not moved since. False if that has another length; then nothing has changed.
+   */
+  public boolean overwriteAt(int knownChunk, EntryRecord record) {
+    slice = slicesAddress + (record.keyHash & sliceMask) * sliceLength;
+    chunk = knownChunk;
+    byte[] bytes = record.keyBytes;
+    int headOffset = record.headOffset;
+    int length = record.end - headOffset;
+    if (!hasKey(bytes, record.keyOffset, record.keyLength) || place.valueLength != length) {
+      return false;
+    }
+    MEMORY.writeBytes(place.valueAddress, bytes, headOffset, length);
+    return true;
+  }
+
   /** Where the search for a key begins. */
   public long slotAddress(long keyHash) {
-    long first = geometry.firstSlot(geometry.slotKey(keyHash));
-    return sliceAddress(keyHash) + first * geometry.slotLength();
+    return slicesAddress
+        + (keyHash & sliceMask) * sliceLength
+        + (slotKeyOf(keyHash) & slotMask) * slotLength;
   }
 
   /**
@@ -88,41 +158,46 @@ public final class EntryFinder implements StoredValue {
    * if not so many bytes may be read from there on.
    */
   public long likelyEntryAddress(long keyHash, int bytes) {
-    long address = sliceAddress(keyHash);
-    long wanted = geometry.slotKey(keyHash);
-    int next = geometry.firstSlot(wanted);
-    long at = geometry.slotAt(address, next);
-    for (int i = 1; i < geometry.slots() && at != 0 && geometry.keyOf(at) != wanted; i++) {
-      next = geometry.nextSlot(next);
-      at = geometry.slotAt(address, next);
+    long address = slicesAddress + (keyHash & sliceMask) * sliceLength;
+    long wanted = slotKeyOf(keyHash);
+    for (int i = 0; i <= slotMask; i++) {
+      long at = slotAt(address, (int) (wanted + i) & slotMask);
+      if (at == 0 || (at & slotKeyMask) == wanted) {
+        return at == 0 ? NOWHERE : entryAddress(keyHash, (int) (at >>> slotKeyBits), bytes);
+      }
     }
-    int chunk = geometry.chunkOf(at);
-    boolean inside =
-        chunk >= 0
-            && chunk < geometry.chunks()
-            && (long) (geometry.chunks() - chunk) * geometry.chunkLength() >= bytes;
-    return at != 0 && inside ? address + geometry.chunkOffset(chunk) : NOWHERE;
+    return NOWHERE;
   }
 
-  private long sliceAddress(long keyHash) {
-    return slicesAddress + geometry.sliceOf(keyHash) * geometry.sliceLength();
+  /** The same for an entry whose chunk is known. */
+  public long entryAddress(long keyHash, int first, int bytes) {
+    boolean inside = first >= 0 && (long) (chunks - first) * chunkLength >= bytes;
+    return inside
+        ? slicesAddress
+            + (keyHash & sliceMask) * sliceLength
+            + entriesOffset
+            + (long) first * chunkLength
+        : NOWHERE;
   }
 
-  private boolean isAt(int chunk, byte[] key) {
-    return place.locate(geometry, slice, chunk)
-        && place.keyLength() == key.length
-        && isKey(key, place.keyAddress());
-  }
-
-  private static boolean isKey(byte[] key, long address) {
+  private boolean hasKey(byte[] key, int offset, int length) {
+    long entries = slice + entriesOffset;
+    if (chunk < 0
+        || chunk >= chunks
+        || !place.locate(
+            entries + (long) chunk * chunkLength, entries + (long) chunks * chunkLength)
+        || place.keyLength != length) {
+      return false;
+    }
+    long address = place.keyAddress;
     int at = 0;
-    for (; at + Long.BYTES <= key.length; at += Long.BYTES) {
-      if ((long) LONG.get(key, at) != MEMORY.readLong(address + at)) {
+    for (; at + Long.BYTES <= length; at += Long.BYTES) {
+      if ((long) LONG.get(key, offset + at) != MEMORY.readLong(address + at)) {
         return false;
       }
     }
-    for (; at < key.length; at++) {
-      if (key[at] != MEMORY.readByte(address + at)) {
+    for (; at < length; at++) {
+      if (key[offset + at] != MEMORY.readByte(address + at)) {
         return false;
       }
     }
@@ -131,7 +206,7 @@ public final class EntryFinder implements StoredValue {
 
   @Override
   public int valueLength() {
-    return place.valueLength();
+    return place.valueLength;
   }
 
   @Override
@@ -145,15 +220,15 @@ public final class EntryFinder implements StoredValue {
    */
   public boolean overwrite(Data<byte[]> value) {
     int length = Math.toIntExact(value.size());
-    int prefixLength = EntryWalk.stopBitLength(place.valueLength());
-    long beforeValue = place.valueAddress() - place.entryAddress();
+    int prefixLength = EntryWalk.stopBitLength(place.valueLength);
+    long beforeValue = place.valueAddress - place.entryAddress;
     if (EntryWalk.stopBitLength(length) != prefixLength
         || geometry.chunksOf(beforeValue + length)
-            != geometry.chunksOf(beforeValue + place.valueLength())) {
+            != geometry.chunksOf(beforeValue + place.valueLength)) {
       return false;
     }
-    writeValue(value, length, place.valueAddress() - prefixLength);
-    place.valueLength(length);
+    writeValue(value, length, place.valueAddress - prefixLength);
+    place.valueLength = length;
     return true;
   }
 
@@ -170,7 +245,7 @@ public final class EntryFinder implements StoredValue {
     long valueOffset = (long) EntryWalk.stopBitLength(key.length) + key.length;
     long end = valueOffset + EntryWalk.stopBitLength(length) + length;
     boolean hasSlot = geometry.slotAt(slice, slot) == 0;
-    int chunk =
+    chunk =
         hasSlot ? room.take(geometry.sliceOf(keyHash), geometry.chunksOf(end)) : SliceCapacity.NONE;
     if (chunk == SliceCapacity.NONE) {
       return false;

@@ -8,11 +8,13 @@ import net.openhft.chronicle.core.OS;
 final class EntryPlace {
   private static final Memory MEMORY = OS.memory();
 
-  private long entryAddress;
-  private long keyAddress;
-  private int keyLength;
-  private long valueAddress;
-  private int valueLength;
+  private static final int ONE_BYTE_MAX = 0x7f;
+
+  long entryAddress;
+  long keyAddress;
+  int keyLength;
+  long valueAddress;
+  int valueLength;
 
   /**
    * Goes to what begins at a chunk. False if no entry can; then nothing may be asked.
@@ -20,19 +22,23 @@ final class EntryPlace {
    * @param slice the address of the slice
    */
   boolean locate(MapGeometry geometry, long slice, int chunk) {
-    if (chunk < 0 || chunk >= geometry.chunks()) {
-      return false;
-    }
-    long end = slice + geometry.chunkOffset(geometry.chunks());
-    entryAddress = slice + geometry.chunkOffset(chunk);
-    keyLength = lengthAt(entryAddress, end);
-    keyAddress = entryAddress + EntryWalk.stopBitLength(keyLength);
+    return chunk >= 0
+        && chunk < geometry.chunks()
+        && locate(slice + geometry.chunkOffset(chunk), slice + geometry.chunksEnd());
+  }
+
+  /** The same for the address of a chunk, and the end of its slice. */
+  boolean locate(long address, long end) {
+    entryAddress = address;
+    keyLength = lengthAt(address, end);
+    keyAddress = address + (keyLength <= ONE_BYTE_MAX ? 1 : EntryWalk.stopBitLength(keyLength));
     long keyEnd = keyAddress + keyLength;
     if (keyLength < 0 || keyEnd >= end) {
       return false;
     }
     valueLength = lengthAt(keyEnd, end);
-    valueAddress = keyEnd + EntryWalk.stopBitLength(valueLength);
+    valueAddress =
+        keyEnd + (valueLength <= ONE_BYTE_MAX ? 1 : EntryWalk.stopBitLength(valueLength));
     return valueLength >= 0 && valueAddress + valueLength <= end;
   }
 
@@ -46,31 +52,6 @@ final class EntryPlace {
       }
     }
     return -1;
-  }
-
-  long entryAddress() {
-    return entryAddress;
-  }
-
-  long keyAddress() {
-    return keyAddress;
-  }
-
-  int keyLength() {
-    return keyLength;
-  }
-
-  long valueAddress() {
-    return valueAddress;
-  }
-
-  int valueLength() {
-    return valueLength;
-  }
-
-  /** The value has another length from now on. */
-  void valueLength(int changed) {
-    valueLength = changed;
   }
 
   byte[] key() {

@@ -103,6 +103,10 @@ record MapGeometry(
     return entriesOffset + chunk * chunkLength;
   }
 
+  int chunksEnd() {
+    return entriesOffset + chunks * chunkLength;
+  }
+
   int chunksOf(long length) {
     return Math.toIntExact((length + chunkLength - 1) / chunkLength);
   }

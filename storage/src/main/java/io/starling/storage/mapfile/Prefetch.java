@@ -29,11 +29,13 @@ public final class Prefetch {
   private final EntryFinder[] finders;
   private final long[] keyHashes;
   private final long[] addresses;
+  private final long[] entryAddresses;
   private final long[][] tables;
   private final int[] tableIndexes;
   private final byte[][] buffers;
   private final int[] bufferOffsets;
   private int count;
+  private int entryCount;
   private int tableCount;
   private int bufferCount;
 
@@ -48,6 +50,7 @@ public final class Prefetch {
     finders = new EntryFinder[keysMax];
     keyHashes = new long[keysMax];
     addresses = new long[keysMax];
+    entryAddresses = new long[2 * keysMax];
     tables = new long[TABLES_PER_KEY * keysMax][];
     tableIndexes = new int[tables.length];
     buffers = new byte[keysMax][];
@@ -59,6 +62,19 @@ public final class Prefetch {
     if (count < finders.length) {
       finders[count] = finder;
       keyHashes[count++] = keyHash;
+    }
+  }
+
+  /** The entry at a known chunk is going to be used. */
+  public void add(EntryFinder finder, long keyHash, int chunk) {
+    if (entryCount < finders.length) {
+      addEntry(finder.entryAddress(keyHash, chunk, ENTRY_BYTES));
+    }
+  }
+
+  private void addEntry(long address) {
+    if (address != EntryFinder.NOWHERE) {
+      entryAddresses[entryCount++] = address;
     }
   }
 
@@ -84,12 +100,14 @@ public final class Prefetch {
     readArrays();
     try {
       readSlots();
-      readEntries(findEntries());
+      findEntries();
+      readEntries();
     } catch (InternalError fileFailed) {
       // The look-up meets that again, and knows of which store it is.
     } finally {
       Arrays.fill(finders, 0, count, null);
       count = 0;
+      entryCount = 0;
     }
   }
 
@@ -123,21 +141,16 @@ public final class Prefetch {
     read += sum;
   }
 
-  private int findEntries() {
-    int found = 0;
+  private void findEntries() {
     for (int i = 0; i < count; i++) {
-      long address = finders[i].likelyEntryAddress(keyHashes[i], ENTRY_BYTES);
-      if (address != EntryFinder.NOWHERE) {
-        addresses[found++] = address;
-      }
+      addEntry(finders[i].likelyEntryAddress(keyHashes[i], ENTRY_BYTES));
     }
-    return found;
   }
 
-  private void readEntries(int entries) {
+  private void readEntries() {
     int sum = 0;
-    for (int i = 0; i < entries; i++) {
-      long entry = addresses[i];
+    for (int i = 0; i < entryCount; i++) {
+      long entry = entryAddresses[i];
       sum +=
           MEMORY.readByte(entry)
               + MEMORY.readByte(entry + CACHE_LINE)

@@ -73,7 +73,7 @@ public final class SliceCursor implements StoredValue {
   }
 
   public int keyLength() {
-    return place.keyLength();
+    return place.keyLength;
   }
 
   /** Copies the key of the entry. */
@@ -83,7 +83,7 @@ public final class SliceCursor implements StoredValue {
 
   @Override
   public int valueLength() {
-    return place.valueLength();
+    return place.valueLength;
   }
 
   @Override

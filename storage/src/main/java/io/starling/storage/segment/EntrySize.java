@@ -3,6 +3,7 @@ package io.starling.storage.segment;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.record.EntryView;
 
 /** What an entry counts against {@code maxmemory}, and how large one may be. */
 public final class EntrySize {
@@ -23,22 +24,23 @@ public final class EntrySize {
     return (long) key.length() + valueLength + OVERHEAD;
   }
 
+  public static long of(EntryView entry) {
+    return (long) entry.keyLength + entry.valueLength + OVERHEAD;
+  }
+
   /**
    * Holds the limits that every store keeps.
    *
    * @throws IllegalArgumentException naming the limit: whoever lets clients in has checked before
    */
-  public static void check(Key key, Entry entry) {
-    if (key.length() > Key.STORED_LENGTH_MAX) {
+  public static void check(int keyLength, int valueLength) {
+    if (keyLength > Key.STORED_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a key must be at most " + Key.STORED_LENGTH_MAX + " bytes, not " + key.length());
+          "a key must be at most " + Key.STORED_LENGTH_MAX + " bytes, not " + keyLength);
     }
-    if (entry.value().length > Entry.VALUE_LENGTH_MAX) {
+    if (valueLength > Entry.VALUE_LENGTH_MAX) {
       throw new IllegalArgumentException(
-          "a value must be at most "
-              + Entry.VALUE_LENGTH_MAX
-              + " bytes, not "
-              + entry.value().length);
+          "a value must be at most " + Entry.VALUE_LENGTH_MAX + " bytes, not " + valueLength);
     }
   }
 }

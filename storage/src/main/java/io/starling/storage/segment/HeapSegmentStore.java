@@ -34,7 +34,7 @@ public final class HeapSegmentStore implements SegmentStore {
 
   @Override
   public void put(Key key, Entry entry) {
-    EntrySize.check(key, entry);
+    EntrySize.check(key.length(), entry.value().length);
     Entry before = entries.put(Place.of(key), entry);
     usedBytes += EntrySize.of(key, entry.header());
     if (before != null) {

@@ -4,6 +4,9 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.Prefetch;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
+import io.starling.storage.record.WriteScratch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -32,8 +35,29 @@ public interface SegmentStore extends AutoCloseable {
     return Arrays.copyOfRange(Objects.requireNonNull(get(key)).value(), from, to);
   }
 
-  /** Has a group fetch what a look-up of this key will need; a hint, and changes nothing. */
-  default void prefetch(Key key, Prefetch group) {}
+  /**
+   * Like {@link #get} or {@link #header}, without objects.
+   *
+   * @return whether the key has an entry
+   */
+  default boolean find(Lookup lookup, boolean withValue) {
+    Entry entry = withValue ? get(lookup.key()) : null;
+    EntryHeader header = withValue ? (entry == null ? null : entry.header()) : header(lookup.key());
+    if (entry != null) {
+      lookup.setValue(entry.value());
+    }
+    if (header != null) {
+      lookup.found(header);
+    }
+    return header != null;
+  }
+
+  /**
+   * Has a group fetch what a look-up of a key will need; a hint, and changes nothing.
+   *
+   * @param place of its entry, or {@link Lookup#NO_PLACE}
+   */
+  default void prefetch(long keyHash, long place, Prefetch group) {}
 
   /**
    * Makes {@code key} map to {@code entry}, whatever was there. On an exception the old entry is
@@ -43,9 +67,24 @@ public interface SegmentStore extends AutoCloseable {
    */
   void put(Key key, Entry entry);
 
-  /** Like {@link #put}, for a caller that has just read the key's header. */
-  default void replace(Key key, @Nullable EntryHeader held, Entry entry) {
-    put(key, entry);
+  /**
+   * Like {@link #put(Key, Entry)}. The store may keep the record's array.
+   *
+   * @param place what {@link Lookup#placeFor} said, if the key has not changed since; otherwise
+   *     {@link Lookup#NO_PLACE}
+   */
+  default void put(EntryRecord record, long place) {
+    put(record.key(), record.entry());
+  }
+
+  /** The same, for a caller that has just looked the key up. */
+  default void replace(Lookup held, EntryRecord record) {
+    put(record, Lookup.NO_PLACE);
+  }
+
+  /** Views for the caller's next write, which the store itself does not use. */
+  default WriteScratch scratch() {
+    return new WriteScratch();
   }
 
   /**

@@ -6,6 +6,8 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -13,8 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class EntryBufferTest {
   private final EntryBuffer buffer = new EntryBuffer();
-  private final List<Key> keys = IntStream.range(0, 64).mapToObj(i -> Key.of("key" + i)).toList();
-  private final Entry entry = Entry.of(new Version(1, 1), EntryHeader.NEVER, 0, new byte[1_000]);
+  private final Entry entry = Entry.of(new Version(1, 1), EntryHeader.NEVER, 0, new byte[8_000]);
+  private final List<EntryRecord> records =
+      IntStream.range(0, 64).mapToObj(i -> EntryRecord.of(Key.of("key" + i), entry)).toList();
 
   @Test
   void keepsItsArrayThroughAShortRoundButNotThroughMany() {
@@ -35,7 +38,8 @@ class EntryBufferTest {
   private long allocatedInRound(int entries) {
     var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();
-    keys.subList(0, entries).forEach(key -> buffer.put(key, entry));
+    EntryBuffer.Chain chain = buffer.newChain();
+    records.subList(0, entries).forEach(record -> buffer.put(chain, record, Lookup.NO_PLACE));
     buffer.reset();
     return threads.getCurrentThreadAllocatedBytes() - before;
   }

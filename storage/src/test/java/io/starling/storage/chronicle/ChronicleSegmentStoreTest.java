@@ -16,6 +16,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
+import io.starling.storage.record.RecordLayout;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreFailedException;

@@ -11,6 +11,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.Prefetch;
+import io.starling.storage.record.Lookup;
 import io.starling.storage.segment.HeapSegmentStore;
 import io.starling.storage.segment.SegmentStore;
 import java.nio.file.Path;
@@ -108,8 +109,8 @@ final class SegmentStoreAgreementTest {
 
   private void prefetch(Key key) {
     Prefetch group = new Prefetch(1);
-    store.prefetch(key, group);
-    store.prefetch(key, group); // One too many.
+    store.prefetch(key.placementHash(), Lookup.NO_PLACE, group);
+    store.prefetch(key.placementHash(), Lookup.NO_PLACE, group); // One too many.
     group.run();
   }
 

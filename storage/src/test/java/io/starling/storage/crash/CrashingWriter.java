@@ -8,12 +8,12 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.Checkpoint;
+import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalSettings;
-import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.journal.Sweeps;
@@ -41,7 +41,7 @@ final class CrashingWriter {
 
   private final DataDirectory directory;
   private final MappedByteBuffer acknowledged;
-  private final MappedJournal journal;
+  private final FileJournal journal;
   private final StoreCatalogue stores;
   private final StoreReplay replay;
   private final ReentrantLock turn = new ReentrantLock();
@@ -52,7 +52,7 @@ final class CrashingWriter {
     acknowledged = acknowledgedIn(path.resolve("acknowledged"));
     FileMetadataStore.open(directory.metadata()).close();
     directory.beginUse();
-    journal = MappedJournal.open(directory.journal(), new JournalSettings(1 << 20), bytes -> true);
+    journal = FileJournal.open(directory.journal(), new JournalSettings(1 << 20), bytes -> true);
     stores =
         StoreCatalogue.open(
             directory.segments(),

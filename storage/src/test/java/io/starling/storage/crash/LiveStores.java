@@ -8,12 +8,12 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.journal.Checkpoint;
+import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalSettings;
-import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.journal.Sweeps;
@@ -34,7 +34,7 @@ final class LiveStores implements AutoCloseable {
   private static final int FILE_LENGTH = 1 << 20;
 
   private final Path directory;
-  private final MappedJournal journal;
+  private final FileJournal journal;
   private final StoreCatalogue stores;
   private final StoreReplay replay;
   private final ReplaySummary replayed;
@@ -43,7 +43,7 @@ final class LiveStores implements AutoCloseable {
   LiveStores(Path directory, PreviousStop stop) {
     this.directory = directory;
     this.journal =
-        MappedJournal.open(
+        FileJournal.open(
             directory.resolve("journal"), new JournalSettings(FILE_LENGTH), bytes -> true);
     this.stores =
         StoreCatalogue.open(

@@ -13,6 +13,7 @@ import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
+import io.starling.node.replication.protocol.ShortcutOutcome;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.transaction.StepStatus;
 import java.util.LinkedHashMap;
@@ -40,6 +41,7 @@ public final class Coverage {
           MoveEvent.class,
           ReplicaEvent.class,
           Evaluation.Reason.class,
+          ShortcutOutcome.class,
           ForwardMessage.class,
           StepStatus.class,
           Observation.class);

@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.cluster;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.gossip.agreement.AgreementMessage.Decided;
+import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.metrics.LoopCounter;
 import io.starling.node.replication.Replica;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the real {@link RequestDispatcher} on a simulated node, for plain clients and forwarded
  * requests. Schedules no events while it is idle.
  */
-final class NodeDispatcher implements RequestDispatcher.Context {
+final class NodeDispatcher implements DispatcherHost {
   /** Requests of one process at most: an answer to the one before it must not pass for another. */
   private static final int IDS_SHIFT = 32;
 
@@ -31,6 +32,7 @@ final class NodeDispatcher implements RequestDispatcher.Context {
   private final SimulationContext context;
   private final NodeProcess process;
   private final RequestDispatcher dispatcher;
+  private final NodeRuns runs;
 
   /** Requests of this node's own clients that have no answer yet, each known by its very words. */
   private final List<List<byte[]>> asked = new ArrayList<>();
@@ -49,6 +51,7 @@ final class NodeDispatcher implements RequestDispatcher.Context {
             incarnation << IDS_SHIFT,
             /* idStep= */ 1,
             new LoopCounter());
+    this.runs = new NodeRuns(machine, context, process, dispatcher, incarnation);
   }
 
   /** Takes a request of a client. */
@@ -56,14 +59,13 @@ final class NodeDispatcher implements RequestDispatcher.Context {
     // Arrays are equal only to themselves: the same question, asked once more, is another request.
     List<byte[]> words = request.arguments().stream().map(byte[]::clone).toList();
     asked.add(words);
-    dispatcher.serve(
+    runs.serve(
         new SegmentRequest(request.segment(), words, request.levels(), request.connection())
             .in(request.context()),
         reply -> {
           asked.remove(words);
           client.receive(context.sabotage().reply(reply));
-        },
-        machine.now());
+        });
   }
 
   /** Takes what another node forwards, or its answer. */
@@ -71,7 +73,7 @@ final class NodeDispatcher implements RequestDispatcher.Context {
     if (message instanceof Forward forward) {
       serve(from, forward);
     } else {
-      dispatcher.answered(message, machine.now());
+      runs.answered(message);
     }
   }
 
@@ -88,7 +90,7 @@ final class NodeDispatcher implements RequestDispatcher.Context {
           };
       dispatcher.serve(request, back, machine.now());
     } else {
-      dispatcher.serveForwarded(from, forward, machine.now());
+      runs.serveForwarded(from, forward);
     }
   }
 
@@ -161,7 +163,7 @@ final class NodeDispatcher implements RequestDispatcher.Context {
   }
 
   @Override
-  public void answeredElsewhere(SegmentRequest request, Now now) {}
+  public void answeredElsewhere(int segment) {}
 
   @Override
   public boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now) {

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -300,6 +301,18 @@ public final class NodeProcess {
             .sabotage()
             .evaluated(context.sabotage().servedBy(replica, request), now().wallMillis())
         : request;
+  }
+
+  /** Whether a planted bug changes a request, which only the general evaluation would then see. */
+  @SuppressWarnings("ReferenceEquality") // Arguments are equal only to themselves anyway.
+  boolean misunderstands(SegmentRequest asked) {
+    return understood(asked) != asked;
+  }
+
+  /** A shortcut has evaluated a request: this node serves its segment, whatever it says itself. */
+  void evaluated(SegmentRequest request) {
+    long epoch = Objects.requireNonNull(shard.replica(request.segment())).configuration().epoch();
+    context.witness().serving().serves(request.segment(), epoch, machine.id(), incarnation);
   }
 
   /** Whether the request is a read that this node is to answer from its copy, and takes. */

@@ -61,9 +61,14 @@ public final class ChainSampler {
 
     /** Notes a command with its first key. */
     public void command(String name, byte[] key) {
-      if (--untilCommandSample == 0 || pendingCommand != null) {
+      if (takesCommand()) {
         sampleCommand(name, key);
       }
+    }
+
+    /** Notes a command without its key. If this is true, {@link #sampleCommand} must follow. */
+    public boolean takesCommand() {
+      return --untilCommandSample == 0 || pendingCommand != null;
     }
 
     private void sampleSegment(Integer segment) {
@@ -74,7 +79,7 @@ public final class ChainSampler {
       }
     }
 
-    private void sampleCommand(String name, byte[] key) {
+    public void sampleCommand(String name, byte[] key) {
       String label =
           name.toUpperCase(Locale.ROOT)
               + " "

@@ -103,16 +103,37 @@ public final class Eviction {
       return;
     }
     if (use.isWatching()) {
-      view.forEachKey(key -> use.used(key, nowNanos));
+      view.forEachKey(key -> use.used(key.placementHash(), nowNanos));
     }
     long bytes = view.changedBytes();
+    written(bytes);
+    if (bytes > 0 && isLargeWrite(bytes) && bytes < quota.limitBytes()) {
+      use.protect(view, bytes, nowNanos);
+    }
+  }
+
+  /**
+   * The same, under a policy that evicts, for a command that used one key so many times, and made
+   * no {@linkplain #isLargeWrite large write}.
+   */
+  public void used(long keyHash, int uses, long writtenBytes, long nowNanos) {
+    for (int i = 0; i < uses && use.isWatching(); i++) {
+      use.used(keyHash, nowNanos);
+    }
+    written(writtenBytes);
+  }
+
+  private void written(long bytes) {
     if (bytes > 0) {
       writtenSinceCount = true;
       budget = Math.min(BUDGET, budget + BUDGET_PER_WRITE + bytes / WRITTEN_BYTES_PER_BUDGET_UNIT);
-      if (bytes >= quota.limitBytes() / LARGE_WRITE_DIVISOR && bytes < quota.limitBytes()) {
-        use.protect(view, bytes, nowNanos);
-      }
     }
+  }
+
+  /** Whether the keys of such a write are protected while room is made for it. */
+  public boolean isLargeWrite(long bytes) {
+    long limit = quota.limitBytes();
+    return limit > 0 && bytes >= limit / LARGE_WRITE_DIVISOR && evicts();
   }
 
   /** The accesses to a stored key; null unless the policy tracks them. */
@@ -146,6 +167,13 @@ public final class Eviction {
     return quota.excessBytes() == 0 || canMakeRoom()
         ? null
         : Reply.failure(ErrorCode.OOM, "command not allowed when used memory > 'maxmemory'.");
+  }
+
+  /** Whether a command that may need memory neither {@linkplain #mustWait waits} nor is refused. */
+  public boolean admitsAtOnce(long nowNanos) {
+    return quota.excessBytes() == 0
+        ? !backupIsFarOver && !quota.isDiskShort()
+        : !mustWait(nowNanos) && refusal() == null;
   }
 
   /** Whether the node is near enough to its limit for other primaries to add data. */

@@ -51,8 +51,8 @@ final class KeyUse {
   }
 
   /** A key was read or written. */
-  void used(Key key, long nowNanos) {
-    sketch.used(key.placementHash(), millis(nowNanos), random.nextLong());
+  void used(long keyHash, long nowNanos) {
+    sketch.used(keyHash, millis(nowNanos), random.nextLong());
   }
 
   KeyActivity activityOf(Key key, long nowNanos) {

@@ -122,6 +122,17 @@ public final class AdmissionQueue {
     }
   }
 
+  /**
+   * Whether a small request would be admitted now, unless its segment is backlogged.
+   *
+   * @param from null for a client of this node
+   */
+  public boolean admitsAtOnce(@Nullable NodeId from, long connection) {
+    return workUnits < TURN_WORK_UNITS
+        && !isBehindOthers(from, connection)
+        && (from != null || !loop.isCrowded());
+  }
+
   /** Counts the work of an evaluated request, which for a script cannot be known beforehand. */
   public void charge(long units) {
     workUnits += units;

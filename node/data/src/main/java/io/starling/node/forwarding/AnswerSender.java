@@ -73,7 +73,16 @@ final class AnswerSender {
     boolean unused = link.send(to, mayHaveWritten ? new Answer(id, lost) : new NotServedHere(id));
   }
 
+  private static boolean isOneItem(Reply reply) {
+    return reply instanceof Reply.Bulk(byte[] bytes)
+        ? bytes.length <= Entry.VALUE_LENGTH_MAX
+        : reply instanceof Reply.Number || reply instanceof Reply.Nil || Reply.OK.equals(reply);
+  }
+
   private boolean sendInParts(NodeId to, long id, Reply reply) {
+    if (isOneItem(reply)) {
+      return link.send(to, new Answer(id, reply));
+    }
     if (!FlatReply.isTooDeepForMessage(reply)) {
       long size = ReplyWriter.sizeOf(reply);
       if (size <= WHOLE_PARTS * partBytes

@@ -1,6 +1,9 @@
 package io.starling.node.forwarding;
 
 import io.starling.node.forwarding.PipelineOrder.Line;
+import io.starling.node.forwarding.SentRuns.Sent;
+import io.starling.node.routing.ForwardMessage.Answer;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
@@ -16,22 +19,6 @@ import org.jspecify.annotations.Nullable;
  * back refused, and then those behind them must not have overtaken them.
  */
 final class Forwards {
-  /**
-   * A request that another node is asked to serve.
-   *
-   * @param lateAtNanos until when its answer is awaited
-   * @param overtimeNanos and for how much longer, as long as that node is heard of
-   */
-  record Forwarded(Attempt attempt, NodeId to, long lateAtNanos, long overtimeNanos) {
-    boolean isInVain(Predicate<NodeId> silent, long nowNanos) {
-      long overdue = nowNanos - lateAtNanos;
-      return overdue >= overtimeNanos || (overdue >= 0 && silent.test(to));
-    }
-
-    private Forwarded until(long atNanos) {
-      return new Forwarded(attempt, to, atNanos - lateAtNanos < 0 ? atNanos : lateAtNanos, 0);
-    }
-  }
 
   private static final int WRITE_BUCKET_BITS = 13;
   private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
@@ -40,19 +27,39 @@ final class Forwards {
   private final long doubtMaxNanos;
   private final long timeoutNanos;
   private final Runnable tryAgainSoon;
+  private final long overtimeNanos;
+  private final int idStep;
   private final Map<Long, Forwarded> byId = new LinkedHashMap<>();
+  private final SentRuns runs;
 
   /** Writes in flight, by a hash of connection and segment. */
   private final int[] writes = new int[1 << WRITE_BUCKET_BITS];
 
-  /** For each node, the oldest request that it has answered since the last tick. */
-  private final Map<NodeId, Attempt> oldestAnswered = new LinkedHashMap<>();
+  /** For each node, the turn of the oldest request that it has answered since the last tick. */
+  private final Map<NodeId, Long> oldestAnswered = new LinkedHashMap<>();
+
+  private long nextId;
+  private int inRuns;
+
+  /** The run whose answers are being collected, and those so far. */
+  private @Nullable Sent collecting;
+
+  private long collected;
 
   /**
    * @param settings how long others wait for one in doubt
    * @param tryAgainSoon called when those who waited for one in doubt can go on
    */
-  Forwards(PipelineOrder order, DispatcherSettings settings, Runnable tryAgainSoon) {
+  Forwards(
+      long firstId,
+      int idStep,
+      PipelineOrder order,
+      DispatcherSettings settings,
+      Runnable tryAgainSoon) {
+    this.nextId = firstId;
+    this.idStep = idStep;
+    this.runs = new SentRuns(idStep);
+    this.overtimeNanos = settings.overtime().toNanos();
     this.order = order;
     this.timeoutNanos = settings.timeout().toNanos();
     this.doubtMaxNanos = settings.doubtMax().toNanos();
@@ -60,17 +67,108 @@ final class Forwards {
   }
 
   int count() {
-    return byId.size();
+    return byId.size() + inRuns;
   }
 
-  void add(long id, Forwarded forwarded) {
-    byId.put(id, forwarded);
+  int idStep() {
+    return idStep;
+  }
+
+  /** Takes so many ids, and returns the first. */
+  long takeIds(int count) {
+    long first = nextId;
+    nextId += (long) count * idStep;
+    return first;
+  }
+
+  void add(Forwarded forwarded) {
+    byId.put(forwarded.id(), forwarded);
     if (forwarded.attempt().mayWrite()) {
       writes[bucketOf(forwarded.attempt().request())]++;
     }
   }
 
+  /** Adds requests of a run that were sent with the ids from this one on. */
+  void add(WaitingRun requests, NodeId to, long firstId) {
+    runs.add(new Sent(requests, to, firstId));
+    count(requests.run(), requests.waiting(), 1);
+  }
+
+  private void count(RequestRun run, long requests, int sign) {
+    inRuns += sign * Long.bitCount(requests);
+    long connection = run.origin().connection();
+    for (long left = run.mayWrite() ? requests : 0; left != 0; left &= left - 1) {
+      writes[bucketOf(connection, run.segment(Long.numberOfTrailingZeros(left)))] += sign;
+    }
+  }
+
+  /**
+   * The run that an answer is for, if that is not expanded. The answers of another run are
+   * delivered first.
+   */
+  @Nullable Sent collect(Answer answer) {
+    long id = answer.id();
+    Sent sent = collecting;
+    int index = sent == null ? -1 : runs.indexOf(sent, id);
+    if (index < 0) {
+      deliverCollected();
+      sent = runs.find(id);
+      index = sent == null ? -1 : runs.indexOf(sent, id);
+    }
+    if (sent == null || !sent.requests().take(index, answer.reply())) {
+      return null;
+    }
+    collecting = sent;
+    collected |= 1L << index;
+    return sent;
+  }
+
+  void deliverCollected() {
+    Sent sent = collecting;
+    if (sent != null) {
+      long requests = collected;
+      collecting = null;
+      collected = 0;
+      WaitingRun waiting = sent.requests();
+      count(waiting.run(), requests, -1);
+      answered(sent.to(), waiting.firstTurn() + Long.numberOfTrailingZeros(requests));
+      waiting.deliver(requests);
+    }
+  }
+
+  /**
+   * Expands the runs that pass a test. Whatever else is said here of requests concerns only single
+   * ones.
+   */
+  void expand(Predicate<WaitingRun> which) {
+    runs.expand(which, this::expand);
+  }
+
+  private void expand(Sent sent) {
+    WaitingRun waiting = sent.requests();
+    count(waiting.run(), waiting.waiting(), -1);
+    waiting.expand(
+        timeoutNanos,
+        (attempt, index) ->
+            add(
+                new Forwarded(
+                    runs.idOf(sent, index),
+                    attempt,
+                    sent.to(),
+                    attempt.deadlineNanos(),
+                    overtimeNanos)));
+  }
+
+  private void expandAll() {
+    expand(any -> true);
+  }
+
+  /** Expands the request's run, if it is in one. */
   @Nullable Forwarded find(long id) {
+    Sent sent = inRuns == 0 ? null : runs.find(id);
+    if (sent != null && sent.requests().waiting() != 0) {
+      expand(sent);
+    }
     return byId.get(id);
   }
 
@@ -91,6 +189,7 @@ final class Forwards {
     if (!attempt.resumes() || !holdsWriteBefore(request)) {
       return attempt.resumes();
     }
+    expandAll();
     return byId.values().stream()
         .map(Forwarded::attempt)
         .noneMatch(
@@ -102,23 +201,30 @@ final class Forwards {
   }
 
   private static int bucketOf(SegmentRequest request) {
-    long origin = request.connection() * HashSlot.COUNT + request.segment();
+    return bucketOf(request.connection(), request.segment());
+  }
+
+  private static int bucketOf(long connection, int segment) {
+    long origin = connection * HashSlot.COUNT + segment;
     return (int) ((origin * GOLDEN_RATIO) >>> (Long.SIZE - WRITE_BUCKET_BITS));
   }
 
   /** The request was answered, or is given up; null if it is not known any more. */
   @Nullable Forwarded remove(long id) {
-    Forwarded removed = byId.remove(id);
+    Forwarded removed = find(id);
     if (removed != null) {
+      byId.remove(id);
       over(removed.attempt());
     }
     return removed;
   }
 
-  /** A node has evaluated a request. */
-  void answered(Forwarded request) {
-    oldestAnswered.merge(
-        request.to(), request.attempt(), (one, other) -> one.turn() < other.turn() ? one : other);
+  /** A node has evaluated the request of this turn. */
+  void answered(NodeId by, long turn) {
+    Long oldest = oldestAnswered.get(by);
+    if (oldest == null || turn < oldest) {
+      oldestAnswered.put(by, turn);
+    }
   }
 
   /**
@@ -131,8 +237,8 @@ final class Forwards {
     }
     postpone(
         each -> {
-          Attempt ahead = oldestAnswered.get(each.to());
-          return ahead != null && ahead.turn() < each.attempt().turn();
+          Long ahead = oldestAnswered.get(each.to());
+          return ahead != null && ahead < each.attempt().turn();
         },
         nowNanos);
     oldestAnswered.clear();
@@ -143,20 +249,21 @@ final class Forwards {
    */
   void postpone(Predicate<Forwarded> which, long nowNanos) {
     long until = nowNanos + timeoutNanos;
-    byId.replaceAll(
-        (id, each) -> {
-          if (each.overtimeNanos() == 0 || !which.test(each)) {
-            return each;
-          }
-          each.attempt().postpone(until);
-          return new Forwarded(each.attempt(), each.to(), until, each.overtimeNanos());
-        });
+    byId.values()
+        .forEach(
+            each -> {
+              if (which.test(each)) {
+                each.postpone(until);
+              }
+            });
   }
 
   /** Removes some, in the order in which they were sent. */
   List<Forwarded> removeAll(Predicate<Forwarded> which) {
     List<Forwarded> removed = new ArrayList<>();
     byId.values().removeIf(each -> which.test(each) && removed.add(each));
+    // A run joins the others only when it is expanded.
+    removed.sort((one, other) -> Long.signum(one.id() - other.id()));
     removed.forEach(each -> over(each.attempt()));
     return removed;
   }
@@ -167,15 +274,18 @@ final class Forwards {
    */
   void adopted(int segment, NodeId primary, Predicate<NodeId> silent, long nowNanos) {
     doubt(segment, receiver -> !receiver.equals(primary), nowNanos);
-    byId.replaceAll(
-        (id, each) -> {
-          Attempt attempt = each.attempt();
-          boolean inVain =
-              attempt.request().segment() == segment
-                  && !each.to().equals(primary)
-                  && silent.test(each.to());
-          return inVain ? each.until(nowNanos + (attempt.mayWrite() ? doubtMaxNanos : 0)) : each;
-        });
+    byId.values()
+        .forEach(
+            each -> {
+              Attempt attempt = each.attempt();
+              boolean inVain =
+                  attempt.request().segment() == segment
+                      && !each.to().equals(primary)
+                      && silent.test(each.to());
+              if (inVain) {
+                each.giveUpBy(nowNanos + (attempt.mayWrite() ? doubtMaxNanos : 0));
+              }
+            });
   }
 
   /**
@@ -183,15 +293,18 @@ final class Forwards {
    * may come back.
    */
   void doubt(int segment, Predicate<NodeId> receivers, long nowNanos) {
-    for (Forwarded each : byId.values()) {
-      Attempt attempt = each.attempt();
-      if (attempt.request().segment() == segment
-          && attempt.line() == null
-          && !attempt.isFollowerRead()
-          && receivers.test(each.to())) {
-        order.doubt(attempt, nowNanos);
-      }
-    }
+    expandAll();
+    byId.values()
+        .forEach(
+            each -> {
+              Attempt attempt = each.attempt();
+              if (attempt.request().segment() == segment
+                  && attempt.line() == null
+                  && !attempt.isFollowerRead()
+                  && receivers.test(each.to())) {
+                order.doubt(attempt, nowNanos);
+              }
+            });
   }
 
   /**

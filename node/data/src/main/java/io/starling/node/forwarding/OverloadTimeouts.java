@@ -3,12 +3,12 @@ package io.starling.node.forwarding;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.forwarding.Forwards.Forwarded;
 import io.starling.node.replication.protocol.SegmentPause;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,13 @@ public final class OverloadTimeouts {
   /** Of the timeout: a tick that is later than this is a stall. */
   private static final int STALL_PART = 6;
 
-  private final RequestDispatcher.Context context;
+  /**
+   * Of the timeout: a run that has waited for longer is expanded, so that its timeouts can be
+   * extended.
+   */
+  private static final int RUN_PART = 16;
+
+  private final DispatcherHost context;
   private final long timeoutNanos;
   private final Forwards forwarded;
   private final PipelineOrder order;
@@ -40,7 +46,7 @@ public final class OverloadTimeouts {
   private long tickedAtNanos;
 
   OverloadTimeouts(
-      RequestDispatcher.Context context,
+      DispatcherHost context,
       DispatcherSettings settings,
       Forwards forwarded,
       PipelineOrder order,
@@ -66,7 +72,14 @@ public final class OverloadTimeouts {
     return ticked ? tickedAtNanos : nowNanos;
   }
 
+  private void expandOldRuns(long nowNanos) {
+    Predicate<WaitingRun> old = run -> nowNanos - run.sinceNanos() >= timeoutNanos / RUN_PART;
+    forwarded.expand(old);
+    taken.expand(old, timeoutNanos);
+  }
+
   void tick(long nowNanos) {
+    expandOldRuns(nowNanos);
     ticked = true;
     tickedAtNanos = nowNanos;
     forwarded.postponeBehindAnswered(nowNanos);
@@ -115,6 +128,7 @@ public final class OverloadTimeouts {
   /** Restarts timeouts after a stall of this loop, which neither sent requests nor read replies. */
   public void tickedLate(long lateNanos, long nowNanos) {
     if (lateNanos > timeoutNanos / STALL_PART) {
+      expandOldRuns(nowNanos);
       forwarded.postpone(
           each -> each.attempt().postponedNanos() < EXTENSION_MAX.toNanos(), nowNanos);
       Stream.concat(order.waiting().stream(), taken.all().stream())

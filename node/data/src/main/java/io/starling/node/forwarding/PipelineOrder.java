@@ -76,6 +76,11 @@ final class PipelineOrder {
     return !lines.isEmpty() && lines.containsKey(name(request));
   }
 
+  /** Whether it would hold no request. */
+  boolean isEmpty() {
+    return lines.isEmpty();
+  }
+
   /** Whether any request is in doubt. */
   boolean doubts() {
     return inDoubt > 0;

@@ -40,6 +40,10 @@ final class RejectedPipelines {
     return refusedAtNanos.containsKey(line);
   }
 
+  boolean isEmpty() {
+    return refusedAtNanos.isEmpty();
+  }
+
   /** A request was refused. */
   void add(NodeId from, SegmentRequest request, long nowNanos) {
     if (request.connection() != SegmentRequest.UNORDERED) {

@@ -2,9 +2,7 @@ package io.starling.node.forwarding;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.forwarding.Forwards.Forwarded;
 import io.starling.node.metrics.LoopCounter;
-import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Evaluation.NotServed;
 import io.starling.node.replication.protocol.Evaluation.Reason;
 import io.starling.node.replication.protocol.Evaluation.Taken;
@@ -17,6 +15,7 @@ import io.starling.node.routing.ForwardMessage.AnswerPart;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
@@ -25,7 +24,6 @@ import java.util.Deque;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves an event loop's requests locally, forwards them to the primary, or queues them until their
@@ -52,52 +50,12 @@ public final class RequestDispatcher {
   /** Of the patience: a write is not forwarded with less time left for its answer. */
   private static final int ANSWER_PART = 9;
 
-  /** The rest of the loop, as the desk needs it. */
-  public interface Context {
-    Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now);
+  static final Reply INTERNAL_ERROR =
+      Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
 
-    /** Sends; false if it was certainly not sent. */
-    boolean send(NodeId to, ForwardMessage message);
-
-    NodeId self();
-
-    /** The primary of a segment, as far as this node knows; null if it knows nothing of it. */
-    @Nullable NodeId primaryOf(int segment);
-
-    SegmentPause pauseOf(int segment);
-
-    /** Whether nothing was heard of a node for as long as a lease lasts. */
-    boolean isSilent(NodeId node);
-
-    /** A node has answered. With one that shares no segment with this, nothing else is said. */
-    void heard(NodeId node, Now now);
-
-    /** Tells a node that takes this one for the primary of a segment which one is. */
-    void tellWhoLeads(NodeId asker, int segment);
-
-    /** The primary has answered a request that was forwarded to it. */
-    void answeredElsewhere(SegmentRequest request, Now now);
-
-    /**
-     * Takes a read that is to be answered from the copy here, on the primary's word.
-     *
-     * @return false if it cannot be; the receiver then hears nothing
-     */
-    boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now);
-
-    /** Whether the reads of a segment are spread over all who hold a copy. */
-    boolean spreadsReads(int segment);
-
-    /** A request is turned away that nobody has evaluated. */
-    void turnedAway(SegmentRequest request);
-
-    /** Has {@link #tryAgain} called when this turn of the loop is over. */
-    void tryAgainSoon();
-  }
-
-  private final Context context;
+  private final DispatcherHost context;
   private final DispatcherSettings settings;
-  private final int idStep;
+  private final long timeoutNanos;
   private final LoopCounter forwards;
 
   private final TakenRequests underWay = new TakenRequests();
@@ -112,7 +70,7 @@ public final class RequestDispatcher {
   private final AnswerSender answers;
   private final OverloadTimeouts timeouts;
   private int awaitingWord;
-  private long nextId;
+
   private long nextTurn;
 
   /**
@@ -120,32 +78,81 @@ public final class RequestDispatcher {
    * @param forwards counts requests forwarded
    */
   public RequestDispatcher(
-      Context context,
+      DispatcherHost context,
       DispatcherSettings settings,
       long firstId,
       int idStep,
       LoopCounter forwards) {
     this.context = context;
     this.settings = settings;
-    this.nextId = firstId;
-    this.idStep = idStep;
+    this.timeoutNanos = settings.timeout().toNanos();
     this.forwards = forwards;
     this.rejectedPipelines = new RejectedPipelines(settings.longestWait().toNanos());
     this.answers = new AnswerSender(context::send, settings.partBytes());
-    this.forwarded = new Forwards(order, settings, context::tryAgainSoon);
+    this.forwarded = new Forwards(firstId, idStep, order, settings, context::tryAgainSoon);
     this.timeouts = new OverloadTimeouts(context, settings, forwarded, order, underWay);
   }
 
   /** Serves a request of a client of this node. */
   public void serve(SegmentRequest request, ReplyReceiver receiver, Now now) {
-    long deadline = now.monotonicNanos() + settings.timeout().toNanos();
-    Attempt attempt = new Attempt(request, receiver, deadline, nextTurn++);
+    Attempt attempt = begin(request, receiver, now);
     try {
       takeUp(attempt, now);
     } catch (RuntimeException bug) {
-      attempt.receive(Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log"));
+      attempt.receive(INTERNAL_ERROR);
       throw bug;
     }
+  }
+
+  private Attempt begin(SegmentRequest request, ReplyReceiver receiver, Now now) {
+    return new Attempt(request, receiver, now.monotonicNanos() + timeoutNanos, nextTurn++);
+  }
+
+  /** Gives the requests of a run their turns, and returns the first. */
+  long takeTurns(RequestRun run) {
+    long first = nextTurn;
+    nextTurn += run.size();
+    return first;
+  }
+
+  /** Times out the requests of a run that shortcuts evaluate. */
+  void awaitCommit(WaitingRun requests) {
+    underWay.add(requests);
+  }
+
+  /**
+   * Forwards requests of a run to their primary, and returns those that were not sent: the last
+   * ones.
+   */
+  long forward(WaitingRun waiting, long requests, NodeId to) {
+    RequestRun run = waiting.run();
+    long firstId = forwarded.takeIds(run.size());
+    boolean hasRoom = forwarded.count() + Long.bitCount(requests) <= settings.waitingMax();
+    long unsent = hasRoom ? context.send(to, run, requests, firstId, forwarded.idStep()) : requests;
+    waiting.add(requests & ~unsent);
+    forwarded.add(waiting, to, firstId);
+    forwards.add(Long.bitCount(requests & ~unsent));
+    return unsent;
+  }
+
+  Forwards forwarded() {
+    return forwarded;
+  }
+
+  DispatcherHost host() {
+    return context;
+  }
+
+  boolean holdsNothingOfClients() {
+    return order.isEmpty();
+  }
+
+  boolean refusesNothingOf(NodeId peer) {
+    return rejectedPipelines.isEmpty() && !answers.isCrowded(peer);
+  }
+
+  AnswerSender answers() {
+    return answers;
   }
 
   /** Attempts it, unless it has to wait for others. */
@@ -185,13 +192,11 @@ public final class RequestDispatcher {
 
   /** Nobody would know what became of a write that is sent on without time for an answer. */
   private boolean isTooLateToForward(Attempt attempt, Now now) {
-    long answerTime = settings.timeout().toNanos() / ANSWER_PART;
-    return attempt.isLate(now.monotonicNanos() + answerTime) && attempt.mayWrite();
+    return attempt.isLate(now.monotonicNanos() + timeoutNanos / ANSWER_PART) && attempt.mayWrite();
   }
 
   private boolean forward(Attempt attempt, NodeId to, long lateAtNanos) {
-    long id = nextId;
-    nextId += idStep;
+    long id = forwarded.takeIds(1);
     if (to.equals(context.self())
         || forwarded.count() >= settings.waitingMax()
         || !context.send(to, new Forward(id, attempt.request(), forwarded.resumes(attempt)))) {
@@ -200,7 +205,7 @@ public final class RequestDispatcher {
     attempt.goOn(/* asFirst= */ false);
     attempt.forgetItems();
     long overtime = attempt.isFollowerRead() ? 0 : settings.overtime().toNanos();
-    forwarded.add(id, new Forwarded(attempt, to, lateAtNanos, overtime));
+    forwarded.add(new Forwarded(id, attempt, to, lateAtNanos, overtime));
     forwards.add(attempt.request().isMonitoring() ? 0 : 1);
     return true;
   }
@@ -281,12 +286,7 @@ public final class RequestDispatcher {
   public void serveForwarded(NodeId from, Forward message, Now now) {
     ReplyReceiver sendBack =
         reply -> answers.answer(from, message.id(), reply, message.request().mayWrite());
-    Attempt attempt =
-        new Attempt(
-            message.request(),
-            sendBack,
-            now.monotonicNanos() + settings.timeout().toNanos(),
-            nextTurn++);
+    Attempt attempt = begin(message.request(), sendBack, now);
     if (rejectedPipelines.include(from, message)
         || (answers.isCrowded(from) && !attempt.mayWrite())) {
       refuseForwarded(from, message.id(), message.request(), now);
@@ -350,9 +350,9 @@ public final class RequestDispatcher {
     context.heard(found.to(), now);
     switch (message) {
       case Answer answer -> {
-        forwarded.answered(found);
+        forwarded.answered(found.to(), found.attempt().turn());
         if (!found.attempt().isFollowerRead()) {
-          context.answeredElsewhere(found.attempt().request(), now);
+          context.answeredElsewhere(found.attempt().request().segment());
         }
         found.attempt().receive(answer.reply());
       }
@@ -399,6 +399,7 @@ public final class RequestDispatcher {
 
   /** The connection from a peer broke: an answer that was under way is lost. */
   public void disconnected(NodeId peer, Now now) {
+    forwarded.expand(any -> true);
     giveUpForwarded(each -> each.to().equals(peer), now, "the connection to the primary was lost");
   }
 
@@ -467,6 +468,7 @@ public final class RequestDispatcher {
    */
   public int[] outstandingBySegment(int segments) {
     int[] counts = new int[segments];
+    underWay.expand(any -> true, timeoutNanos);
     Stream.concat(order.waiting().stream(), underWay.all().stream())
         .filter(attempt -> attempt.request().segment() < segments && !attempt.isAnswered())
         .forEach(attempt -> counts[attempt.request().segment()]++);
@@ -485,7 +487,7 @@ public final class RequestDispatcher {
   /** Requests that have no reply yet. */
   public int outstanding() {
     return order.waiting().size()
-        + underWay.all().size()
+        + underWay.count()
         + forwarded.count()
         + returned.size()
         + awaitingWord;

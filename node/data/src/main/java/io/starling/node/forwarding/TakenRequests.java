@@ -3,13 +3,17 @@ package io.starling.node.forwarding;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The requests that a primary here has evaluated, and whose replies wait for a majority. */
 final class TakenRequests {
   private final Deque<Attempt> attempts = new ArrayDeque<>();
+  private final List<WaitingRun> runs = new ArrayList<>();
 
   /** Keeps it, unless it was answered at once. One that waits for a lock may be handed back. */
   void add(Attempt attempt, Consumer<Attempt> handBack) {
@@ -23,7 +27,34 @@ final class TakenRequests {
     }
   }
 
-  /** Those that were answered since the last {@link #expire} are still among them. */
+  void add(WaitingRun run) {
+    runs.add(run);
+  }
+
+  /** Expands the runs that pass a test, and lets go of those that are answered. */
+  void expand(Predicate<WaitingRun> which, long timeoutNanos) {
+    runs.removeIf(
+        run -> {
+          if (run.waiting() != 0 && which.test(run)) {
+            run.expand(timeoutNanos, (attempt, index) -> attempts.addLast(attempt));
+          }
+          return run.waiting() == 0;
+        });
+  }
+
+  /** At least the number of those that wait. */
+  int count() {
+    int count = attempts.size();
+    for (WaitingRun run : runs) {
+      count += Long.bitCount(run.waiting());
+    }
+    return count;
+  }
+
+  /**
+   * Those that are not in a run. Those that were answered since the last {@link #expire} are still
+   * among them.
+   */
   Collection<Attempt> all() {
     return attempts;
   }
@@ -34,11 +65,9 @@ final class TakenRequests {
    */
   void expire(long nowNanos) {
     if (!attempts.isEmpty()) {
-      attempts.removeIf(Attempt::isAnswered);
-      attempts.stream()
-          .filter(each -> each.isLate(nowNanos))
-          .toList()
-          .forEach(TakenRequests::giveUp);
+      List<Attempt> late = new ArrayList<>();
+      attempts.removeIf(each -> each.isAnswered() || (each.isLate(nowNanos) && late.add(each)));
+      late.forEach(TakenRequests::giveUp);
     }
   }
 

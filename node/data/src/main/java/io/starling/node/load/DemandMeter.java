@@ -1,10 +1,12 @@
 package io.starling.node.load;
 
+import io.starling.node.command.PackedArguments;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
+import io.starling.storage.record.EncodedEntries;
 import java.util.List;
 
 /**
@@ -86,16 +88,21 @@ public final class DemandMeter {
   public void appended(Write write) {
     appends++;
     if (write instanceof Write.Put put) {
-      List<KeyedEntry> entries = put.entries();
-      int count = entries.size();
-      long bytes = 0;
-      for (int i = 0; i < count; i++) {
-        KeyedEntry each = entries.get(i);
-        bytes += each.key().length() + each.entry().value().length;
-      }
+      long bytes = contentBytes(put.entries());
       bytesIn += bytes;
-      written(bytes, count);
+      written(bytes, put.entries().size());
     }
+  }
+
+  private static long contentBytes(List<KeyedEntry> entries) {
+    if (entries instanceof EncodedEntries encoded) {
+      return encoded.contentBytes();
+    }
+    long bytes = 0;
+    for (KeyedEntry each : entries) {
+      bytes += each.key().length() + each.entry().value().length;
+    }
+    return bytes;
   }
 
   /** How long writes have waited for a majority so far, all together. */
@@ -110,6 +117,9 @@ public final class DemandMeter {
   }
 
   private static long lengthOf(List<byte[]> request) {
+    if (request instanceof PackedArguments packed) {
+      return packed.totalLength();
+    }
     long length = 0;
     for (int i = request.size() - 1; i >= 0; i--) {
       length += request.get(i).length;

@@ -39,9 +39,14 @@ public final class KeyObservers {
     return waits;
   }
 
+  /** Whether any key is watched or waited for. */
+  public boolean hasAny() {
+    return inUse && !(watches.isEmpty() && waits.isEmpty());
+  }
+
   /** A write command has made changes, which are about to be queued or applied. */
   public void beforeWrite(CommandView view) {
-    if (inUse && !(watches.isEmpty() && waits.isEmpty())) {
+    if (hasAny()) {
       view.forEachChangedKey(
           (database, key, removed) -> {
             DatabaseKey changed = new DatabaseKey(database, key);

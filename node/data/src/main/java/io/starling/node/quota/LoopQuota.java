@@ -43,7 +43,9 @@ public final class LoopQuota {
 
   /** A write made the copies of this loop larger, or smaller, by so many bytes. */
   public void changed(long bytes) {
-    used(usedBytes + bytes);
+    if (bytes != 0) {
+      used(usedBytes + bytes);
+    }
   }
 
   /** So many of the bytes that this loop uses belong to removed values, and will be freed. */
@@ -71,8 +73,7 @@ public final class LoopQuota {
 
   /** Bytes that the node is over its limit; 0 if it is not. */
   public long excessBytes() {
-    MemoryLimit limit = node.limit();
-    return limit.bytes() == 0 ? 0 : limit.excess(node.usedBytes());
+    return node.excessBytes();
   }
 
   /** The limit of the node; 0 if there is none. */
@@ -102,7 +103,8 @@ public final class LoopQuota {
 
   /** Whether a backup has room for writes that need memory. */
   public boolean hasRoomForBackup() {
-    return excessBytes() <= backupMarginBytes();
+    long excess = node.excessBytes();
+    return excess == 0 || excess <= backupMarginBytes();
   }
 
   /** The excess up to which it does. */

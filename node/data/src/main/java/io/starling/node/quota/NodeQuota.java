@@ -46,6 +46,11 @@ public final class NodeQuota {
     return sum(usedByLoop);
   }
 
+  long excessBytes() {
+    MemoryLimit inForce = limit.get();
+    return inForce.bytes() == 0 ? 0 : inForce.excess(usedBytes());
+  }
+
   /** Bytes that copies on their way in, or out, take; a few milliseconds old at most. */
   public long reservedBytes() {
     return sum(reservedByLoop);
@@ -80,7 +85,7 @@ public final class NodeQuota {
   }
 
   EvictionPolicy policyInForce() {
-    return evictionSuspended ? EvictionPolicy.NOEVICTION : limit().policy();
+    return evictionSuspended ? EvictionPolicy.NOEVICTION : limit.get().policy();
   }
 
   int loopCount() {

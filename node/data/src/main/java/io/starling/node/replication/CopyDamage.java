@@ -3,6 +3,7 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.node.replication.protocol.ReplicaEvent;
+import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
@@ -12,6 +13,7 @@ import io.starling.storage.segment.StoreFullException;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,12 +57,27 @@ final class CopyDamage {
   void tryRun(Runnable step) {
     try {
       step.run();
-    } catch (DamagedEntryException damaged) {
+    } catch (DamagedEntryException | StoreFailedException | StoreFullException failure) {
+      record(failure);
+    }
+  }
+
+  /** The same for a message, without an object for the step. */
+  void tryReceive(
+      BiConsumer<NodeId, ReplicaMessage> receiver, NodeId from, ReplicaMessage message) {
+    try {
+      receiver.accept(from, message);
+    } catch (DamagedEntryException | StoreFailedException | StoreFullException failure) {
+      record(failure);
+    }
+  }
+
+  /** A step without room is left undone; whoever needs it will retry. */
+  private void record(RuntimeException failure) {
+    if (failure instanceof DamagedEntryException damaged) {
       found(damaged.key());
-    } catch (StoreFailedException failed) {
+    } else if (failure instanceof StoreFailedException failed) {
       storeFailed(failed);
-    } catch (StoreFullException full) {
-      // The step is left undone; whoever needs it will retry.
     }
   }
 

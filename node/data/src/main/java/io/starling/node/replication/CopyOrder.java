@@ -53,7 +53,8 @@ final class CopyOrder {
 
   /** The copy equals its primary's state after this version, or a later one that it had reached. */
   void reached(Version version) {
-    if (isEnforced() && (position == null || version.isAfter(new Version(epoch, sequence)))) {
+    // There is a position only where order is enforced, and levels never fall.
+    if (position == null ? isEnforced() : version.isAfter(epoch, sequence)) {
       position = version;
       epoch = version.epoch();
       sequence = version.sequence();
@@ -75,9 +76,12 @@ final class CopyOrder {
     if (position == null) {
       return allowsGaps(Completeness.CATCHING_UP);
     }
+    if (append.after() == null) {
+      return epoch == append.epoch() && append.write().version().sequence() <= sequence + 1;
+    }
     Version predecessor = append.predecessor();
     return (epoch == append.epoch() || epoch == predecessor.epoch())
-        && !predecessor.isAfter(new Version(epoch, sequence));
+        && !predecessor.isAfter(epoch, sequence);
   }
 
   boolean allowsGaps(Completeness state) {

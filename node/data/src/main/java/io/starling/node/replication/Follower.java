@@ -53,6 +53,8 @@ final class Follower implements Role {
   private final ReplicaState replica;
   private final ReplicaContext context;
   private final Configuration configuration;
+  private final NodeId primary;
+  private final boolean member;
   private final FollowerAppends appends;
   private final FollowerSync sync;
   private final LearnerCopy learner;
@@ -64,6 +66,9 @@ final class Follower implements Role {
    * clients would wait until it sends again: many times as long as a sync takes.
    */
   private final List<Append> early = new ArrayList<>();
+
+  /** It stays so, once it is. */
+  private boolean epochDurable;
 
   private boolean takingOver;
   private long tookOverAtNanos;
@@ -80,6 +85,8 @@ final class Follower implements Role {
     this.replica = replica;
     this.context = context;
     this.configuration = replica.configuration();
+    this.primary = configuration.primary();
+    this.member = replica.isMember();
     this.appends = new FollowerAppends(replica, context, this::isSound);
     this.sync = new FollowerSync(replica, context, appends);
     this.learner = new LearnerCopy(replica, context);
@@ -101,16 +108,16 @@ final class Follower implements Role {
 
   @Override
   public void receive(NodeId from, ReplicaMessage message) {
-    boolean fromPrimary = from.equals(configuration.primary());
-    if (fromPrimary && !(message instanceof NowOpen)) {
+    boolean fromPrimary = from.equals(primary);
+    if (fromPrimary && !member && !(message instanceof NowOpen)) {
       learner.wanted();
     }
     switch (message) {
       case Append append when fromPrimary -> append(append);
       case Gather gather when fromPrimary -> summarise();
       case Sync step -> sync.receive(from, step.step());
-      case Barrier barrier when fromPrimary -> barrier(from, barrier);
-      case PresenceWanted wanted when fromPrimary -> tellPresence(from, wanted);
+      case Barrier barrier when fromPrimary -> barrier(barrier);
+      case PresenceWanted wanted when fromPrimary -> tellPresence(wanted);
       case Stage stage when fromPrimary && !replica.isMember() -> learner.stage(stage);
       case Release release when fromPrimary && !replica.isMember() -> learner.release(release);
       case NowOpen open when fromPrimary ->
@@ -180,13 +187,14 @@ final class Follower implements Role {
     if (replica.isWedged()) {
       return;
     }
-    if (!replica.isEpochDurable()) {
+    epochDurable = epochDurable || replica.isEpochDurable();
+    if (!epochDurable) {
       if (early.size() < EARLY_MAX) {
         early.add(append);
       }
       return;
     }
-    if (!replica.isMember() && replica.copy() == null) {
+    if (!member && replica.copy() == null) {
       if (!sync.appendInBulk(append)) {
         learner.report();
       }
@@ -211,7 +219,7 @@ final class Follower implements Role {
     context.output().send(asker, answer);
   }
 
-  private void tellPresence(NodeId primary, PresenceWanted wanted) {
+  private void tellPresence(PresenceWanted wanted) {
     if (isSound() && replica.copy() != null && !replica.isWedged()) {
       PresenceReply told = new PresenceReply(wanted.segment(), wanted.epoch(), wanted.number());
       context.output().send(primary, told);
@@ -289,7 +297,7 @@ final class Follower implements Role {
   }
 
   /** A suspect copy does not know what it has lost: it says nothing until it is made equal. */
-  private void barrier(NodeId primary, Barrier barrier) {
+  private void barrier(Barrier barrier) {
     if (!isSound()) {
       return;
     }

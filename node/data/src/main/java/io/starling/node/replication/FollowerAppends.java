@@ -8,6 +8,7 @@ import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.MemoryFull;
+import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
@@ -15,6 +16,7 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.keyspace.TransactionRecord;
+import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.segment.EntrySize;
 import io.starling.storage.segment.StoreCannotGrowException;
 import io.starling.storage.segment.StoreFullException;
@@ -39,6 +41,9 @@ final class FollowerAppends {
   private final ReplicaContext context;
   private final BooleanSupplier counts;
   private final NodeId primary;
+  private final boolean member;
+  private final CopyOrder order;
+  private final ReplicaOutput output;
 
   /** Whether the primary heeds reports of a shortage. An older one learns only from refusals. */
   private final boolean reportsShortage;
@@ -63,6 +68,9 @@ final class FollowerAppends {
     this.replica = replica;
     this.context = context;
     this.counts = counts;
+    this.member = replica.isMember();
+    this.order = replica.order();
+    this.output = context.output();
     this.primary = replica.configuration().primary();
     this.reportsShortage = replica.configuration().featureLevel() >= FeatureLevel.ELASTIC;
   }
@@ -70,18 +78,20 @@ final class FollowerAppends {
   void receive(Append append) {
     if (!reportsShortage && lacksMemoryFor(append.write())) {
       refuse(append, Shortage.MEMORY);
-    } else if (replica.order().admits(append)) {
+    } else if (order.admits(append)) {
       apply(append);
     } else {
       hold(append);
     }
-    tick();
+    if (hadGap) {
+      tick();
+    }
   }
 
   /** A synchronisation has made the copy equal to the primary's at this version. */
   void madeEqual(Version marker) {
     equalThrough = marker;
-    replica.order().reached(marker);
+    order.reached(marker);
   }
 
   private void hold(Append append) {
@@ -101,21 +111,19 @@ final class FollowerAppends {
     if (!hadGap || held.isEmpty() || replica.isWedged()) {
       return;
     }
-    while (!held.isEmpty() && replica.order().admits(held.firstEntry().getValue())) {
+    while (!held.isEmpty() && order.admits(held.firstEntry().getValue())) {
       Append next = held.pollFirstEntry().getValue();
       heldBytes -= bytesOf(next);
       apply(next);
     }
     if (!held.isEmpty() && !marking && !awaitsResend()) {
       marking = true;
-      replica
-          .order()
-          .allowGaps(
-              Completeness.CATCHING_UP,
-              () -> {
-                marking = false;
-                tick();
-              });
+      order.allowGaps(
+          Completeness.CATCHING_UP,
+          () -> {
+            marking = false;
+            tick();
+          });
     }
   }
 
@@ -125,7 +133,7 @@ final class FollowerAppends {
 
   /** Nothing of an earlier epoch is resent, and deletes must not wait for a write without room. */
   private boolean awaitsResend() {
-    Version position = replica.order().position();
+    Version position = order.position();
     return position != null
         && position.epoch() == replica.configuration().epoch()
         && !refused.isAfter(position)
@@ -142,24 +150,25 @@ final class FollowerAppends {
   }
 
   private void apply(Append append) {
-    Version version = append.write().version();
+    Write write = append.write();
+    Version version = write.version();
     try {
       SegmentCopy copy = replica.local().open();
       long bytesBefore = copy.usedBytes();
-      long position =
-          version.isAfter(equalThrough) ? copy.apply(append.write()) : copy.lastPosition();
-      replica.order().applied(version);
-      if (replica.isMember()) {
+      long position = version.isAfter(equalThrough) ? copy.apply(write) : copy.lastPosition();
+      order.applied(version);
+      if (member) {
         context.quota().changed(copy.usedBytes() - bytesBefore);
         reportIfFull(append);
       }
       Appended answer =
           new Appended(append.segment(), append.epoch(), version.sequence(), counts.getAsBoolean());
-      Runnable acknowledge = () -> context.output().send(primary, answer);
-      if (TransactionRecord.requiresSync(append.write())) {
-        context.output().whenLogDurable(acknowledge);
+      if (TransactionRecord.requiresSync(write)) {
+        output.whenLogDurable(() -> output.send(primary, answer));
+      } else if (output.acknowledgesAtOnce()) {
+        output.send(primary, answer);
       } else {
-        context.output().whenAcknowledgeable(position, acknowledge);
+        output.whenAcknowledgeable(position, () -> output.send(primary, answer));
       }
     } catch (StoreUnavailableException unavailable) {
       // The disk is not full: treated as a lost append, which the primary sends again.
@@ -174,19 +183,15 @@ final class FollowerAppends {
   private void reportIfFull(Append append) {
     if (reportsShortage
         && !context.eviction().hasRoomAsBackup()
-        && append.write() instanceof Write.Put put
-        && put.setsValue()) {
-      context.output().send(primary, new MemoryFull(append.segment(), append.epoch()));
+        && EncodedEntries.setsValue(append.write())) {
+      output.send(primary, new MemoryFull(append.segment(), append.epoch()));
     }
   }
 
   private void refuse(Append append, Shortage shortage) {
     refused = append.write().version();
-    context
-        .output()
-        .send(
-            primary,
-            new AppendRefused(append.segment(), append.epoch(), refused.sequence(), shortage));
+    output.send(
+        primary, new AppendRefused(append.segment(), append.epoch(), refused.sequence(), shortage));
   }
 
   private static long bytesOf(Append append) {

@@ -73,6 +73,11 @@ final class FollowerProgress {
     return state != State.BEHIND;
   }
 
+  /** Its bit in a set of holders if it is tracked; otherwise 0. */
+  long trackedBit() {
+    return state == State.BEHIND ? 0 : 1L << slot;
+  }
+
   /**
    * Whether writes go to it. Those of a member count in the majority whatever it lacks; a learner
    * that waits for its turn has no copy to put them into, and finds them in the one that it is
@@ -123,7 +128,7 @@ final class FollowerProgress {
   /** It has said something in this epoch. */
   void hear() {
     heard = true;
-    include();
+    excluded = false;
   }
 
   /**

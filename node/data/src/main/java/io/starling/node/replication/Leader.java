@@ -4,6 +4,7 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.node.cleanup.SegmentCleanup;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.CommandFlag;
+import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.lease.HeldLease;
 import io.starling.node.replication.protocol.Evaluation;
@@ -14,9 +15,13 @@ import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.EntryReply;
+import io.starling.node.replication.protocol.ShortcutOutcome;
+import io.starling.node.replication.protocol.ShortcutOutcome.Deferral;
 import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -51,10 +56,12 @@ final class Leader implements Role, FollowerMessages.Listener {
   private final LevelSwitch levelSwitch;
   private final SegmentCleanup cleanup;
   private final CommandExecution execution;
+  private final ShortcutExecution shortcuts;
   private final FollowerMessages messages;
   private final HeldLease lease;
   private final LeaseRenewalPolicy renewal;
   private final boolean handedOver;
+  private final boolean hasSpaces;
   private boolean resigning;
   private boolean ownMarkDurable;
   private boolean open;
@@ -86,8 +93,18 @@ final class Leader implements Role, FollowerMessages.Listener {
             context.settings().cleanup(),
             context.nanos());
     this.execution = new CommandExecution(state, context, followers, pending, stream, locks);
+    this.shortcuts =
+        new ShortcutExecution(
+            state,
+            context,
+            followers,
+            pending,
+            stream,
+            execution.observers(),
+            locks.recentChanges());
     this.lease = lease;
     this.handedOver = handedOver;
+    this.hasSpaces = configuration.featureLevel() >= FeatureLevel.DATA_TYPES;
     this.gate = WriteGate.of(configuration, handedOver, followers, context);
     this.renewal =
         new LeaseRenewalPolicy(state, context, lease, followers, lagging, stream.delivery());
@@ -201,6 +218,17 @@ final class Leader implements Role, FollowerMessages.Listener {
 
       case DAMAGED -> refuseDamaged(receiver);
     };
+  }
+
+  /** Declines in every state that {@link #submit} treats specially. */
+  ShortcutOutcome shortcut(RequestRun run, int index, Shortcut shortcut, Deferral deferral) {
+    boolean plain =
+        refusalToServe() == null
+            && gate == null
+            && handover.ramp() == null
+            && hasSpaces
+            && locks.isIdle();
+    return plain ? shortcuts.execute(run, index, shortcut, deferral) : ShortcutOutcome.DECLINED;
   }
 
   /** Nothing was applied: the entry may be restored, or another primary may serve the request. */

@@ -15,8 +15,6 @@ public final class PeerLiveness {
   private final TreeMap<NodeId, Long> heardNanos = new TreeMap<>();
   private final TreeSet<NodeId> reachable = new TreeSet<>();
   private final TreeMap<NodeId, Shortage> shortages = new TreeMap<>();
-  private @Nullable NodeId lastHeard;
-  private long lastHeardNanos;
 
   /**
    * @param leaseNanos how long a lease lasts: peers that are well say something many times in it
@@ -27,12 +25,7 @@ public final class PeerLiveness {
 
   /** A message of this peer came in. */
   public void heard(NodeId peer, long nowNanos) {
-    // The messages of a bundle share their sender and their time.
-    if (nowNanos != lastHeardNanos || !peer.equals(lastHeard)) {
-      heardNanos.put(peer, nowNanos);
-      lastHeard = peer;
-      lastHeardNanos = nowNanos;
-    }
+    heardNanos.put(peer, nowNanos);
   }
 
   /** A peer has said what it is short of; null if it has room. */
@@ -48,6 +41,10 @@ public final class PeerLiveness {
     return shortages.isEmpty() ? null : shortages.get(peer);
   }
 
+  boolean hasShortage() {
+    return !shortages.isEmpty();
+  }
+
   /** This loop has stood still for so long, until now: that was not the silence of its peers. */
   public void stoodStill(long nanos, long nowNanos) {
     heardNanos.replaceAll((peer, heard) -> heard + Math.min(nanos, nowNanos - heard));
@@ -55,7 +52,7 @@ public final class PeerLiveness {
 
   /** The connection to this peer broke. */
   public void lost(NodeId peer) {
-    lastHeard = null;
+
     heardNanos.remove(peer);
     shortages.remove(peer);
     reachable.remove(peer);

@@ -31,7 +31,7 @@ final class PendingRing implements Iterable<PendingWrite> {
     while (place >= slots.length) {
       grow();
     }
-    slots[index(sequence)] = pending;
+    slots[(int) sequence & (slots.length - 1)] = pending;
     span = (int) place + 1;
     count++;
   }
@@ -39,33 +39,29 @@ final class PendingRing implements Iterable<PendingWrite> {
   private void grow() {
     @Nullable PendingWrite[] larger = new @Nullable PendingWrite[slots.length * 2];
     for (long sequence = firstSequence; sequence < firstSequence + span; sequence++) {
-      larger[(int) (sequence & (larger.length - 1))] = slots[index(sequence)];
+      larger[(int) (sequence & (larger.length - 1))] = slots[(int) sequence & (slots.length - 1)];
     }
     slots = larger;
-  }
-
-  private int index(long sequence) {
-    return (int) (sequence & (slots.length - 1));
   }
 
   /** The write with this sequence; null if it is not here. */
   @Nullable PendingWrite find(long sequence) {
     long place = sequence - firstSequence;
-    return place < 0 || place >= span ? null : slots[index(sequence)];
+    return place < 0 || place >= span ? null : slots[(int) sequence & (slots.length - 1)];
   }
 
   /** The oldest write; null if there is none. */
   @Nullable PendingWrite first() {
-    while (span > 0 && slots[index(firstSequence)] == null) {
+    while (span > 0 && slots[(int) firstSequence & (slots.length - 1)] == null) {
       firstSequence++;
       span--;
     }
-    return span == 0 ? null : slots[index(firstSequence)];
+    return span == 0 ? null : slots[(int) firstSequence & (slots.length - 1)];
   }
 
   /** Removes what {@link #first} returned. */
   void removeFirst() {
-    slots[index(firstSequence)] = null;
+    slots[(int) firstSequence & (slots.length - 1)] = null;
     firstSequence++;
     span--;
     count--;
@@ -89,7 +85,7 @@ final class PendingRing implements Iterable<PendingWrite> {
 
       @Override
       public boolean hasNext() {
-        while (next < firstSequence + span && slots[index(next)] == null) {
+        while (next < firstSequence + span && slots[(int) next & (slots.length - 1)] == null) {
           next++;
         }
         return next < firstSequence + span;
@@ -97,7 +93,7 @@ final class PendingRing implements Iterable<PendingWrite> {
 
       @Override
       public PendingWrite next() {
-        PendingWrite found = hasNext() ? slots[index(next)] : null;
+        PendingWrite found = hasNext() ? slots[(int) next & (slots.length - 1)] : null;
         if (found == null) {
           throw new NoSuchElementException("no more pending writes");
         }

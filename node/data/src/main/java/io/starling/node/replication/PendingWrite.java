@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
 /** A write on its way to its recipients. */
 final class PendingWrite {
   private final Write write;
+  private final long sequence;
   private final long bytes;
   private final long logPosition;
   private final List<Waiter> awaitingCommit = new ArrayList<>(1);
-  private final List<Waiter> awaitingAll = new ArrayList<>(0);
-  private final List<Waiter> throttled = new ArrayList<>(0);
+  private List<Waiter> awaitingAll = List.of();
+  private List<Waiter> throttled = List.of();
   private @Nullable Version after;
   private long holders;
   private long counted;
@@ -27,6 +28,7 @@ final class PendingWrite {
   PendingWrite(Write write, int writes, long bytes, long logPosition, long nowNanos) {
     this.writes = writes;
     this.write = write;
+    this.sequence = write.version().sequence();
     this.requiresSync = TransactionRecord.requiresSync(write);
     this.bytes = bytes;
     this.logPosition = logPosition;
@@ -48,7 +50,7 @@ final class PendingWrite {
   }
 
   long sequence() {
-    return write.version().sequence();
+    return sequence;
   }
 
   /** How many commands it stands for. */
@@ -68,11 +70,6 @@ final class PendingWrite {
   /** Whether members hold it only once it is on their disks, whatever the durability setting. */
   boolean requiresSync() {
     return requiresSync;
-  }
-
-  /** After a power loss everywhere, only what the primary had synced is sure to survive. */
-  boolean awaitsOwnSync() {
-    return requiresSync && !isHeldBy(ProgressTracker.SELF_SLOT);
   }
 
   boolean isCommitted() {
@@ -100,16 +97,25 @@ final class PendingWrite {
     return (holders & slots) == slots;
   }
 
-  /** Notes a holder; {@code counts} if it is a member whose copy is not suspect. */
-  void held(int slot, boolean counts) {
+  /**
+   * Notes a holder, and returns whether the write can commit now.
+   *
+   * @param counts whether it is a member whose copy is not suspect
+   */
+  boolean held(int slot, boolean counts, int majority) {
     holders |= 1L << slot;
     if (counts) {
       counted |= 1L << slot;
     }
+    // After a power loss everywhere, only what the primary had synced is sure to survive.
+    return !committed
+        && Long.bitCount(counted) >= majority
+        && (!requiresSync || isHeldBy(ProgressTracker.SELF_SLOT));
   }
 
-  int countedHolders() {
-    return Long.bitCount(counted);
+  /** Whether it is committed, nobody waits for it, and these slots hold it. */
+  boolean isDone(long slots) {
+    return committed && awaitingAll.isEmpty() && (holders & slots) == slots;
   }
 
   void awaitCommit(Waiter waiter) {
@@ -119,20 +125,20 @@ final class PendingWrite {
 
   void awaitAll(Waiter waiter) {
     waiter.expect();
-    awaitingAll.add(waiter);
+    awaitingAll = Waiter.append(awaitingAll, waiter);
   }
 
   /** Holds a reply back to slow its client down to the pace of the slowest replica. */
   void throttle(Waiter waiter) {
     waiter.expect();
-    throttled.add(waiter);
+    throttled = Waiter.append(throttled, waiter);
   }
 
   /** All replicas have it, or were waited for long enough. */
   void endThrottle() {
     if (!throttled.isEmpty()) {
-      List<Waiter> all = List.copyOf(throttled);
-      throttled.clear();
+      List<Waiter> all = throttled;
+      throttled = List.of();
       all.forEach(Waiter::committed);
     }
   }
@@ -143,13 +149,12 @@ final class PendingWrite {
     awaitingCommit.clear();
   }
 
-  void heldByAllMembers() {
-    awaitingAll.forEach(Waiter::committed);
-    awaitingAll.clear();
-  }
-
-  boolean hasWaitersForAll() {
-    return !awaitingAll.isEmpty();
+  void tellIfHeldByAll(long memberSlots) {
+    if (!awaitingAll.isEmpty() && isHeldByAll(memberSlots)) {
+      List<Waiter> all = awaitingAll;
+      awaitingAll = List.of();
+      all.forEach(Waiter::committed);
+    }
   }
 
   void abandon(String reason) {
@@ -160,7 +165,8 @@ final class PendingWrite {
   }
 
   void abandonAll(String reason) {
-    awaitingAll.forEach(waiter -> waiter.abandon(reason));
-    awaitingAll.clear();
+    List<Waiter> all = awaitingAll;
+    awaitingAll = List.of();
+    all.forEach(waiter -> waiter.abandon(reason));
   }
 }

@@ -2,10 +2,13 @@ package io.starling.node.replication;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
+import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.record.EncodedEntries;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * is kept in sync. In order of sequence, followed by the {@link WriteQueue}.
  */
 final class PendingWrites {
+  private static final int UNINDEXED_ENTRIES_MAX = 8;
+
   private final int majority;
   private final long memberSlots;
   private final ReplicationBacklog backlog;
@@ -81,6 +86,12 @@ final class PendingWrites {
     if (uncommitted == 0) {
       return null;
     }
+    PendingWrite only = unindexed;
+    if (only != null
+        && only.write() instanceof Write.Put put
+        && put.entries().size() <= UNINDEXED_ENTRIES_MAX) {
+      return EncodedEntries.hasKey(put.entries(), key) ? only : null;
+    }
     indexLatest();
     PendingWrite write = uncommittedByKey.get(key);
     PendingWrite floor = uncommittedFloor;
@@ -90,6 +101,24 @@ final class PendingWrites {
   /** Whether a write of this key is queued or in flight. */
   boolean isUncommitted(Key key) {
     return uncommitted(key) != null || queue.groupOf(key) != null;
+  }
+
+  /**
+   * Whether the map of databases in the copy may be outdated or uncommitted.
+   *
+   * @param stored whether that has an entry. Otherwise only a floor can have changed it, which
+   *     covers every key
+   */
+  boolean mayChangeDatabases(boolean stored) {
+    return queue.changesDatabases() || (stored && uncommitted(StoredKeys.DATABASES) != null);
+  }
+
+  /** Whether so little is pending that no write would be delayed or refused for it. */
+  boolean isLight(ReplicaSettings settings) {
+    return (size == 0 && queue.isEmpty())
+        || (queue.groupCount() <= 1
+            && size() < settings.pendingWritesMax() / 2
+            && bytes() < settings.pendingBytesMax() / 4);
   }
 
   /** Holds a reply back until the latest write of this key, if there is one, has committed. */
@@ -139,19 +168,20 @@ final class PendingWrites {
    */
   @Nullable PendingWrite held(long sequence, int slot, boolean counts) {
     PendingWrite pending = find(sequence);
-    if (pending == null) {
-      return null;
-    }
-    pending.held(slot, counts);
-    if (!pending.isCommitted()
-        && pending.countedHolders() >= majority
-        && !pending.awaitsOwnSync()) {
-      committed(pending);
-    }
-    if (pending.isHeldByAll(memberSlots)) {
-      pending.heldByAllMembers();
+    if (pending != null) {
+      held(pending, slot, counts);
     }
     return pending;
+  }
+
+  /** The same for a pending write; returns whether that commits it. */
+  boolean held(PendingWrite pending, int slot, boolean counts) {
+    boolean commits = pending.held(slot, counts, majority);
+    if (commits) {
+      committed(pending);
+    }
+    pending.tellIfHeldByAll(memberSlots);
+    return commits;
   }
 
   /** A node holds every write up to a sequence. */
@@ -181,9 +211,7 @@ final class PendingWrites {
   /** Lets go of what is committed and held by every one of these slots. */
   void release(long slotsToWaitFor) {
     for (PendingWrite oldest = inOrder.first(); oldest != null; oldest = inOrder.first()) {
-      if (!oldest.isCommitted()
-          || oldest.hasWaitersForAll()
-          || !oldest.isHeldByAll(slotsToWaitFor)) {
+      if (!oldest.isDone(slotsToWaitFor)) {
         return;
       }
       inOrder.removeFirst();

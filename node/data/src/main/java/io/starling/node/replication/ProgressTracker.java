@@ -41,6 +41,10 @@ final class ProgressTracker {
     return nodesOf(FollowerProgress::isLearner);
   }
 
+  boolean hasLearners() {
+    return followers.size() > otherMembers.size();
+  }
+
   private List<NodeId> nodesOf(Predicate<FollowerProgress> which) {
     List<NodeId> nodes = new ArrayList<>(followers.size());
     for (FollowerProgress follower : followers) {
@@ -52,9 +56,9 @@ final class ProgressTracker {
   }
 
   @Nullable FollowerProgress find(NodeId node) {
-    for (FollowerProgress follower : followers) {
-      if (follower.node().equals(node)) {
-        return follower;
+    for (int i = 0; i < followers.size(); i++) {
+      if (followers.get(i).node().equals(node)) {
+        return followers.get(i);
       }
     }
     return null;
@@ -88,7 +92,11 @@ final class ProgressTracker {
 
   /** The slots of all for whom writes are kept, the primary's included. */
   long trackedSlots() {
-    return slotsOf(FollowerProgress::isTracked) | 1L << SELF_SLOT;
+    long slots = 1L << SELF_SLOT;
+    for (int i = followers.size() - 1; i >= 0; i--) {
+      slots |= followers.get(i).trackedBit();
+    }
+    return slots;
   }
 
   /** Says who shall be a member next. */
@@ -164,6 +172,15 @@ final class ProgressTracker {
     return count;
   }
 
+  boolean hasShortage() {
+    for (int i = followers.size() - 1; i >= 0; i--) {
+      if (followers.get(i).shortage() != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether so many members refuse every write that no majority could be found. */
   boolean tooManyDisksFull() {
     return membersShortOf(Shortage.DISK) > spareMembers();
@@ -171,6 +188,9 @@ final class ProgressTracker {
 
   /** Whether so many members have no room for a value that no majority could be found. */
   boolean tooManyFull() {
+    if (!hasShortage()) {
+      return false;
+    }
     int full = 0;
     for (FollowerProgress follower : followers) {
       if (!follower.isLearner() && follower.shortage() != null) {

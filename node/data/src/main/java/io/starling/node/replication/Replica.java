@@ -4,6 +4,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.agreement.ConfigurationChain;
+import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.lease.HeldLease;
@@ -17,13 +18,18 @@ import io.starling.node.replication.protocol.ReadReceiver;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.replication.protocol.ReplicaMessage.ConfigurationWanted;
 import io.starling.node.replication.protocol.ReplicaMessage.Departing;
 import io.starling.node.replication.protocol.ReplicaMessage.DepartureNoted;
 import io.starling.node.replication.protocol.ReplicaMessage.Gather;
 import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.replication.protocol.ShortcutOutcome;
+import io.starling.node.replication.protocol.ShortcutOutcome.Deferral;
 import io.starling.node.replication.protocol.TargetConfiguration;
+import io.starling.node.replication.throttle.Heat;
 import io.starling.node.routing.Levels.ReadLevel;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
@@ -31,6 +37,7 @@ import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +51,8 @@ import org.jspecify.annotations.Nullable;
 public final class Replica implements SegmentLocks.RequestServer {
   private final int segment;
   private final ReplicaContext context;
+  private final TickSchedule schedule;
+  private final Heat heat;
   private final ConfigurationChain chain;
   private final DurableRecord record;
   private final ReplicaState state;
@@ -51,9 +60,14 @@ public final class Replica implements SegmentLocks.RequestServer {
   private final CopyDamage damage;
   private final CopyRepair repair;
   private final Succession succession;
+
+  /** That of the chain, which every write would otherwise fetch from two more objects. */
+  private long epoch;
+
   private long adoptedAtNanos;
   private Role role;
   private final Runnable openCopyIfMember;
+  private final BiConsumer<NodeId, ReplicaMessage> toRole = this::receiveInRole;
   private final Runnable tickRole = this::tickRole;
 
   /**
@@ -72,11 +86,14 @@ public final class Replica implements SegmentLocks.RequestServer {
             new ChainEdge(this, context, record),
             context.random());
     this.state = new ReplicaState(context, chain, record, this::copyChanged);
+    this.schedule = context.schedule();
+    this.heat = state.heat();
     this.local = state.local();
     this.damage = state.damage();
     this.openCopyIfMember = local::openIfMember;
     this.repair = new CopyRepair(this);
     this.succession = new Succession(this, context, stored);
+    this.epoch = chain.known().epoch();
     this.adoptedAtNanos = context.nanos();
     if (hasCopy || isMember()) {
       damage.tryRun(local::open);
@@ -84,7 +101,7 @@ public final class Replica implements SegmentLocks.RequestServer {
     state.order().resume();
     local.setEqualLearner(copy() != null && isStaged() && !stored.marks().suspect());
     this.role = new Follower(state, context, /* departs= */ false);
-    context.schedule().add(segment);
+    schedule.add(segment);
   }
 
   /** The replica of a segment that this node hears of for the first time. */
@@ -126,13 +143,17 @@ public final class Replica implements SegmentLocks.RequestServer {
 
   /** Handles a message of another replica. */
   public void receive(NodeId from, ReplicaMessage message) {
-    context.schedule().received(message);
+    if (message instanceof Append || message instanceof Appended) {
+      schedule.used(segment);
+    } else {
+      schedule.wake(segment);
+    }
     if (message instanceof Gather gather) {
       chain.learn(gather.configuration());
     } else if (message instanceof Departing departing) {
       chain.learn(departing.configuration());
     }
-    long known = chain.known().epoch();
+    long known = epoch;
     long theirs = message.epoch();
     if (message instanceof ConfigurationWanted || theirs < known) {
       if (theirs <= known) {
@@ -146,9 +167,9 @@ public final class Replica implements SegmentLocks.RequestServer {
       }
     } else {
       if (message instanceof Append) {
-        state.heat().used(context.nanos());
+        heat.used(context.nanos());
       }
-      damage.tryRun(() -> role.receive(from, message));
+      damage.tryReceive(toRole, from, message);
     }
   }
 
@@ -178,8 +199,8 @@ public final class Replica implements SegmentLocks.RequestServer {
   /** Evaluates a request, or returns why not and which node to try. */
   @Override
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply) {
-    context.schedule().used(segment);
-    state.heat().used(context.nanos());
+    schedule.used(segment);
+    heat.used(context.nanos());
     if (request.levels().read() == ReadLevel.ONE && readOwnCopy(request, reply)) {
       return new Evaluation.Taken();
     }
@@ -189,6 +210,28 @@ public final class Replica implements SegmentLocks.RequestServer {
     boolean opening = role instanceof EpochRecovery;
     return new NotServed(
         opening ? Reason.OPENING : Reason.NOT_PRIMARY, opening ? null : configuration().primary());
+  }
+
+  /** Offers a request of a run to a shortcut; null if its command has none. */
+  public ShortcutOutcome shortcut(
+      RequestRun run, int index, @Nullable Shortcut shortcut, Deferral deferral) {
+    ShortcutOutcome outcome = ShortcutOutcome.DECLINED;
+    if (role instanceof Leader leader && shortcut != null) {
+      outcome = leader.shortcut(run, index, shortcut, deferral);
+    } else if (role instanceof Follower && hasOnlySmallReplies()) {
+      outcome = ShortcutOutcome.ELSEWHERE;
+    }
+    if (outcome != ShortcutOutcome.DECLINED) {
+      schedule.used(segment);
+      heat.used(context.nanos());
+    }
+    return outcome;
+  }
+
+  /** Whether admission would find no request of a run large. */
+  private boolean hasOnlySmallReplies() {
+    SegmentCopy copy = local.get();
+    return copy == null || copy.census().hasOnlySmallStrings();
   }
 
   /** Answers a read at level {@code one} on a member that does not serve; false if it cannot. */
@@ -218,7 +261,7 @@ public final class Replica implements SegmentLocks.RequestServer {
   /** Takes a read to answer from this copy once the primary confirms it; false if it cannot. */
   public boolean readConfirmed(SegmentRequest request, ReadReceiver receiver) {
     state.wake();
-    state.heat().used(context.nanos());
+    heat.used(context.nanos());
     return role instanceof Follower follower && follower.read(request, receiver);
   }
 
@@ -245,7 +288,7 @@ public final class Replica implements SegmentLocks.RequestServer {
       if (!role.isSteady()) {
         state.wake();
       } else if (hasWork()) {
-        context.schedule().used(segment);
+        schedule.used(segment);
       }
     }
   }
@@ -266,6 +309,10 @@ public final class Replica implements SegmentLocks.RequestServer {
 
   private void tickRole() {
     role.tick();
+  }
+
+  private void receiveInRole(NodeId from, ReplicaMessage message) {
+    role.receive(from, message);
   }
 
   /** False only if ticks would do nothing until an input, a timer or the end of a lease. */
@@ -425,6 +472,7 @@ public final class Replica implements SegmentLocks.RequestServer {
 
   /** A later epoch was decided: the role ends, and another one begins. */
   void adopted(Configuration previous, Configuration now) {
+    epoch = now.epoch();
     state.wake();
     boolean wasEqual = copy() != null && (isOpen() || local.wasMadeEqualIn(previous.epoch()));
     role.end("epoch " + previous.epoch() + " has ended");

@@ -42,6 +42,7 @@ public final class ReplicaContext {
   private final PeerStalls stalls;
   private final LoopQuota quota;
   private final AcceptedLosses losses = new AcceptedLosses();
+  private final ShortcutKey shortcutKey = new ShortcutKey();
   private final HotKeys hotKeys = new HotKeys();
   private final KeyspaceCounters keyspace = new KeyspaceCounters();
   private final ReplicationBacklog backlog = new ReplicationBacklog();
@@ -54,6 +55,8 @@ public final class ReplicaContext {
   private final LoadTurns loadTurns;
   private final long startedAtNanos;
   private Now now;
+  private long nanos;
+  private @Nullable NodeId heardInStep;
   private long noTakeoverUntilNanos;
   private SortedSet<Integer> admitted = Collections.emptySortedSet();
   private List<NodeId> preferredSenders = List.of();
@@ -79,6 +82,7 @@ public final class ReplicaContext {
     this.granted = granted;
     this.schedule = new TickSchedule(granted, settings.lease());
     this.now = start;
+    this.nanos = start.monotonicNanos();
     this.nextId = random.nextLong();
     this.startedAtNanos = start.monotonicNanos();
     this.noTakeoverUntilNanos = start.monotonicNanos();
@@ -92,8 +96,35 @@ public final class ReplicaContext {
   }
 
   /** Begins a step: this is the time for all that happens in it. */
+  @SuppressWarnings("ReferenceEquality") // The steps of a batch share one.
   public void step(Now time) {
-    now = time;
+    if (time != now) {
+      now = time;
+      heardInStep = null;
+      nanos = time.monotonicNanos();
+    }
+  }
+
+  /** Begins a step with a message of a peer. */
+  @SuppressWarnings("ReferenceEquality") // The messages of a batch share both.
+  public void heard(NodeId peer, Now time) {
+    if (time != now || peer != heardInStep) {
+      step(time);
+      peers.heard(peer, nanos);
+      heardInStep = peer;
+    }
+  }
+
+  /** Whether {@link #takeLeaseRequests} has any. */
+  public boolean wantsLeases() {
+    return !leaseRequests.isEmpty();
+  }
+
+  /** The connection to a peer broke. */
+  public void lost(NodeId peer) {
+    heardInStep = null;
+    peers.lost(peer);
+    stalls.lost(peer);
   }
 
   /**
@@ -142,6 +173,10 @@ public final class ReplicaContext {
 
   RandomGenerator random() {
     return random;
+  }
+
+  ShortcutKey shortcutKey() {
+    return shortcutKey;
   }
 
   /** Which keys of the loop are used most. */
@@ -276,7 +311,7 @@ public final class ReplicaContext {
   }
 
   long nanos() {
-    return now.monotonicNanos();
+    return nanos;
   }
 
   /** When this loop began. */

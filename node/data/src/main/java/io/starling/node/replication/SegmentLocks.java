@@ -75,6 +75,11 @@ final class SegmentLocks implements LockQueue.Server {
     return active && queue.holdsBack(request, receiver, context.nanos());
   }
 
+  /** Whether there is certainly no lock and no waiter. */
+  boolean isIdle() {
+    return isRestored() && !active;
+  }
+
   /** A request that reads through locks must not remove the expired keys that it finds. */
   boolean mayExpireKeys(SegmentRequest request) {
     return !active || table.isEmpty() || !ignoresLocks(request);
@@ -143,7 +148,7 @@ final class SegmentLocks implements LockQueue.Server {
   void written(ChangeSet changes) {
     changes.forEach(
         (key, change) -> {
-          TransactionRecord record = change.value() == null ? TransactionRecord.of(key) : null;
+          TransactionRecord record = change.isRemoval() ? TransactionRecord.of(key) : null;
           if (record != null && record.kind() == TransactionRecord.Kind.INTENT) {
             Waiter waiter =
                 new Waiter(

@@ -2,7 +2,6 @@ package io.starling.node.replication;
 
 import io.starling.node.lease.GrantedLeases;
 import io.starling.node.lease.LeaseSettings;
-import io.starling.node.replication.protocol.ReplicaMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -61,14 +60,6 @@ public final class TickSchedule {
   void wake(int segment) {
     steady.clear(segment);
     used(segment);
-  }
-
-  void received(ReplicaMessage message) {
-    if (message instanceof ReplicaMessage.Append || message instanceof ReplicaMessage.Appended) {
-      used(message.segment());
-    } else {
-      wake(message.segment());
-    }
   }
 
   /** Like {@link #wake}, for an ordinary request or write: a steady replica stays so. */

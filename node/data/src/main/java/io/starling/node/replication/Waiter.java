@@ -3,6 +3,8 @@ package io.starling.node.replication;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A reply that is held back until the writes it rests on are committed. Answers exactly once.
@@ -23,6 +25,13 @@ final class Waiter {
     this.receiver = receiver;
   }
 
+  /** Adds to a list that is shared and immutable while it is empty, as most stay. */
+  static List<Waiter> append(List<Waiter> list, Waiter waiter) {
+    List<Waiter> grown = list.isEmpty() ? new ArrayList<>() : list;
+    grown.add(waiter);
+    return grown;
+  }
+
   /** One more commit to wait for. */
   void expect() {
     outstanding++;
@@ -30,8 +39,9 @@ final class Waiter {
 
   /** One of the awaited commits has come. */
   void committed() {
-    outstanding--;
-    answerIfDone();
+    if (--outstanding == 0) {
+      answerIfDone();
+    }
   }
 
   /** Answers now if there is nothing to wait for. */

@@ -3,6 +3,7 @@ package io.starling.node.replication;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.node.replication.protocol.ReplicaMessage.PresenceWanted;
+import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.storage.entry.Version;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,19 +49,25 @@ final class WriteDelivery {
   }
 
   void send(PendingWrite write) {
+    Version version = write.write().version();
     boolean consecutive =
-        previousEpoch == configuration.epoch() && previousSequence == write.sequence() - 1;
+        previousEpoch == version.epoch() && previousSequence == version.sequence() - 1;
     if (!consecutive && replica.order().isEnforced()) {
       write.follows(new Version(previousEpoch, previousSequence));
     }
-    reached(write.write().version());
+    reached(version);
     Append append = append(write);
-    for (FollowerProgress follower : followers.all()) {
+    ReplicaOutput output = context.output();
+    List<FollowerProgress> all = followers.all();
+    int recipients = 0;
+    for (int i = 0; i < all.size(); i++) {
+      FollowerProgress follower = all.get(i);
       if (follower.takesWrites()) {
-        replica.demand().sent(write.bytes());
-        context.output().send(follower.node(), append);
+        recipients++;
+        output.send(follower.node(), append);
       }
     }
+    replica.demand().sent(recipients * write.bytes());
   }
 
   /** Makes a write the predecessor of the next one, whether or not it had recipients. */
@@ -166,17 +173,20 @@ final class WriteDelivery {
   }
 
   /**
-   * Holds a reply back until the slowest replica has the write too, if replicas are far behind. A
+   * Whether replicas are so far behind that the replies to a write should wait for the slowest. A
    * client has a bounded window of requests, so it then writes no faster than they do.
    */
-  void throttle(PendingWrite write, Waiter waiter) {
+  boolean throttles(PendingWrite write) {
     boolean learnerLags =
-        pending.size() >= context.settings().pendingWritesMax() / THROTTLE_DIVISOR
+        followers.hasLearners()
+            && pending.size() >= context.settings().pendingWritesMax() / THROTTLE_DIVISOR
             && pending.isKeptForLearners(followers.awaitedSlots());
-    if (learnerLags || (context.backlog().throttles(write) && allAreWorking())) {
-      throttling = true;
-      write.throttle(waiter);
-    }
+    return learnerLags || (context.backlog().throttles(write) && allAreWorking());
+  }
+
+  void throttle(PendingWrite write, Waiter waiter) {
+    throttling = true;
+    write.throttle(waiter);
   }
 
   private boolean allAreWorking() {

@@ -34,8 +34,8 @@ final class WriteGroup {
   record Writer(Waiter waiter, WriteLevel level) {}
 
   private final ChangeSet changes = new ChangeSet();
-  private final List<Writer> writers = new ArrayList<>();
-  private final List<Waiter> readers = new ArrayList<>();
+  private final List<Writer> writers = new ArrayList<>(2);
+  private List<Waiter> readers = List.of();
   private Set<Key> evicted = Collections.emptySet();
 
   private long replacedBytes;
@@ -72,9 +72,17 @@ final class WriteGroup {
       growth += growth(more.keyAt(i), old, more.changeAt(i));
       newKeys += old == null ? 1 : 0;
     }
+    return !more.isFloor() && fits(growth, newKeys, replaced);
+  }
+
+  boolean accepts(Key key, Change change, long replaced) {
+    Change old = changes.find(key);
+    return !evicted.contains(key) && fits(growth(key, old, change), old == null ? 1 : 0, replaced);
+  }
+
+  private boolean fits(long growth, int newKeys, long replaced) {
     long size = bytes() + growth + (long) ENTRY_WORK_BYTES * (changes.size() + newKeys);
     return !changes.isFloor()
-        && !more.isFloor()
         && (newKeys == 0 ? size <= BYTES_MAX : size + replacedBytes + replaced <= WORK_BYTES_MAX);
   }
 
@@ -85,7 +93,17 @@ final class WriteGroup {
   void add(ChangeSet more, long replaced, Writer writer) {
     int before = changes.size();
     changes.putAll(more);
-    replacedBytes += changes.size() > before ? replaced : 0;
+    added(before, replaced, writer);
+  }
+
+  void add(Key key, Change change, long replaced, Writer writer) {
+    int before = changes.size();
+    changes.set(key, change);
+    added(before, replaced, writer);
+  }
+
+  private void added(int keysBefore, long replaced, Writer writer) {
+    replacedBytes += changes.size() > keysBefore ? replaced : 0;
     writer.waiter().expect();
     writers.add(writer);
   }
@@ -106,7 +124,7 @@ final class WriteGroup {
   /** Holds back the reply of a command that has seen a change of this group. */
   void awaitCommit(Waiter reader) {
     reader.expect();
-    readers.add(reader);
+    readers = Waiter.append(readers, reader);
   }
 
   /**

@@ -2,10 +2,12 @@ package io.starling.node.replication;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.Change;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.replication.WriteGroup.Writer;
 import io.starling.storage.entry.Key;
+import io.starling.storage.record.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -54,6 +56,33 @@ final class WriteQueue {
     WriteGroup group = groupFor(view.changes(), replacedBytes);
     group.add(view.changes(), replacedBytes, writer);
     group.countRemovals(view.expiredKeys(), 0);
+  }
+
+  /** Queues the only change of a command. */
+  void add(Key key, Change change, long replacedBytes, Writer writer) {
+    WriteGroup last = groupCount == 0 ? null : groups.get(groupCount - 1);
+    WriteGroup group =
+        last != null && last.accepts(key, change, replacedBytes) ? last : append(new WriteGroup());
+    group.add(key, change, replacedBytes, writer);
+  }
+
+  boolean changesDatabases() {
+    for (int i = 0; i < groupCount; i++) {
+      if (changes.get(i).databases() != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether a queued change of a stored key may be a value with pages. */
+  boolean mayHavePagedValueOf(Lookup stored) {
+    for (int i = 0; i < groupCount; i++) {
+      if (changes.get(i).mayHavePagedValues() && changes.get(i).find(stored.key()) != null) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void addEvictions(CommandView view, long freedBytes, int evictedKeys) {
@@ -121,11 +150,11 @@ final class WriteQueue {
 
   /** The number of queued commands. */
   int size() {
-    return (int) sum(WriteGroup::size);
+    return groupCount == 0 ? 0 : (int) sum(WriteGroup::size);
   }
 
   long bytes() {
-    return sum(WriteGroup::bytes);
+    return groupCount == 0 ? 0 : sum(WriteGroup::bytes);
   }
 
   long evictedBytes() {

@@ -1,5 +1,6 @@
 package io.starling.node.replication;
 
+import io.starling.antientropy.copy.Census;
 import io.starling.antientropy.copy.OutcomeUnknownException;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.cleanup.RemovalWriter;
@@ -7,6 +8,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
+import io.starling.node.quota.LoopQuota;
 import io.starling.node.quota.Shortage;
 import io.starling.node.replication.WriteGroup.Writer;
 import io.starling.node.replication.protocol.ReplicaMessage;
@@ -16,9 +18,11 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
+import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +51,7 @@ final class WriteStream implements RemovalWriter {
   private final SegmentLocks locks;
   private final WriteQueue queue;
   private final WriteDelivery delivery;
+  private final Runnable sendNextGroup = this::sendNextGroup;
   private long nextSequence = 1;
   private boolean sendScheduled;
   private boolean lingering;
@@ -149,7 +154,7 @@ final class WriteStream implements RemovalWriter {
   private static boolean isOneSmallValue(ChangeSet changes) {
     return changes.size() == 1
         && changes.bytes() <= HOT_BYTES_MAX
-        && changes.changeAt(0).value() != null;
+        && !changes.changeAt(0).isRemoval();
   }
 
   private void noteLastKey(ChangeSet written) {
@@ -181,7 +186,7 @@ final class WriteStream implements RemovalWriter {
     try {
       Write write = toWrite(view);
       PendingWrite sent = null;
-      if (commitsAtOnce(write)) {
+      if (commitsAtOnce() && !TransactionRecord.requiresSync(write)) {
         long unused = apply(write);
         delivery.reached(write.version());
       } else {
@@ -191,7 +196,7 @@ final class WriteStream implements RemovalWriter {
       context.keyspace().countRemovals(view.expiredKeys(), 0);
       Announcements.afterCommit(view, pending, waiter);
       if (sent != null) {
-        awaitLevel(sent, level, waiter);
+        awaitLevel(sent, level, waiter, delivery.throttles(sent));
         countOwnCopy(sent);
       }
     } catch (DamagedEntryException damaged) {
@@ -203,6 +208,33 @@ final class WriteStream implements RemovalWriter {
       waiter.answerInstead(WriteErrors.handle(failed, replica.damage()));
     }
     return true;
+  }
+
+  /** Queues the change of a shortcut for the end of the turn, or of the write in flight. */
+  void queue(ShortcutKey key, Waiter waiter) {
+    queue.add(
+        key.stored().key(),
+        key.toChange(),
+        key.replacedBytes(),
+        new Writer(waiter, WriteLevel.QUORUM));
+    advance();
+  }
+
+  /**
+   * Applies the change of a shortcut, while writes {@linkplain #commitsAtOnce commit at once}.
+   * Damage is thrown.
+   *
+   * @return the error if there is no room; otherwise null
+   */
+  @Nullable Reply commit(ShortcutKey key) {
+    Version version = nextVersion();
+    try {
+      long unused = apply(key.toWrite(version));
+      delivery.reached(version);
+      return null;
+    } catch (StoreFullException | OutcomeUnknownException full) {
+      return WriteErrors.handle(full, replica.damage());
+    }
   }
 
   @Override
@@ -270,11 +302,13 @@ final class WriteStream implements RemovalWriter {
     if (queue.isEmpty()) {
       return;
     }
-    if (isBlocked()) {
-      queue.fail(blockedFailure());
-    } else if (!pending.hasInFlight() && !sendScheduled && !lingering) {
+    if (pending.hasInFlight()) {
+      if (followers.tooManyFull()) {
+        queue.fail(blockedFailure());
+      }
+    } else if (!sendScheduled && !lingering) {
       sendScheduled = true;
-      context.atEndOfTurn(this::sendNextGroup);
+      context.atEndOfTurn(sendNextGroup);
     }
   }
 
@@ -311,13 +345,18 @@ final class WriteStream implements RemovalWriter {
     }
     queue.removeFirst();
     context.keyspace().countRemovals(group.expiredKeys(), group.evictedKeys());
-    for (Waiter reader : group.readers()) {
-      sent.awaitCommit(reader);
-      reader.committed();
+    List<Waiter> readers = group.readers();
+    for (int i = 0; i < readers.size(); i++) {
+      sent.awaitCommit(readers.get(i));
+      readers.get(i).committed();
     }
-    for (Writer writer : group.writers()) {
-      awaitLevel(sent, writer.level(), writer.waiter());
-      writer.waiter().committed();
+    List<Writer> writers = group.writers();
+    boolean throttles = delivery.throttles(sent);
+    for (int i = 0; i < writers.size(); i++) {
+      Writer writer = writers.get(i);
+      Waiter waiter = writer.waiter();
+      awaitLevel(sent, writer.level(), waiter, throttles);
+      waiter.committed();
     }
     countOwnCopy(sent);
   }
@@ -339,22 +378,24 @@ final class WriteStream implements RemovalWriter {
   }
 
   /** With no recipient and no sync to wait for, a write need not be tracked. */
-  private boolean commitsAtOnce(Write write) {
+  boolean commitsAtOnce() {
     return followers.all().isEmpty()
         && pending.isEmpty()
+        && queue.isEmpty()
         && !replica.marks().suspect()
-        && context.output().acknowledgesAtOnce()
-        && !TransactionRecord.requiresSync(write);
+        && context.output().acknowledgesAtOnce();
   }
 
   /** Applies a write to this copy; returns and throws as {@link SegmentCopy#apply} does. */
   private long apply(Write write) {
     SegmentCopy copy = replica.ownCopy();
-    long garbageBefore = copy.census().garbageBytes();
+    Census census = copy.census();
+    long garbageBefore = census.garbageBytes();
     long bytesBefore = copy.usedBytes();
     long position = copy.apply(write);
-    context.quota().changed(copy.usedBytes() - bytesBefore);
-    context.quota().garbageChanged(copy.census().garbageBytes() - garbageBefore);
+    LoopQuota quota = context.quota();
+    quota.changed(copy.usedBytes() - bytesBefore);
+    quota.garbageChanged(census.garbageBytes() - garbageBefore);
     return position;
   }
 
@@ -368,8 +409,10 @@ final class WriteStream implements RemovalWriter {
     return sent;
   }
 
-  private void awaitLevel(PendingWrite sent, WriteLevel level, Waiter waiter) {
-    delivery.throttle(sent, waiter);
+  private void awaitLevel(PendingWrite sent, WriteLevel level, Waiter waiter, boolean throttled) {
+    if (throttled) {
+      delivery.throttle(sent, waiter);
+    }
     switch (level) {
       case ONE -> {
         waiter.expect();
@@ -388,41 +431,45 @@ final class WriteStream implements RemovalWriter {
 
   /** Counts the primary itself as a holder as soon as the write is durable enough. */
   private void countOwnCopy(PendingWrite sent) {
-    long sequence = sent.sequence();
-    Runnable count = () -> held(sequence, ProgressTracker.SELF_SLOT, !replica.marks().suspect());
     if (sent.requiresSync()) {
-      context.output().whenLogDurable(count);
+      context.output().whenLogDurable(() -> ownCopyHolds(sent));
+    } else if (context.output().acknowledgesAtOnce()) {
+      ownCopyHolds(sent);
     } else {
-      context.output().whenAcknowledgeable(sent.logPosition(), count);
+      context.output().whenAcknowledgeable(sent.logPosition(), () -> ownCopyHolds(sent));
     }
+  }
+
+  private void ownCopyHolds(PendingWrite sent) {
+    held(pending.find(sent.sequence()), ProgressTracker.SELF_SLOT, !replica.marks().suspect());
   }
 
   /** A recipient has acknowledged a write. */
   void appended(FollowerProgress follower, ReplicaMessage.Appended appended) {
-    PendingWrite taken = pending.find(appended.sequence());
-    follower.took(
-        appended.sequence(),
-        taken != null && taken.write() instanceof Write.Put put && put.setsValue());
-    follower.acknowledged(appended.sequence(), context.nanos());
-    held(appended.sequence(), follower.slot(), appended.counts() && !follower.isLearner());
+    long sequence = appended.sequence();
+    PendingWrite taken = pending.find(sequence);
+    if (follower.shortage() != null) {
+      follower.took(sequence, taken != null && EncodedEntries.setsValue(taken.write()));
+    }
+    follower.acknowledged(sequence, context.nanos());
+    held(taken, follower.slot(), appended.counts() && !follower.isLearner());
   }
 
   /**
    * The replica with this slot has stored a write.
    *
+   * @param write null if it is no longer pending
    * @param counts whether that counts in the majority
    */
-  private void held(long sequence, int slot, boolean counts) {
-    PendingWrite before = pending.find(sequence);
-    boolean waited = before != null && !before.isCommitted();
-    PendingWrite write = pending.held(sequence, slot, counts);
-    if (write != null) {
-      if (waited && write.isCommitted()) {
-        replica.demand().committed(context.nanos() - write.createdAtNanos());
-      }
-      delivery.acknowledged(write);
-      pending.release(followers.trackedSlots());
-      advance();
+  private void held(@Nullable PendingWrite write, int slot, boolean counts) {
+    if (write == null) {
+      return;
     }
+    if (pending.held(write, slot, counts)) {
+      replica.demand().committed(context.nanos() - write.createdAtNanos());
+    }
+    delivery.acknowledged(write);
+    pending.release(followers.trackedSlots());
+    advance();
   }
 }

@@ -1,7 +1,9 @@
 package io.starling.node.routing;
 
+import io.starling.node.command.Command;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +36,7 @@ public final class ConnectionOrder implements SegmentRouter {
   private final List<Entry> held = new ArrayList<>();
 
   /** The end of the list of unfinished requests. */
-  private @Nullable Entry latest;
+  private @Nullable Unfinished latest;
 
   /** Whether that list may have several kinds. Requests of one kind never wait for each other. */
   private boolean mixed;
@@ -74,8 +76,40 @@ public final class ConnectionOrder implements SegmentRouter {
     admit(entry);
   }
 
-  private void admit(Entry entry) {
-    Entry before = latest;
+  /** Whether a request of this command could be submitted now. It must be able to form a run. */
+  public boolean admitsAtOnce(Command command, int segment) {
+    Unfinished last = latest;
+    int kind = RequestKinds.of(command, List.of());
+    if (last == null || (!mixed && last.kind == kind)) {
+      return true;
+    }
+    return held.isEmpty()
+        && (kind == RequestKinds.READ || firstBlockerFrom(last, segment, kind) == null);
+  }
+
+  /** Submits a run, for each request of which {@link #admitsAtOnce} has just been true. */
+  public void submitAdmitted(RequestRun run, RunReceiver replies) {
+    Run entry = new Run(run, replies, /* endsWithReplies= */ true);
+    append(entry);
+    router.submit(run, entry);
+  }
+
+  /** The same for reads that may be repeated; see {@link #submitRepeatable}. */
+  public void submitAdmittedRepeatable(
+      RequestRun reads, RunReceiver replies, Consumer<Runnable> finisher) {
+    Run entry = new Run(reads, replies, /* endsWithReplies= */ false);
+    finisher.accept(entry::finish);
+    append(entry);
+    router.submit(reads, entry);
+  }
+
+  /** Whether every request is finished. */
+  public boolean isIdle() {
+    return latest == null;
+  }
+
+  private void append(Unfinished entry) {
+    Unfinished before = latest;
     latest = entry;
     if (before == null) {
       mixed = false;
@@ -84,14 +118,36 @@ public final class ConnectionOrder implements SegmentRouter {
       before.next = entry;
       mixed |= before.kind != entry.kind;
     }
+  }
+
+  private void admit(Entry entry) {
+    append(entry);
     if (mixed && (entry.kind != RequestKinds.READ || !held.isEmpty())) {
-      entry.blocker = entry.firstBlockerFrom(before);
+      entry.blocker = firstBlockerFrom(entry.previous, entry.segment, entry.kind);
       if (entry.blocker != null) {
         held.add(entry);
         return;
       }
     }
     router.submit(entry.request, entry);
+  }
+
+  /** What a request must wait for. Searches towards the oldest request. */
+  private static @Nullable Unfinished firstBlockerFrom(
+      @Nullable Unfinished start, int segment, int kind) {
+    for (Unfinished earlier = start; earlier != null; earlier = earlier.previous) {
+      if (!earlier.finished && earlier.blocks(segment, kind)) {
+        return earlier;
+      }
+      if (earlier instanceof Entry same
+          && same.segment == segment
+          && same.kind == kind
+          && !same.refused) {
+        // It was submitted, so it has waited for all that this one would.
+        return null;
+      }
+    }
+    return null;
   }
 
   private void noteFailure(int segment, Reply.Failure failure) {
@@ -119,12 +175,12 @@ public final class ConnectionOrder implements SegmentRouter {
     failedSegments = Collections.emptyMap();
     for (int i = 0; i < held.size(); i++) {
       Entry entry = held.get(i);
-      Entry blocker = entry.blocker;
+      Unfinished blocker = entry.blocker;
       if (blocker == null) {
         continue;
       }
       Reply outage = outages.get(entry.segment);
-      entry.blocker = outage == null ? entry.firstBlockerFrom(blocker) : null;
+      entry.blocker = outage == null ? firstBlockerFrom(blocker, entry.segment, entry.kind) : null;
       if (outage != null) {
         entry.refused = true;
         entry.receive(outage);
@@ -135,54 +191,78 @@ public final class ConnectionOrder implements SegmentRouter {
     held.removeIf(entry -> entry.blocker == null);
   }
 
-  private final class Entry implements ReplyReceiver {
+  /** A request or a run in the list. */
+  private abstract class Unfinished {
+    final int kind;
+    final long position;
+
+    /** A finished one keeps it, so that a search can go on from there. */
+    @Nullable Unfinished previous;
+
+    @Nullable Unfinished next;
+    boolean finished;
+
+    Unfinished(int kind, int requests) {
+      this.kind = kind;
+      this.position = nextPosition;
+      nextPosition += requests;
+    }
+
+    /** Whether a later request must wait for it. */
+    abstract boolean blocks(int laterSegment, int laterKind);
+
+    /** The same for one of its requests that was submitted. */
+    final boolean blocks(boolean sameSegment, int laterKind) {
+      return kind == RequestKinds.READ
+          ? sameSegment && laterKind != RequestKinds.READ
+          : !sameSegment && kind != laterKind && RequestKinds.handsOverWork(laterKind);
+    }
+
+    final void finish() {
+      finished = true;
+      if (previous != null) {
+        previous.next = next;
+      }
+      if (next != null) {
+        next.previous = previous;
+        next = null;
+      } else {
+        latest = previous;
+      }
+      resumeIfHeld();
+    }
+
+    final void resumeIfHeld() {
+      if (mixed && !held.isEmpty()) {
+        resumeSoon();
+      }
+    }
+  }
+
+  private final class Entry extends Unfinished implements ReplyReceiver {
     private final SegmentRequest request;
     private final ReplyReceiver receiver;
     private final boolean endsWithReply;
     private final int segment;
-    private final int kind;
-    private final long position = nextPosition++;
-
-    /** A finished entry keeps it, so that a search can go on from there. */
-    private @Nullable Entry previous;
-
-    private @Nullable Entry next;
 
     /** What it waits for; null once it is submitted. */
-    private @Nullable Entry blocker;
+    private @Nullable Unfinished blocker;
 
     /** It was answered without being submitted. */
     private boolean refused;
 
-    private boolean finished;
-
     Entry(SegmentRequest request, ReplyReceiver receiver, boolean endsWithReply) {
+      super(RequestKinds.of(request.command(), request.arguments()), 1);
       this.request = request;
       this.receiver = receiver;
       this.endsWithReply = endsWithReply;
       this.segment = request.segment();
-      this.kind = RequestKinds.of(request.command(), request.arguments());
     }
 
-    /** Searches towards the oldest request. */
-    private @Nullable Entry firstBlockerFrom(@Nullable Entry start) {
-      for (Entry earlier = start; earlier != null; earlier = earlier.previous) {
-        if (!earlier.finished && mustWaitFor(earlier)) {
-          return earlier;
-        }
-        if (earlier.segment == segment && earlier.kind == kind && !earlier.refused) {
-          // It was submitted, so it has waited for all that this one would.
-          return null;
-        }
-      }
-      return null;
-    }
-
-    private boolean mustWaitFor(Entry earlier) {
-      boolean read = earlier.kind == RequestKinds.READ;
-      return earlier.segment == segment
-          ? earlier.blocker != null || (read && kind != RequestKinds.READ)
-          : !read && earlier.kind != kind && RequestKinds.handsOverWork(kind);
+    @Override
+    boolean blocks(int laterSegment, int laterKind) {
+      return (segment == laterSegment && blocker != null)
+          || blocks(segment == laterSegment, laterKind);
     }
 
     @Override
@@ -194,22 +274,6 @@ public final class ConnectionOrder implements SegmentRouter {
         finish();
       }
       receiver.receive(reply);
-    }
-
-    private void finish() {
-      finished = true;
-      if (previous != null) {
-        previous.next = next;
-      }
-      if (next != null) {
-        next.previous = previous;
-        next = null;
-      } else {
-        latest = previous;
-      }
-      if (mixed && !held.isEmpty()) {
-        resumeSoon();
-      }
     }
 
     @Override
@@ -225,6 +289,66 @@ public final class ConnectionOrder implements SegmentRouter {
     @Override
     public boolean reserve(long replyBytes) {
       return receiver.reserve(replyBytes);
+    }
+  }
+
+  private final class Run extends Unfinished implements RunReceiver {
+    private final RequestRun run;
+    private final RunReceiver receiver;
+    private final boolean endsWithReplies;
+    private long unfinished;
+
+    Run(RequestRun run, RunReceiver receiver, boolean endsWithReplies) {
+      super(RequestKinds.of(run.command(), List.of()), run.size());
+      this.run = run;
+      this.receiver = receiver;
+      this.endsWithReplies = endsWithReplies;
+      this.unfinished = run.all();
+    }
+
+    @Override
+    boolean blocks(int laterSegment, int laterKind) {
+      if (!blocks(/* sameSegment= */ kind == RequestKinds.READ, laterKind)) {
+        return false;
+      }
+      for (long left = unfinished; left != 0; left &= left - 1) {
+        if (blocks(run.segment(Long.numberOfTrailingZeros(left)) == laterSegment, laterKind)) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    @Override
+    public void receive(long answered) {
+      for (long left = held.isEmpty() ? 0 : answered; left != 0; left &= left - 1) {
+        int index = Long.numberOfTrailingZeros(left);
+        if (run.reply(index) instanceof Reply.Failure failure) {
+          noteFailure(run.segment(index), failure);
+        }
+      }
+      unfinished &= endsWithReplies ? ~answered : -1L;
+      if (unfinished == 0) {
+        finish();
+      } else {
+        resumeIfHeld();
+      }
+      receiver.receive(answered);
+    }
+
+    @Override
+    public long connection() {
+      return receiver.connection();
+    }
+
+    @Override
+    public long position(int index) {
+      return position + index;
+    }
+
+    @Override
+    public boolean reserve(int index, long replyBytes) {
+      return receiver.reserve(index, replyBytes);
     }
   }
 }

@@ -14,6 +14,13 @@ public interface SegmentRouter {
    */
   void submit(SegmentRequest request, ReplyReceiver reply);
 
+  /** The same for each request of a run, in order. */
+  default void submit(RequestRun run, RunReceiver replies) {
+    for (int i = 0; i < run.size(); i++) {
+      submit(run.request(i), new RunReceiver.One(replies, run, i));
+    }
+  }
+
   /** A router whose requests all have this database and user. */
   default SegmentRouter in(ClientContext context) {
     return (request, reply) -> submit(request.in(context), reply);

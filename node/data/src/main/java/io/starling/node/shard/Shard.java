@@ -3,6 +3,7 @@ package io.starling.node.shard;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.command.Shortcut;
 import io.starling.node.lease.GrantedLeases;
 import io.starling.node.lease.LeaseMessage;
 import io.starling.node.load.HotKeys;
@@ -20,9 +21,12 @@ import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.node.replication.protocol.SegmentPause;
 import io.starling.node.replication.protocol.SegmentRecord;
+import io.starling.node.replication.protocol.ShortcutOutcome;
+import io.starling.node.replication.protocol.ShortcutOutcome.Deferral;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.replication.throttle.HeartbeatDelays;
 import io.starling.node.replication.throttle.MoveBucket;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.driver.TransactionRecovery;
@@ -115,7 +119,9 @@ public final class Shard {
     Replica replica = replicas.get(message.segment());
     if (replica != null) {
       replica.receive(from, message);
-      heartbeats.requestForNewPrimaries(now);
+      if (context.wantsLeases()) {
+        heartbeats.requestForNewPrimaries(now);
+      }
     } else {
       output.send(from, new ReplicaMessage.ConfigurationWanted(message.segment(), message.epoch()));
     }
@@ -130,8 +136,8 @@ public final class Shard {
   /** The connection to a node broke. */
   public void disconnected(NodeId peer, Now now) {
     context.step(now);
-    context.peers().lost(peer);
-    context.stalls().lost(peer);
+    context.lost(peer);
+
     heartbeats.disconnected(peer);
     replicas.all().forEach(replica -> replica.disconnected(peer));
   }
@@ -143,8 +149,7 @@ public final class Shard {
 
   /** A message from a node has arrived, whether or not it is for this shard. */
   public void heard(NodeId from, Now now) {
-    context.step(now);
-    context.peers().heard(from, now.monotonicNanos());
+    context.heard(from, now);
   }
 
   /** Adopts a configuration that came by gossip. */
@@ -167,6 +172,16 @@ public final class Shard {
     return replica == null
         ? new Evaluation.NotServed(Evaluation.Reason.NO_COPY, null)
         : replica.submit(request, reply);
+  }
+
+  /** Offers a request of a run to a shortcut; null if its command has none, or none may run now. */
+  public ShortcutOutcome shortcut(
+      RequestRun run, int index, @Nullable Shortcut shortcut, Deferral deferral, Now now) {
+    context.step(now);
+    Replica replica = replicas.get(run.segment(index));
+    return replica == null
+        ? ShortcutOutcome.DECLINED
+        : replica.shortcut(run, index, shortcut, deferral);
   }
 
   /**

@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rest of the loop, as a test wants it. */
-final class FakeDispatcherContext implements RequestDispatcher.Context {
+final class FakeDispatcherContext implements DispatcherHost {
   static final NodeId SELF = new NodeId(0, 1);
   static final NodeId PRIMARY = new NodeId(0, 2);
 
@@ -100,7 +100,7 @@ final class FakeDispatcherContext implements RequestDispatcher.Context {
   }
 
   @Override
-  public void answeredElsewhere(SegmentRequest request, Now now) {}
+  public void answeredElsewhere(int segment) {}
 
   @Override
   public boolean send(NodeId to, ForwardMessage message) {

@@ -169,7 +169,7 @@ class PipelineSimulationTest {
   }
 
   /** A node: its desk, and what it believes. */
-  private static final class Place implements RequestDispatcher.Context, LockQueue.Server {
+  private static final class Place implements DispatcherHost, LockQueue.Server {
     final LockQueue locks = new LockQueue(new LockTable(1, () -> {}), this);
     final World world;
     final int index;
@@ -303,7 +303,7 @@ class PipelineSimulationTest {
     public void tellWhoLeads(NodeId asker, int segment) {}
 
     @Override
-    public void answeredElsewhere(SegmentRequest request, Now now) {}
+    public void answeredElsewhere(int segment) {}
 
     @Override
     public boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now) {

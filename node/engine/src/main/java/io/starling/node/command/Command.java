@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param traitBits see {@link #has}
  * @param blocking null unless it has the flag BLOCKING
  * @param clusterPortRule null if both ports accept the same calls
+ * @param shortcut null if every call takes the evaluator
  * @param subcommands of a container such as CLIENT; else empty
  * @param id its index in {@code CommandTable.byId}; -1 for an internal command
  */
@@ -52,6 +53,7 @@ public record Command(
     Channels channels,
     Secrets secrets,
     @Nullable ClusterPortRule clusterPortRule,
+    @Nullable Shortcut shortcut,
     List<Command> subcommands,
     int id) {
   /**
@@ -109,15 +111,19 @@ public record Command(
   /** The same command with the next id, and its subcommands with the following ones. */
   public Command numbered(IntSupplier ids) {
     int own = ids.getAsInt();
-    return copy(scope, subcommands.stream().map(row -> row.numbered(ids)).toList(), own);
+    return copy(scope, shortcut, subcommands.stream().map(row -> row.numbered(ids)).toList(), own);
   }
 
   /** The same command with another implementation. */
   public Command withScope(ExecutionScope other) {
-    return copy(other, subcommands, id);
+    return copy(other, null, subcommands, id);
   }
 
-  private Command copy(ExecutionScope newScope, List<Command> newSubcommands, int newId) {
+  private Command copy(
+      ExecutionScope newScope,
+      @Nullable Shortcut newShortcut,
+      List<Command> newSubcommands,
+      int newId) {
     return new Command(
         name,
         arity,
@@ -134,6 +140,7 @@ public record Command(
         channels,
         secrets,
         clusterPortRule,
+        newShortcut,
         newSubcommands,
         newId);
   }

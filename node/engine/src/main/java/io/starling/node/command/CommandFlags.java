@@ -55,8 +55,9 @@ public final class CommandFlags extends AbstractSet<CommandFlag> {
     return 1L << flag.ordinal();
   }
 
+  @SuppressWarnings("EnumOrdinal") // As above.
   boolean has(CommandFlag flag) {
-    return (mask & bit(flag)) != 0;
+    return (mask >>> flag.ordinal() & 1) != 0;
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,11 @@ public interface CommandServices {
   /** Whether keyspace events of this class are wanted. */
   default boolean notifies(EventClass eventClass) {
     return false;
+  }
+
+  /** Whether keyspace events of any class may be wanted. */
+  default boolean notifiesAny() {
+    return Stream.of(EventClass.values()).anyMatch(this::notifies);
   }
 
   default long encoding(EncodingParameter parameter) {

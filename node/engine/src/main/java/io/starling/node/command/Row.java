@@ -93,6 +93,7 @@ public final class Row {
   private @Nullable BlockingForm blocking;
   private @Nullable Channels channels;
   private @Nullable ClusterPortRule clusterPortRule;
+  private @Nullable Shortcut shortcut;
 
   private Row(String name, int arity, CommandFlags flags, Keys keys, ExecutionScope scope) {
     this.name = name;
@@ -217,6 +218,13 @@ public final class Row {
     return this;
   }
 
+  /** For a command whose first argument is a key. */
+  public Row shortcut(Shortcut usualCalls) {
+    require(keys.first() == 1, "has no key for a shortcut");
+    shortcut = usualCalls;
+    return this;
+  }
+
   public Row secrets(Secrets hidden) {
     secrets = hidden;
     return this;
@@ -288,6 +296,7 @@ public final class Row {
         Objects.requireNonNullElse(channels, Channels.NONE),
         secrets,
         clusterPortRule,
+        shortcut,
         subcommands.stream().map(row -> row.build(group, subject)).toList(),
         -1);
   }

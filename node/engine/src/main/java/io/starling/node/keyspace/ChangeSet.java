@@ -10,6 +10,8 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.record.EncodedEntries;
+import io.starling.storage.record.EntryRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +25,15 @@ public final class ChangeSet {
   /** Never changed. Most requests need no table of their own. */
   private static final ChangeTable NONE = new ChangeTable();
 
+  private static final int ENCODED_BYTES_MAX = 12 << 10;
+
   private ChangeTable changes = NONE;
 
   private int size;
   private boolean floor;
   private long bytes;
   private boolean mayHavePagedValues;
+  private boolean hasSlices;
   private @Nullable DatabaseMap databases;
 
   /** Computed on demand. It stays right while earlier sets move from the queue into the copy. */
@@ -51,12 +56,18 @@ public final class ChangeSet {
     size = changes.size();
     bytes += bytesOf(key, change) - bytesOf(key, before);
     talliesBySpace = null;
+    hasSlices |= change != null && change.isSlice();
     mayHavePagedValues |= change != null && (change.valueFlags() & EntryHeader.PAGED) != 0;
     if (key.equals(StoredKeys.DATABASES)) {
       byte[] value = change != null && change.type() == ValueType.SYSTEM ? change.value() : null;
       databases = value == null ? null : DatabaseMap.decode(value);
     }
     return before;
+  }
+
+  /** Adds a later change of a key. */
+  public void set(Key key, Change change) {
+    put(key, change);
   }
 
   /** Adds later changes. Nothing may be added to a floor. */
@@ -124,7 +135,7 @@ public final class ChangeSet {
   boolean setsValue() {
     return IntStream.range(0, size())
         .mapToObj(this::changeAt)
-        .anyMatch(change -> change.value() != null && change.type() != ValueType.SYSTEM);
+        .anyMatch(change -> !change.isRemoval() && change.type() != ValueType.SYSTEM);
   }
 
   public boolean mayHavePagedValues() {
@@ -132,7 +143,7 @@ public final class ChangeSet {
   }
 
   /** The database map that it stores; null if it leaves that as it is. */
-  @Nullable DatabaseMap databases() {
+  public @Nullable DatabaseMap databases() {
     return databases;
   }
 
@@ -178,14 +189,40 @@ public final class ChangeSet {
     if (floor) {
       return new Write.Floor(version);
     }
+    if (hasSlices && bytes <= ENCODED_BYTES_MAX) {
+      return new Write.Put(
+          version, encode(version, size == 1 ? extraFlags : extraFlags | EntryHeader.BATCH));
+    }
     if (size() == 1) {
-      return new Write.Put(version, List.of(entryAt(0, version, extraFlags)));
+      return put(version, List.of(entryAt(0, version, extraFlags)));
     }
     List<Write.KeyedEntry> entries = new ArrayList<>(size());
     for (int i = 0; i < size(); i++) {
       entries.add(entryAt(i, version, extraFlags | EntryHeader.BATCH));
     }
-    return new Write.Put(version, entries);
+    return put(version, entries);
+  }
+
+  /** A small write is encoded once for all its recipients. A large one would be held twice. */
+  private Write.Put put(Version version, List<Write.KeyedEntry> entries) {
+    return new Write.Put(
+        version, bytes <= ENCODED_BYTES_MAX ? EncodedEntries.of(entries) : entries);
+  }
+
+  /** Values that still lie in their requests go straight into records. */
+  private EncodedEntries encode(Version version, int flags) {
+    int length = 0;
+    for (int i = 0; i < size; i++) {
+      Change change = changes.changeAt(i);
+      length +=
+          EntryRecord.length(
+              changes.keyAt(i).length(), change.valueLength(), change.expireAtMillis());
+    }
+    EncodedEntries.Encoder encoder = new EncodedEntries.Encoder(length, size);
+    for (int i = 0; i < size; i++) {
+      changes.changeAt(i).encode(changes.keyAt(i), version, flags, encoder);
+    }
+    return encoder.finish();
   }
 
   private Write.KeyedEntry entryAt(int position, Version version, int flags) {

@@ -10,6 +10,7 @@ import io.starling.node.command.KeyActivity;
 import io.starling.node.command.Pages;
 import io.starling.node.command.PrimaryState;
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.SegmentView.ScanStep;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
@@ -388,7 +389,7 @@ public final class CommandView implements SegmentView {
             (stored, change) -> {
               int database = heads.databaseOf(stored);
               if (database >= 0) {
-                visitor.changed(database, heads.clientKey(stored), change.value() == null);
+                visitor.changed(database, heads.clientKey(stored), change.isRemoval());
               }
             });
   }

@@ -22,4 +22,7 @@ public interface EffectPublisher {
    *     must only hand work to another executor
    */
   void publish(List<Effect> effects, @Nullable Runnable delivered);
+
+  /** Whether keyspace events of any class may be wanted. */
+  boolean notifiesAny();
 }

@@ -17,6 +17,7 @@ public final class ReplyWriter {
   private static final int LENGTH_LINE_MAX = 23;
   private static final int SHORT_NUMBER_MAX = 99_999;
   private static final int MANY_ITEMS = 16;
+  private static final int CHUNK_BYTES = 1024;
 
   private ReplyWriter() {}
 
@@ -26,13 +27,17 @@ public final class ReplyWriter {
       case Reply.Bulk bulk -> writeBulk(bulk.bytes(), out);
       case Reply.Status status -> writeStatus(status, out);
       case Reply.Number number -> writeNumber(':', number.value(), out);
-      case Reply.Nil nil -> out.writeBytes(version == RespVersion.RESP2 ? NIL_RESP2 : NIL_RESP3);
+      case Reply.Nil nil -> out.writeBytes(nil(version));
       case Reply.Failure failure -> writeLine('-', failure.line(), out);
       case Reply.Array array -> writeAll('*', array.items().size(), array.items(), version, out);
       case Reply.Pairs pairs -> writePairs(pairs.keysAndValues(), version, out);
       case Reply.Scalar scalar -> writeScalar(scalar, version, out);
       case Reply.Aggregate aggregate -> writeAggregate(aggregate, version, out);
     }
+  }
+
+  static byte[] nil(RespVersion version) {
+    return version == RespVersion.RESP2 ? NIL_RESP2 : NIL_RESP3;
   }
 
   private static void writeScalar(Reply.Scalar scalar, RespVersion version, ByteBuf out) {
@@ -108,11 +113,11 @@ public final class ReplyWriter {
   }
 
   private static void writeMany(List<Reply> items, RespVersion version, ByteBuf out) {
-    ShortBulks bulks = new ShortBulks();
-    int next = bulks.write(items, 0, out);
+    ShortReplies encoder = new ShortReplies(CHUNK_BYTES);
+    int next = encoder.write(items, 0, items.size(), version, out);
     while (next < items.size()) {
       write(items.get(next), version, out);
-      next = bulks.write(items, next + 1, out);
+      next = encoder.write(items, next + 1, items.size(), version, out);
     }
   }
 

@@ -123,6 +123,11 @@ public final class RequestDecoder {
     return announcedCount != 0 || searched != 0;
   }
 
+  /** Whether it holds nothing of a request, so that another decoder may take the next. */
+  public boolean isBetweenRequests() {
+    return announcedCount == 0 && searched == 0 && putBack == null;
+  }
+
   /** Memory held for the request begun or put back, in bytes; about what was received for it. */
   public long heldBytes() {
     if (putBack != null) {

@@ -61,14 +61,22 @@ final class ClientActivity implements CommandRecorder.Client {
 
   /** This command is evaluated next. */
   void evaluates(Command command) {
+    evaluates(command, 1);
+  }
 
+  void evaluates(Command command, int calls) {
     if (command.is(CommandFlag.WRITE)) {
-      metrics.writes().increment();
+      metrics.writes().add(calls);
     } else if (command.is(CommandFlag.READONLY)) {
-      metrics.reads().increment();
+      metrics.reads().add(calls);
     } else if (command.isWritingScript()) {
-      metrics.scripts().increment();
+      metrics.scripts().add(calls);
     }
+  }
+
+  /** Whether each command must be shown to monitors, or this client is one. */
+  boolean isMonitored() {
+    return feed.isActive() || monitor != null;
   }
 
   /** Shows a dispatched command to the monitors, unless it was redirected or rejected at once. */

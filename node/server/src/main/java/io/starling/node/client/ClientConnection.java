@@ -12,7 +12,6 @@ import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.reply.RequestBarrier;
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LoopMetrics;
@@ -23,6 +22,7 @@ import io.starling.node.routing.Ordering;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +45,7 @@ final class ClientConnection implements ReplyStream.Listener {
   private final ChannelHandlerContext context;
   private final long id;
   private final RequestDecoder decoder = new RequestDecoder();
+  private final RequestIntake intake;
   private final ReplyStream replies;
   private final Session session;
   private final ClientActivity activity;
@@ -55,7 +56,7 @@ final class ClientConnection implements ReplyStream.Listener {
   private final LoopMetrics metrics;
   private final LingeringClose lingeringClose;
   private final MemoryBudget.Share memory;
-  private final TurnBudget turns;
+
   private final Runnable sendAsScheduled = this::sendAsScheduled;
 
   private final ClientInput input;
@@ -79,7 +80,7 @@ final class ClientConnection implements ReplyStream.Listener {
     this.port = port;
     this.context = context;
     this.id = port.directory().nextId();
-    this.turns = port.turns().apply(context.channel().eventLoop());
+    ClientLoop loop = port.loops().apply(context.channel().eventLoop());
     this.metrics = port.metrics().of(context.channel().eventLoop());
     this.session =
         new Session(id, settings, port.dispatch().newOrder(context.executor()), metrics.chains());
@@ -89,9 +90,10 @@ final class ClientConnection implements ReplyStream.Listener {
             context,
             this,
             () -> port.settings().get().limits().outputBufferBytes(),
-            turns.newWindow(),
+            loop.turns().newWindow(),
             port.memory().replies(),
-            activity.recorder());
+            activity.recorder(),
+            loop.replies());
     this.throttle = new ErrorThrottle(now);
     this.clock = new ConnectionClock(now);
     this.timeouts = new ConnectionTimeouts(port, context.channel(), clock, replies);
@@ -104,6 +106,7 @@ final class ClientConnection implements ReplyStream.Listener {
     this.memory = port.memory().new Share();
     this.barrier = new RequestBarrier(replies);
     this.handle = new ConnectionHandle(this, port, context.channel(), replies);
+    this.intake = new RequestIntake(this, port, loop, replies, metrics);
   }
 
   /** Takes over bytes that arrived. */
@@ -160,16 +163,8 @@ final class ClientConnection implements ReplyStream.Listener {
     decoding = true;
     try {
       tookAll = false;
-      for (int taken = 0; !tookAll && mayTakeRequest(); taken++) {
-        List<byte[]> request = decoder.next(bytes, requestLimits());
-        if (request == null) {
-          tookAll = true;
-          input.expect(session.authenticated() ? decoder.expectedBytes() : 0);
-        } else if (turns.spend(taken, bytes.isReadable())) {
-          answer(request);
-        } else {
-          awaitTurn(request);
-        }
+      for (int taken = 0; !tookAll && mayTakeRequest(); ) {
+        taken += takeRequests(bytes, taken);
       }
     } catch (ProtocolException broken) {
       LOG.debug("Protocol error from client {}: {}", handle.remoteAddress(), broken.getMessage());
@@ -177,6 +172,7 @@ final class ClientConnection implements ReplyStream.Listener {
       end();
     } finally {
       decoding = false;
+      intake.forgetInput();
     }
     clock.partOfRequest(decoder.inRequest() && !input.awaitsPermit());
     if (ending) {
@@ -186,10 +182,29 @@ final class ClientConnection implements ReplyStream.Listener {
     }
   }
 
-  private void awaitTurn(List<byte[]> request) {
-    decoder.putBack(request);
-    awaitsTurn = true;
-    turns.await(this::takeTurn);
+  /** Takes a run or a single request, and returns how many requests that were. */
+  private int takeRequests(ByteBuf bytes, int before) throws ProtocolException {
+    RequestLimits limits = requestLimits();
+    int taken =
+        decoder.isBetweenRequests() && bytes.isReadable()
+            ? intake.takeRun(bytes, limits, before)
+            : RequestIntake.NO_RUN;
+    if (taken == RequestIntake.NO_RUN) {
+      List<byte[]> request = decoder.next(bytes, limits);
+      if (request == null) {
+        tookAll = true;
+        input.expect(session.authenticated() ? decoder.expectedBytes() : 0);
+        return 0;
+      }
+      taken = intake.take(request, decoder, input, before) ? 1 : 0;
+    }
+    if (taken == 0) {
+      awaitsTurn = true;
+      intake.turns().await(this::takeTurn);
+    } else {
+      draining.onRequest();
+    }
+    return taken;
   }
 
   /** The wait for a permit does not count against the client's timeouts. */
@@ -199,7 +214,7 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   TurnBudget.Work work() {
-    return turns.work();
+    return intake.turns().work();
   }
 
   private void takeTurn() {
@@ -240,28 +255,6 @@ final class ClientConnection implements ReplyStream.Listener {
         : RequestLimits.UNAUTHENTICATED;
   }
 
-  private void answer(List<byte[]> request) {
-    draining.onRequest();
-    metrics.commands().increment();
-    clock.requestCompleted();
-    PendingReply reply =
-        new PendingReply(
-            replies, clock.heardNanos(), decoder.completedBytes(), Math.max(1, request.size() / 2));
-    reply.hold(input.takePermit());
-    turns.spendBytes(decoder.completedBytes());
-    barrier.beforeDispatch();
-    int tooLong = decoder.takeTooLong();
-    if (tooLong > 0) {
-      session.failTransaction();
-      reply.receive(Limits.argumentTooLong(tooLong));
-    } else {
-      port.dispatch().dispatch(request, this, reply);
-    }
-    barrier.afterDispatch(reply);
-    reply.writeAs(session.version());
-    replies.append(reply);
-  }
-
   private void answerBroken(ProtocolException broken) {
     PendingReply reply = new PendingReply(replies, clock.heardNanos(), 0, 1);
     reply.receive(Reply.failure(ErrorCode.ERR, String.valueOf(broken.getMessage())));
@@ -298,8 +291,10 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   @Override
-  public void onProgress(PendingReply answered) {
-    barrier.onAnswered(answered);
+  public void onProgress(@Nullable PendingReply answered) {
+    if (answered != null) {
+      barrier.onAnswered(answered);
+    }
     sendSoon();
   }
 

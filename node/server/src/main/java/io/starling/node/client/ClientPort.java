@@ -3,7 +3,6 @@ package io.starling.node.client;
 import io.netty.channel.EventLoop;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.MemoryBudget;
-import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.metrics.NodeMetrics;
 import java.util.function.Function;
@@ -13,7 +12,7 @@ import java.util.function.Supplier;
 /**
  * What the connections of one port share. Any thread.
  *
- * @param turns of each event loop, for all ports together
+ * @param loops what the connections of each event loop share
  * @param nanoTime a monotonic clock
  */
 record ClientPort(
@@ -23,5 +22,5 @@ record ClientPort(
     NodeMetrics metrics,
     ClientDirectory directory,
     MemoryBudget memory,
-    Function<EventLoop, TurnBudget> turns,
+    Function<EventLoop, ClientLoop> loops,
     LongSupplier nanoTime) {}

@@ -67,7 +67,7 @@ public final class ClientPorts implements AutoCloseable {
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
   private final ClientDirectory directory = new ClientDirectory();
   private final MemoryBudget memory = MemoryBudget.ofThisProcess();
-  private final Map<EventLoop, TurnBudget> turns = new ConcurrentHashMap<>();
+  private final Map<EventLoop, ClientLoop> shared = new ConcurrentHashMap<>();
   private final ClientStatistics statistics;
   private final AcceptThrottle accepts;
   private final List<Channel> listening = new ArrayList<>();
@@ -105,7 +105,7 @@ public final class ClientPorts implements AutoCloseable {
               node.metrics(),
               directory,
               memory,
-              this::turnsOf,
+              loop -> sharedIn(loop, node.loop()),
               System::nanoTime));
     }
     timeoutWatch = loops.next().scheduleWithFixedDelay(this::watchTimeouts, 1, 1, TimeUnit.SECONDS);
@@ -113,9 +113,12 @@ public final class ClientPorts implements AutoCloseable {
   }
 
   /** Unlike one that is executed, a task that is scheduled does not get into tasks under way. */
-  private TurnBudget turnsOf(EventLoop loop) {
-    return turns.computeIfAbsent(
-        loop, unused -> new TurnBudget(task -> loop.schedule(task, 0, TimeUnit.NANOSECONDS)));
+  private ClientLoop sharedIn(EventLoop loop, LocalLoop local) {
+    return shared.computeIfAbsent(
+        loop,
+        unused ->
+            new ClientLoop(
+                new TurnBudget(task -> loop.schedule(task, 0, TimeUnit.NANOSECONDS)), local));
   }
 
   private CommandDispatch dispatch(

@@ -23,6 +23,7 @@ import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.ConnectionOrder;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.HashMap;
@@ -112,6 +113,21 @@ final class CommandDispatch {
 
   boolean keepsOpen(Connection connection) {
     return extensions.stream().anyMatch(extension -> extension.keepsOpen(connection));
+  }
+
+  /** Whether calls of a command may form a run: nothing here treats them specially. */
+  boolean formsRuns(Command command, int argumentCount) {
+    return RequestRun.carries(command, argumentCount) && evaluatorsById[command.id()] == null;
+  }
+
+  /** Whether a call passes every check. */
+  boolean passes(Connection connection, Command command, List<byte[]> arguments) {
+    for (ConnectionExtension.Check check : checks) {
+      if (!check.passes(connection, command, arguments)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Starts a request. Its reply may come at once or later. */

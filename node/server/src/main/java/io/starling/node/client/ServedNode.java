@@ -15,6 +15,7 @@ import java.util.List;
  * What the rest of the node does for its clients.
  *
  * @param router takes commands to their segments
+ * @param loop that of the calling thread
  * @param across runs those that span segments
  * @param cluster what there is to know of the other nodes
  * @param facts about this node
@@ -25,6 +26,7 @@ import java.util.List;
 public record ServedNode(
     NodeLevel level,
     SegmentRouter router,
+    LocalLoop loop,
     CrossSegment across,
     ClusterView cluster,
     ServerFacts facts,

@@ -2,7 +2,7 @@ package io.starling.node.disk;
 
 import io.starling.node.loop.StoreThread;
 import io.starling.storage.journal.Checkpoint;
-import io.starling.storage.journal.MappedJournal;
+import io.starling.storage.journal.FileJournal;
 import java.time.Duration;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
@@ -30,7 +30,7 @@ final class Checkpoints {
   /** Of what the journal may grow by: it grows by that much more while the stores are synced. */
   private static final int SPREAD_PART = 4;
 
-  private final MappedJournal journal;
+  private final FileJournal journal;
   private final Checkpoint checkpoint;
   private final StoreThread storeThread;
   private final RandomGenerator random;
@@ -66,7 +66,7 @@ final class Checkpoints {
    * @param random another one on each node
    */
   Checkpoints(
-      MappedJournal journal,
+      FileJournal journal,
       Checkpoint checkpoint,
       StoreThread storeThread,
       RandomGenerator random,

@@ -5,13 +5,13 @@ import io.starling.antientropy.copy.DetachedCopy;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.loop.DiskThread;
+import io.starling.node.loop.LoopBuffers;
 import io.starling.node.loop.NodeDisk;
 import io.starling.node.loop.StoreThread;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.replication.protocol.PreparedLoad;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.Shard.LoopPlace;
-import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.chronicle.PreparedStore;
 import io.starling.storage.chronicle.StoreCatalogue;
@@ -22,7 +22,8 @@ import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.Checkpoint;
-import io.starling.storage.journal.MappedJournal;
+import io.starling.storage.journal.FileJournal;
+import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.metadata.FileMetadataStore;
 import io.starling.storage.metadata.MetadataStore;
 import io.starling.storage.segment.SegmentStore;
@@ -58,7 +59,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   private final DiskSpace space;
   private final NodeQuota quota;
   private final FileMetadataStore metadata;
-  private final MappedJournal journal;
+  private final FileJournal journal;
   private final StoreCatalogue stores;
   private final WriteBuffers buffers;
   private final FloorRecords log;
@@ -93,7 +94,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     this.space = DiskSpace.of(settings.directory(), settings.reserveBytes());
     recovery.settleJournal();
     this.journal =
-        MappedJournal.open(directory.journal(), settings.journal(), this::hasRoomForJournal);
+        FileJournal.open(
+            directory.journal(), settings.journal(), this::hasRoomForJournal, level::current);
     this.buffers = new WriteBuffers(settings, journal);
     this.loads = new LoadRecords(metadata);
     FileLosses losses = new FileLosses(recovery, journal, loads, pageCacheSurvived);
@@ -269,7 +271,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   }
 
   @Override
-  public WriteBehind attach(LoopPlace place, EventExecutor loop, long nowNanos) {
+  public LoopBuffers attach(LoopPlace place, EventExecutor loop, long nowNanos) {
     return buffers.attach(place, loop, thread, nowNanos);
   }
 
@@ -278,7 +280,11 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     Optional<SegmentStore> present = stores.find(segment);
     SegmentStore store = present.isPresent() ? present.get() : stores.create(segment);
     return SegmentCopy.open(
-        segment, buffers.open(segment, store), log, log.floorOf(segment, floor));
+        segment, buffers.open(segment, store), logOf(segment), log.floorOf(segment, floor));
+  }
+
+  private WriteAheadLog logOf(int segment) {
+    return new FloorRecords(buffers.logOf(segment), metadata);
   }
 
   @Override
@@ -308,8 +314,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
       return add(
           store ->
               journalled
-                  ? SegmentCopy.open(segment, store, log, Version.ZERO)
-                  : SegmentCopy.beginLoad(segment, store, log));
+                  ? SegmentCopy.open(segment, store, logOf(segment), Version.ZERO)
+                  : SegmentCopy.beginLoad(segment, store, logOf(segment)));
     }
 
     @Override
@@ -319,7 +325,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
 
     @Override
     public SegmentCopy adopt(DetachedCopy filled) {
-      return add(store -> filled.attach(segment, store, log));
+      return add(store -> filled.attach(segment, store, logOf(segment)));
     }
 
     private SegmentCopy add(Function<SegmentStore, SegmentCopy> open) {
@@ -374,7 +380,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
 
   @Override
   public void dropCopy(int segment) {
-    long unused = log.appendReset(segment);
+    long unused = logOf(segment).appendReset(segment);
     buffers.drop(segment);
     stores.drop(segment, fileOperations);
   }

@@ -4,8 +4,8 @@ import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.storage.chronicle.ChronicleSegmentStore;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
+import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalRecord.Written;
-import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.segment.LossListener;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ final class FileLosses implements LossListener {
   private static final Logger LOG = LoggerFactory.getLogger(FileLosses.class);
 
   private final Recovery recovery;
-  private final MappedJournal journal;
+  private final FileJournal journal;
   private final LoadRecords loads;
   private final boolean pageCacheSurvived;
   private @Nullable Set<Key> largeInJournal;
@@ -34,8 +34,7 @@ final class FileLosses implements LossListener {
   /**
    * @param pageCacheSurvived whether neither a reboot nor a known disk error explains a blank file
    */
-  FileLosses(
-      Recovery recovery, MappedJournal journal, LoadRecords loads, boolean pageCacheSurvived) {
+  FileLosses(Recovery recovery, FileJournal journal, LoadRecords loads, boolean pageCacheSurvived) {
     this.recovery = recovery;
     this.journal = journal;
     this.loads = loads;

@@ -12,11 +12,11 @@ import io.starling.storage.directory.DataDirectory;
 import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalTail;
-import io.starling.storage.journal.MappedJournal;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
 import io.starling.storage.journal.Sweeps;
@@ -107,7 +107,7 @@ final class Recovery {
   }
 
   /** What the process before this one has acknowledged may still be in memory only. */
-  private void noteSync(MappedJournal journal) {
+  private void noteSync(FileJournal journal) {
     if (settings.syncBeforeAcknowledging()) {
       long unused = journal.sync();
       noteDurability("sync");
@@ -123,7 +123,7 @@ final class Recovery {
    * Does to the stores again what the journal says, and judges what was found. After a clean stop
    * they hold it all, and a journal whose end was damaged since would take them back.
    */
-  void replay(MappedJournal journal, StoreCatalogue stores, Notes notes) {
+  void replay(FileJournal journal, StoreCatalogue stores, Notes notes) {
     Sweeps sweeps = new Sweeps();
     TreeSet<Integer> storeless = new TreeSet<>();
     TreeSet<Integer> replayed = new TreeSet<>();
@@ -160,7 +160,7 @@ final class Recovery {
 
   /** Scans each store once, and reads the journal a second time. */
   private static ReplaySummary restoreStores(
-      MappedJournal journal, StoreCatalogue stores, Notes notes, Sweeps sweeps) {
+      FileJournal journal, StoreCatalogue stores, Notes notes, Sweeps sweeps) {
     StoreReplay toStores = new StoreReplay(stores::find, sweeps);
     for (int segment : stores.stores().keySet()) {
       sweeps.endWithFloor(segment, notes.floors().floorOf(segment, Version.ZERO));

@@ -2,12 +2,15 @@ package io.starling.node.disk;
 
 import io.netty.util.concurrent.EventExecutor;
 import io.starling.node.loop.DiskThread;
+import io.starling.node.loop.LoopBuffers;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.directory.FileErrors;
-import io.starling.storage.journal.MappedJournal;
+import io.starling.storage.journal.FileJournal;
+import io.starling.storage.journal.JournalBuffer;
+import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.segment.SegmentStore;
 import java.util.Map;
 import java.util.Objects;
@@ -15,33 +18,43 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 
-/** The {@link WriteBehind} of each event loop, and the disk space that their stores may take. */
+/** The {@link LoopBuffers} of each event loop, and the disk space that their stores may take. */
 final class WriteBuffers implements DiskSpace {
   private static final long FLUSH_SECONDS_MAX = 10;
 
   private final DiskSettings settings;
-  private final MappedJournal journal;
+  private final FileJournal journal;
   private final Map<Integer, WriteBehind> byLoop = new ConcurrentHashMap<>();
+  private final Map<Integer, JournalBuffer> journals = new ConcurrentHashMap<>();
   private final Map<Integer, EventExecutor> loops = new ConcurrentHashMap<>();
   private final Set<Thread> usingReserve = ConcurrentHashMap.newKeySet();
   private volatile int loopCount = 1;
   private volatile long spareBytes;
 
-  WriteBuffers(DiskSettings settings, MappedJournal journal) {
+  WriteBuffers(DiskSettings settings, FileJournal journal) {
     this.settings = settings;
     this.journal = journal;
     measureSpace();
   }
 
-  WriteBehind attach(LoopPlace place, EventExecutor loop, DiskThread thread, long nowNanos) {
+  LoopBuffers attach(LoopPlace place, EventExecutor loop, DiskThread thread, long nowNanos) {
     loopCount = place.loopCount();
+    JournalBuffer records = journal.newBuffer();
     WriteBehind buffer =
         new WriteBehind(
-            new LoopDisk(loop, thread), WriteBehind.Limits.forOneOf(loopCount), nowNanos);
+            new LoopDisk(loop, thread, records), WriteBehind.Limits.forOneOf(loopCount), nowNanos);
     loops.put(place.loop(), loop);
     byLoop.put(place.loop(), buffer);
-    return buffer;
+    journals.put(place.loop(), records);
+    return new LoopBuffers(buffer, records);
+  }
+
+  /** Where the changes of a segment are recorded, in its loop. */
+  WriteAheadLog logOf(int segment) {
+    JournalBuffer records = journals.get(segment % loopCount);
+    return records == null ? journal : records;
   }
 
   private Optional<WriteBehind> of(int segment) {
@@ -76,13 +89,17 @@ final class WriteBuffers implements DiskSpace {
    * Has each loop write everything to its maps; {@link #appliedPosition} tells how far they got.
    */
   void flush() {
+    inEachLoop(index -> Objects.requireNonNull(journals.get(index)).flush());
     long unused = journal.sync();
+    inEachLoop(index -> Objects.requireNonNull(byLoop.get(index)).flush());
+  }
+
+  private void inEachLoop(IntConsumer task) {
     loops.forEach(
         (index, loop) -> {
-          WriteBehind buffer = Objects.requireNonNull(byLoop.get(index));
           if (loop.inEventLoop()) {
-            buffer.flush();
-          } else if (!loop.submit(buffer::flush)
+            task.accept(index);
+          } else if (!loop.submit(() -> task.accept(index))
               .awaitUninterruptibly(FLUSH_SECONDS_MAX, TimeUnit.SECONDS)) {
             throw new IllegalStateException(
                 "event loop " + index + " did not write its buffered changes in time");
@@ -120,14 +137,17 @@ final class WriteBuffers implements DiskSpace {
   private final class LoopDisk implements WriteBehind.Disk {
     private final EventExecutor loop;
     private final DiskThread thread;
+    private final JournalBuffer records;
 
-    LoopDisk(EventExecutor loop, DiskThread thread) {
+    LoopDisk(EventExecutor loop, DiskThread thread, JournalBuffer records) {
+      this.records = records;
       this.loop = loop;
       this.thread = thread;
     }
 
     @Override
     public long journalPosition() {
+      records.flush();
       return journal.position();
     }
 

@@ -270,7 +270,7 @@ public final class DiskThread implements AutoCloseable {
   }
 
   /** A bug that one of them runs into must not keep the others from hearing. */
-  private static void runAll(List<Runnable> all) {
+  static void runAll(List<Runnable> all) {
     RuntimeException bug = null;
     for (Runnable each : all) {
       try {

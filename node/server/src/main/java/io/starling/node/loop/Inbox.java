@@ -5,11 +5,15 @@ import io.starling.node.command.Command;
 import io.starling.node.keyspace.ReplyEstimate;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.mapfile.Prefetch;
+import io.starling.storage.record.EncodedEntries;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -28,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * lease that holds then holds at a moment of each request.
  */
 final class Inbox {
-  /** With so many nothing more is waited for. */
+  /** With so many keys or steps, nothing more is waited for. */
   static final int INPUTS_MAX = 32;
 
   /**
@@ -40,12 +44,6 @@ final class Inbox {
   /** Keys of one replicated write that are prefetched. */
   private static final int KEYS_PER_APPEND_MAX = 16;
 
-  /** In place of a database: the key is a stored key. */
-  private static final int STORED = -1;
-
-  private static final int NO_SEGMENT = -1;
-  private static final Key NO_KEY = Key.of("");
-
   private final Executor loop;
   private final Supplier<Now> clock;
   private final Copies copies;
@@ -56,6 +54,8 @@ final class Inbox {
 
   private List<Input> waiting = new ArrayList<>();
   private List<Input> spare = new ArrayList<>();
+  private final Lookup key = new Lookup();
+  private int weight;
   private long lastConnection;
   private int readsInARow;
   private boolean writeWaits;
@@ -68,14 +68,25 @@ final class Inbox {
     @Nullable SegmentCopy of(int segment);
   }
 
-  /** A step, and the key that it is likely to look up. */
-  private record Input(
-      int segment,
-      int database,
-      Key key,
-      boolean mayWrite,
-      List<Write.KeyedEntry> entries,
-      Consumer<Now> step) {}
+  /** One or more steps. */
+  interface Input {
+    /** Names the keys that it is likely to look up, to the methods of the inbox for that. */
+    default void prefetch(Inbox inbox) {}
+
+    void take(Now now);
+  }
+
+  private record OfRequest(SegmentRequest request, Consumer<Now> step) implements Input {
+    @Override
+    public void prefetch(Inbox inbox) {
+      inbox.prefetch(request);
+    }
+
+    @Override
+    public void take(Now now) {
+      step.accept(now);
+    }
+  }
 
   /**
    * @param loop runs a task when all that has arrived was read
@@ -104,9 +115,7 @@ final class Inbox {
     }
     boolean mayWrite = request.mayWrite();
     readsInARow += mayWrite || (readsInARow > 0 && hasSmallReply(request)) ? 0 : 1;
-    byte[] first = request.firstKey();
-    Key key = first == null ? NO_KEY : Key.of(first);
-    add(new Input(request.segment(), request.context().database(), key, mayWrite, List.of(), step));
+    add(new OfRequest(request, step), 1, mayWrite);
   }
 
   /** Of one key, whose value is small, and stays so until the read is taken. */
@@ -120,27 +129,23 @@ final class Inbox {
         && (command == null || !ReplyEstimate.mayBeLarge(copy, command, read.arguments()));
   }
 
-  /** A step that applies a write of a primary. */
-  void add(Append append, Consumer<Now> step) {
-    List<Write.KeyedEntry> entries =
-        append.write() instanceof Write.Put put ? put.entries() : List.of();
-    Key key = entries.isEmpty() ? NO_KEY : entries.getFirst().key();
-    add(new Input(append.segment(), STORED, key, /* mayWrite= */ true, entries, step));
-  }
-
   /** A short step that looks nothing up. */
   void add(Consumer<Now> step) {
-    add(new Input(NO_SEGMENT, STORED, NO_KEY, /* mayWrite= */ false, List.of(), step));
+    add(step::accept, 1, /* mayWrite= */ false);
   }
 
-  private void add(Input input) {
+  /**
+   * @param steps how many requests or messages it has
+   */
+  void add(Input input, int steps, boolean mayWrite) {
     waiting.add(input);
-    writeWaits |= input.mayWrite;
+    weight += steps;
+    writeWaits |= mayWrite;
     if (!scheduled) {
       scheduled = true;
       loop.execute(takeAsScheduled);
     }
-    if (waiting.size() >= INPUTS_MAX || readsInARow >= READS_IN_A_ROW_MAX) {
+    if (weight >= INPUTS_MAX || readsInARow >= READS_IN_A_ROW_MAX) {
       takeAll();
     }
   }
@@ -159,14 +164,18 @@ final class Inbox {
     }
     List<Input> inputs = waiting;
     waiting = spare;
+    weight = 0;
     readsInARow = 0;
     writeWaits = false;
     taking = true;
     try {
       Now now = clock.get();
-      prefetch(inputs);
-      for (Input input : inputs) {
-        take(input, now);
+      for (int i = 0; i < inputs.size(); i++) {
+        inputs.get(i).prefetch(this);
+      }
+      prefetch.run();
+      for (int i = 0; i < inputs.size(); i++) {
+        take(inputs.get(i), now);
       }
     } finally {
       inputs.clear();
@@ -175,27 +184,57 @@ final class Inbox {
     }
   }
 
-  private void prefetch(List<Input> inputs) {
-    for (Input input : inputs) {
-      boolean looksUp = input.database == STORED || servedHere.test(input.segment);
-      SegmentCopy copy = looksUp ? copies.of(input.segment) : null;
+  void prefetch(SegmentRequest request) {
+    SegmentCopy copy = servedCopy(request.segment());
+    byte[] first = copy == null ? null : request.firstKey();
+    if (copy != null && first != null) {
+      Key stored =
+          StoredKeys.head(
+              copy.census().databases().spaceOf(request.context().database()), Key.of(first));
+      copy.prefetch(stored.placementHash(), request.mayWrite(), prefetch);
+    }
+  }
+
+  void prefetch(RequestRun run, long requests) {
+    boolean mayWrite = run.mayWrite();
+    int database = run.origin().context().database();
+    for (long left = requests; left != 0; left &= left - 1) {
+      int index = Long.numberOfTrailingZeros(left);
+      SegmentCopy copy = servedCopy(run.segment(index));
       if (copy != null) {
-        Key stored =
-            input.database == STORED
-                ? input.key
-                : StoredKeys.head(copy.census().databases().spaceOf(input.database), input.key);
-        copy.prefetch(stored, input.mayWrite, prefetch);
-        for (int i = 1; i < Math.min(input.entries.size(), KEYS_PER_APPEND_MAX); i++) {
-          copy.prefetch(input.entries.get(i).key(), /* toWrite= */ true, prefetch);
-        }
+        copy.prefetch(
+            run.storedKey(index, copy.census().databases().spaceOf(database), key).keyHash,
+            mayWrite,
+            prefetch);
       }
     }
-    prefetch.run();
+  }
+
+  private @Nullable SegmentCopy servedCopy(int segment) {
+    return servedHere.test(segment) ? copies.of(segment) : null;
+  }
+
+  void prefetch(Append append) {
+    SegmentCopy copy = copies.of(append.segment());
+    if (copy == null || !(append.write() instanceof Write.Put put)) {
+      return;
+    }
+    int count = Math.min(put.entries().size(), KEYS_PER_APPEND_MAX);
+    if (put.entries() instanceof EncodedEntries encoded) {
+      byte[] records = encoded.bytes();
+      for (int i = 0, at = 0; i < count; i++, at = EntryRecord.endOf(records, at)) {
+        copy.prefetch(EntryRecord.keyHashAt(records, at), /* toWrite= */ true, prefetch);
+      }
+    } else {
+      for (int i = 0; i < count; i++) {
+        copy.prefetch(put.entries().get(i).key().placementHash(), /* toWrite= */ true, prefetch);
+      }
+    }
   }
 
   private void take(Input input, Now now) {
     try {
-      input.step.accept(now);
+      input.take(now);
     } catch (RuntimeException bug) {
       bugs.accept(bug);
     }

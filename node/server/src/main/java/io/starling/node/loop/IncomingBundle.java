@@ -3,62 +3,79 @@ package io.starling.node.loop;
 import io.netty.buffer.ByteBuf;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.routing.ForwardMessage;
-import io.starling.node.wire.bundle.BundleFormat;
+import io.starling.node.routing.ForwardedRun;
 import io.starling.node.wire.bundle.BundleReader;
 import io.starling.storage.id.NodeId;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Takes the messages of one bundle to their event loops, with one task for each other loop. */
+/** Takes the messages of one bundle to their event loops, in batches. */
 final class IncomingBundle implements BundleReader.Receiver {
-  private static final ThreadLocal<byte[]> BUFFER =
-      ThreadLocal.withInitial(() -> new byte[BundleFormat.BYTES_MAX]);
+  private static final ThreadLocal<BundleReader> READER =
+      ThreadLocal.withInitial(BundleReader::new);
 
-  private final NodeLoops loops;
+  private final List<NodeLoop> loops;
   private final NodeId from;
-  private final Map<NodeLoop, List<Runnable>> forOtherLoops = new LinkedHashMap<>();
 
-  private IncomingBundle(NodeLoops loops, NodeId from) {
+  /** By loop. */
+  private final @Nullable PeerBatch[] batches;
+
+  private IncomingBundle(List<NodeLoop> loops, NodeId from) {
     this.loops = loops;
     this.from = from;
+    this.batches = new PeerBatch[loops.size()];
   }
 
   /** Throws {@link IllegalArgumentException} if the bundle is malformed. */
   static void deliver(NodeLoops loops, NodeId from, ByteBuf payload) {
-    int length = payload.readableBytes();
-    if (length > BundleFormat.BYTES_MAX) {
-      throw new IllegalArgumentException("bundle of " + length + " bytes exceeds the limit");
+    IncomingBundle bundle = new IncomingBundle(loops.all(), from);
+    try {
+      READER.get().read(payload, bundle);
+    } finally {
+      for (int loop = 0; loop < bundle.batches.length; loop++) {
+        bundle.send(loop);
+      }
     }
-    byte[] bytes = BUFFER.get();
-    payload.readBytes(bytes, 0, length);
-    IncomingBundle bundle = new IncomingBundle(loops, from);
-    BundleReader.read(bytes, length, bundle);
-    bundle.forOtherLoops.forEach((loop, steps) -> loop.run(() -> steps.forEach(Runnable::run)));
   }
 
   @Override
   public void receive(ReplicaMessage message) {
-    NodeLoop loop = loops.of(message.segment());
-    if (loop.isCurrent()) {
-      loop.receive(from, message);
-    } else {
-      defer(loop, () -> loop.receive(from, message));
-    }
+    batchOf(message.segment() % batches.length).add(message);
   }
 
   @Override
   public void receive(ForwardMessage message) {
-    NodeLoop loop = loops.loopFor(message);
-    if (loop.isCurrent()) {
-      loop.receive(from, message);
-    } else {
-      defer(loop, () -> loop.receive(from, message));
+    batchOf(NodeLoops.loopOf(message, batches.length)).add(message);
+  }
+
+  @Override
+  public void receive(ForwardedRun forwarded) {
+    for (int loop = 0; loop < batches.length; loop++) {
+      long requests =
+          batches.length == 1
+              ? forwarded.run().all()
+              : forwarded.run().ofLoop(loop, batches.length);
+      if (requests != 0) {
+        batchOf(loop).add(forwarded, requests);
+      }
     }
   }
 
-  private void defer(NodeLoop loop, Runnable step) {
-    forOtherLoops.computeIfAbsent(loop, unused -> new ArrayList<>()).add(step);
+  private PeerBatch batchOf(int loop) {
+    PeerBatch batch = batches[loop];
+    if (batch == null || batch.steps() >= Inbox.INPUTS_MAX) {
+      send(loop);
+      batch = new PeerBatch(loops.get(loop), from);
+      batches[loop] = batch;
+    }
+    return batch;
+  }
+
+  private void send(int index) {
+    PeerBatch batch = batches[index];
+    if (batch != null) {
+      NodeLoop loop = loops.get(index);
+      loop.run(() -> loop.receive(batch));
+    }
   }
 }

@@ -18,6 +18,7 @@ import io.starling.node.wire.PeerKind;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.journal.JournalBuffer;
 import io.starling.storage.segment.StoreExtent;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ record LoopOutput(
     PeerSender peers,
     NodeDisk disk,
     WriteBehind buffer,
+    JournalBuffer journal,
+    JournalSyncs syncs,
     CommandServices commandServices,
     Runnable endTurn,
     Consumer<ReplicaEvent> events,
@@ -60,6 +63,7 @@ record LoopOutput(
 
   @Override
   public void persist(SegmentRecord record, Runnable then) {
+    journal.flush();
     disk.thread().whenRecordSynced(eventLoop, record.segment(), () -> disk.put(record), then);
   }
 
@@ -71,7 +75,7 @@ record LoopOutput(
   @Override
   public void whenAcknowledgeable(long logPosition, Runnable then) {
     if (!acknowledgesAtOnce()) {
-      disk.thread().whenLogSynced(eventLoop, then);
+      whenLogDurable(then);
     } else {
       then.run();
     }
@@ -89,7 +93,7 @@ record LoopOutput(
 
   @Override
   public void whenLogDurable(Runnable then) {
-    disk.thread().whenLogSynced(eventLoop, then);
+    syncs.await(then);
   }
 
   @Override
@@ -109,6 +113,7 @@ record LoopOutput(
 
   @Override
   public void whenStored(int segment, Runnable then) {
+    journal.flush();
     long position = disk.journalPosition();
     disk.storeThread().whenStored(eventLoop, () -> disk.store(segment, position), then);
   }

@@ -28,13 +28,23 @@ final class LoopServices implements CommandServices {
   private final NodeServices node;
   private final Executor loop;
   private final NodeClock clock;
+  private final Runnable beforeOutput;
   private final ScriptStatistics scriptStatistics;
   private final Executor scriptLog;
   private final RequestDeadline deadline;
   private final EvaluationTimer timer;
   private @Nullable AdmissionQueue admission;
 
-  LoopServices(NodeServices node, Executor loop, RequestDeadline deadline, NodeClock clock) {
+  /**
+   * @param beforeOutput writes the journal records of this loop
+   */
+  LoopServices(
+      NodeServices node,
+      Executor loop,
+      RequestDeadline deadline,
+      NodeClock clock,
+      Runnable beforeOutput) {
+    this.beforeOutput = beforeOutput;
     this.clock = clock;
     this.deadline = deadline;
     this.node = node;
@@ -137,12 +147,18 @@ final class LoopServices implements CommandServices {
   }
 
   @Override
+  public boolean notifiesAny() {
+    return node.publisher().notifiesAny();
+  }
+
+  @Override
   public long subscriberEstimate(byte[] channel, boolean sharded, LongConsumer work) {
     return node.publisher().localReceivers(channel, sharded, work);
   }
 
   @Override
   public void publish(List<Effect> effects, @Nullable Runnable delivered) {
+    beforeOutput.run();
     node.publisher().publish(effects, delivered == null ? null : () -> loop.execute(delivered));
   }
 
@@ -158,6 +174,7 @@ final class LoopServices implements CommandServices {
 
   @Override
   public Reply beginSnapshot(long id, SegmentCut cut) {
+    beforeOutput.run();
     return node.snapshots().begin(id, cut, loop);
   }
 }

@@ -5,7 +5,6 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.replication.protocol.PreparedLoad;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.Shard.LoopPlace;
-import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Version;
 import io.starling.storage.segment.StoreExtent;
 
@@ -26,8 +25,10 @@ public interface NodeDisk {
   /** Whether a write is acknowledged only when it is on disk. */
   boolean syncsBeforeAcknowledging();
 
-  /** Creates the write buffer of a loop, before it opens any copy. The loop must tick it. */
-  WriteBehind attach(LoopPlace place, EventExecutor loop, long nowNanos);
+  /**
+   * Creates the buffers of a loop, before it opens any copy. The loop must tick that of the stores.
+   */
+  LoopBuffers attach(LoopPlace place, EventExecutor loop, long nowNanos);
 
   /**
    * Opens the copy of a segment, an empty one if there is none on disk.

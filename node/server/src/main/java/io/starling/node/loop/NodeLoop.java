@@ -10,17 +10,16 @@ import io.starling.node.load.HotSegments.Hot;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.replication.CopyComparison;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
-import io.starling.node.replication.protocol.ReadReceiver;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaMessage;
-import io.starling.node.replication.protocol.SegmentPause;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ReadShare;
 import io.starling.node.routing.ReadShares;
+import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.SegmentSnapshot;
@@ -30,6 +29,7 @@ import io.starling.node.shard.ShardOutput;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.journal.JournalBuffer;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -60,6 +60,7 @@ public final class NodeLoop {
   private final LoopPlace place;
   private final PeerSender peers;
   private final WriteBehind buffer;
+  private final JournalBuffer journal;
   private final Shard shard;
   private final RequestDispatcher dispatcher;
   private final LoopTransactions transactions;
@@ -70,7 +71,8 @@ public final class NodeLoop {
   private final TransitionLog log = new TransitionLog();
   private final LoopMeter meter;
   private final SealMeter seals;
-  private final SegmentTimer timer;
+  private final LoopRequests requests;
+  private final LoopMail mail;
   private final ReadShares readShares = new ReadShares();
   private volatile Hot hotSegments = Hot.NONE;
   private final LoopTimer ticker;
@@ -91,21 +93,26 @@ public final class NodeLoop {
     this.ticker = new LoopTimer(eventLoop, this::tickOrFail);
     this.snapshotPeriod = new Period(SNAPSHOT_MILLIS, now().monotonicNanos());
     this.measurePeriod = new Period(MEASURE_MILLIS, now().monotonicNanos());
-    this.peers = new PeerSender(context.transport(), eventLoop, context.services().level());
-    this.buffer = context.disk().attach(place, eventLoop, context.clock().monotonicNanos());
+    LoopBuffers buffers = context.disk().attach(place, eventLoop, context.clock().monotonicNanos());
+    this.buffer = buffers.stores();
+    this.journal = buffers.journal();
+    this.peers =
+        new PeerSender(context.transport(), eventLoop, context.services().level(), journal::flush);
     RequestDeadline deadline =
         new RequestDeadline(
             context.replicas().lease().length(),
             context.clock()::monotonicNanos,
             this::isReplicated);
     LoopServices services =
-        new LoopServices(context.services(), eventLoop, deadline, context.clock());
+        new LoopServices(context.services(), eventLoop, deadline, context.clock(), journal::flush);
     this.output =
         new LoopOutput(
             eventLoop,
             peers,
             context.disk(),
             buffer,
+            journal,
+            new JournalSyncs(eventLoop, journal, context.disk().thread()),
             services,
             this::endTurn,
             this::happened,
@@ -118,9 +125,18 @@ public final class NodeLoop {
             random,
             context.quota().ofLoop(place.loop()),
             context.clock().now());
+    this.seals = new SealMeter(context.metrics().of(eventLoop).seals());
     this.dispatcher =
         new RequestDispatcher(
-            new DispatcherContext(),
+            new DispatcherContext(
+                place.self(),
+                shard,
+                peers,
+                output,
+                seals,
+                context.clock(),
+                segment -> hotSegments.all().contains(segment),
+                this::tryAgainSoon),
             context.dispatcher(),
             // An answer to the process before this one must not pass for one to a request of this.
             place.loop() + place.loopCount() * (random.nextLong() >>> FIRST_ID_SHIFT),
@@ -133,8 +149,11 @@ public final class NodeLoop {
         new AdmissionQueue(new LoopAdmission(shard, dispatcher, eventLoop, this::admitDelayed));
     services.reportWorkTo(admission);
     this.inbox = new Inbox(eventLoop, context.clock()::now, shard::copy, shard::isOpen, bugs::met);
-    this.seals = new SealMeter(context.metrics().of(eventLoop).seals());
-    this.timer = new SegmentTimer(context.metrics().segments(), context.clock()::monotonicNanos);
+
+    SegmentTimer timer =
+        new SegmentTimer(context.metrics().segments(), context.clock()::monotonicNanos);
+    this.requests = new LoopRequests(shard, dispatcher, admission, services, timer, bugs);
+    this.mail = new LoopMail(eventLoop, journal::flush);
     this.meter =
         new LoopMeter(
             place.loop(),
@@ -187,15 +206,45 @@ public final class NodeLoop {
   /** Serves a request; the reply comes in this loop. */
   void serve(SegmentRequest request, ReplyReceiver reply) {
     ticker.wake();
-    inbox.add(
-        request,
-        now ->
-            admission.offer(
-                request,
-                request.isMonitoring()
-                    ? reply
-                    : timer.observe(request.segment(), reply, now.monotonicNanos()),
-                now));
+    inbox.add(request, now -> requests.serve(request, reply, now));
+  }
+
+  /** The same for some requests of a run. */
+  void serve(RequestRun run, long which, RunReceiver replies) {
+    ticker.wake();
+    inbox.add(requests.input(run, which, replies), Long.bitCount(which), run.mayWrite());
+  }
+
+  void receive(PeerBatch batch) {
+    ticker.wake();
+    inbox.add(batch, batch.steps(), /* mayWrite= */ true);
+  }
+
+  /** Serves the requests that wait for more to arrive. */
+  void takeWaiting() {
+    inbox.takeAll();
+  }
+
+  /** Must precede whatever leaves this loop and may show a write of it. */
+  void writeJournal() {
+    journal.flush();
+  }
+
+  /** Runs a task in a loop: now if that is this one, otherwise with the others of this turn. */
+  void post(NodeLoop to, Runnable task) {
+    if (to == this) {
+      task.run();
+    } else {
+      mail.post(to, task);
+    }
+  }
+
+  void runGuarded(Runnable task) {
+    bugs.run(task);
+  }
+
+  LoopRequests requests() {
+    return requests;
   }
 
   void receive(NodeId from, AgreementMessage message) {
@@ -203,10 +252,8 @@ public final class NodeLoop {
   }
 
   void receive(NodeId from, ReplicaMessage message) {
-    if (message instanceof ReplicaMessage.Append append) {
-      inbox.add(append, now -> shard.receive(from, append, now));
-    } else if (message instanceof ReplicaMessage.Appended) {
-      inbox.add(now -> shard.receive(from, message, now));
+    if (message instanceof ReplicaMessage.Append || message instanceof ReplicaMessage.Appended) {
+      receive(new PeerBatch(this, from).add(message));
     } else {
       Now now = nextInTurn();
       shard.receive(from, message, now);
@@ -219,12 +266,7 @@ public final class NodeLoop {
   }
 
   void receive(NodeId from, ForwardMessage message) {
-    ticker.wake();
-    if (message instanceof ForwardMessage.Forward forward) {
-      inbox.add(forward.request(), now -> admission.offer(from, forward, now));
-    } else {
-      inbox.add(now -> dispatcher.answered(message, now));
-    }
+    receive(new PeerBatch(this, from).add(message));
   }
 
   /** A large message of a peer has arrived; for any thread. */
@@ -412,82 +454,6 @@ public final class NodeLoop {
 
   private Now now() {
     return context.clock().now();
-  }
-
-  /** What the desk asks of its loop. */
-  private final class DispatcherContext implements RequestDispatcher.Context {
-    @Override
-    public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
-      return shard.submit(request, reply, now);
-    }
-
-    @Override
-    public boolean send(NodeId to, ForwardMessage message) {
-      return peers.send(to, message);
-    }
-
-    @Override
-    public NodeId self() {
-      return place.self();
-    }
-
-    @Override
-    public @Nullable NodeId primaryOf(int segment) {
-      Replica replica = shard.replica(segment);
-      return replica == null ? null : replica.configuration().primary();
-    }
-
-    @Override
-    public void heard(NodeId node, Now now) {
-      shard.heard(node, now);
-    }
-
-    @Override
-    public SegmentPause pauseOf(int segment) {
-      return shard.pauseOf(segment);
-    }
-
-    @Override
-    public boolean isSilent(NodeId node) {
-      return shard.isSilent(node, now());
-    }
-
-    @Override
-    public void tellWhoLeads(NodeId asker, int segment) {
-      Replica replica = shard.replica(segment);
-      if (replica != null) {
-        output.send(asker, new AgreementMessage.Decided(replica.configuration()));
-      }
-    }
-
-    @Override
-    public void answeredElsewhere(SegmentRequest request, Now now) {
-      seals.served(request.segment(), now.monotonicNanos());
-    }
-
-    @Override
-    public boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now) {
-      return shard.readConfirmed(request, receiver, now);
-    }
-
-    @Override
-    public boolean spreadsReads(int segment) {
-      return hotSegments.all().contains(segment);
-    }
-
-    @Override
-    public void tryAgainSoon() {
-      NodeLoop.this.tryAgainSoon();
-    }
-
-    /** Demand for the primary, if it is here: a backup would not be spared it by another place. */
-    @Override
-    public void turnedAway(SegmentRequest request) {
-      Replica replica = shard.replica(request.segment());
-      if (replica != null && replica.isPrimary() && !request.isMonitoring()) {
-        replica.demand().turnedAway(request.arguments());
-      }
-    }
   }
 
   private boolean isReplicated() {

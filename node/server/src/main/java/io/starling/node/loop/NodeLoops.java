@@ -8,7 +8,6 @@ import io.starling.gossip.transport.MessageKind;
 import io.starling.gossip.transport.PeerListener;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.command.observe.DatabaseKey;
-import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.RequestCost;
 import io.starling.node.lease.LeaseMessage;
 import io.starling.node.load.HotSegments.Hot;
@@ -16,7 +15,6 @@ import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ReadShare;
-import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
@@ -25,7 +23,9 @@ import io.starling.node.wire.LeaseCodec;
 import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.journal.JournalBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,9 +39,11 @@ public final class NodeLoops {
   private static final Logger LOG = LoggerFactory.getLogger(NodeLoops.class);
 
   private final List<NodeLoop> loops;
+  private final LoopRouter router;
 
   public NodeLoops(List<NodeLoop> loops) {
     this.loops = List.copyOf(loops);
+    this.router = new LoopRouter(this.loops);
     loops.forEach(loop -> loop.transactions().routeWith(router()));
   }
 
@@ -141,7 +143,7 @@ public final class NodeLoops {
 
   private void forward(NodeId from, ByteBuf payload) {
     ForwardMessage message = ForwardCodec.decode(payload.nioBuffer());
-    NodeLoop loop = loopFor(message);
+    NodeLoop loop = loops.get(loopOf(message, loops.size()));
     loop.run(() -> loop.receive(from, message));
   }
 
@@ -150,15 +152,35 @@ public final class NodeLoops {
   }
 
   /** A request goes to the loop of its segment, and an answer to the loop that asked. */
-  NodeLoop loopFor(ForwardMessage message) {
+  static int loopOf(ForwardMessage message, int loopCount) {
     return message instanceof Forward forward
-        ? of(forward.request().segment())
-        : loops.get((int) Long.remainderUnsigned(message.id(), loops.size()));
+        ? forward.request().segment() % loopCount
+        : (int) Long.remainderUnsigned(message.id(), loopCount);
   }
 
   /** Takes requests to their segments; replies come in the loop of the caller, if it is one. */
   public SegmentRouter router() {
-    return this::route;
+    return router;
+  }
+
+  /** Writes the journal records of the calling loop; see {@link JournalBuffer}. */
+  public void writeJournal() {
+    NodeLoop loop = current();
+    if (loop != null) {
+      loop.writeJournal();
+    }
+  }
+
+  /** Has the calling loop serve the requests that wait for more to arrive. */
+  public void takeWaiting() {
+    NodeLoop loop = current();
+    if (loop != null) {
+      loop.takeWaiting();
+    }
+  }
+
+  private @Nullable NodeLoop current() {
+    return router.current();
   }
 
   /** Runs transactions in the caller's loop, or from another thread in the first. */
@@ -182,50 +204,7 @@ public final class NodeLoops {
   }
 
   private void drive(Consumer<TransactionRunner> action) {
-    NodeLoop loop = loops.stream().filter(NodeLoop::isCurrent).findFirst().orElse(loops.getFirst());
+    NodeLoop loop = Objects.requireNonNullElse(current(), loops.getFirst());
     loop.run(() -> action.accept(loop.transactions().runner()));
-  }
-
-  private void route(SegmentRequest request, SegmentRouter.ReplyReceiver reply) {
-    NodeLoop loop = of(request.segment());
-    if (loop.isCurrent()) {
-      loop.serve(request, reply);
-    } else {
-      Consumer<Runnable> home = home();
-      loop.run(() -> loop.serve(request, new CrossLoopReceiver(reply, home)));
-    }
-  }
-
-  /** Takes a reply back to the loop that asks. */
-  private Consumer<Runnable> home() {
-    for (NodeLoop loop : loops) {
-      if (loop.isCurrent()) {
-        return loop::run;
-      }
-    }
-    return Runnable::run;
-  }
-
-  private record CrossLoopReceiver(SegmentRouter.ReplyReceiver receiver, Consumer<Runnable> home)
-      implements SegmentRouter.ReplyReceiver {
-    @Override
-    public void receive(Reply reply) {
-      home.accept(() -> receiver.receive(reply));
-    }
-
-    @Override
-    public long connection() {
-      return receiver.connection();
-    }
-
-    @Override
-    public long position() {
-      return receiver.position();
-    }
-
-    @Override
-    public boolean reserve(long replyBytes) {
-      return receiver.reserve(replyBytes);
-    }
   }
 }

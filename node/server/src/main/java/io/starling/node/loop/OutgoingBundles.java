@@ -24,6 +24,7 @@ final class OutgoingBundles {
   private final PeerTransport transport;
   private final Executor endOfTurn;
   private final NodeLevel level;
+  private final Runnable beforeOutput;
   private final List<NodeId> peers = new ArrayList<>();
 
   /** By position in {@link #peers}. Those beyond it are empty and kept for reuse. */
@@ -32,7 +33,9 @@ final class OutgoingBundles {
   private final Runnable flushAll = this::flushAll;
   private boolean scheduled;
 
-  OutgoingBundles(PeerTransport transport, Executor endOfTurn, NodeLevel level) {
+  OutgoingBundles(
+      PeerTransport transport, Executor endOfTurn, NodeLevel level, Runnable beforeOutput) {
+    this.beforeOutput = beforeOutput;
     this.transport = transport;
     this.endOfTurn = endOfTurn;
     this.level = level;
@@ -75,7 +78,7 @@ final class OutgoingBundles {
       scheduled = true;
     }
     if (writers.size() == peers.size()) {
-      writers.add(new BundleWriter());
+      writers.add(new BundleWriter(level::current));
     }
     peers.add(peer);
     return writers.get(peers.size() - 1);
@@ -89,6 +92,7 @@ final class OutgoingBundles {
   }
 
   private void close(int index) {
+    beforeOutput.run();
     NodeId peer = peers.remove(index);
     BundleWriter writer = writers.remove(index);
     if (writer.length() > 0) {

@@ -7,6 +7,7 @@ import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.routing.ForwardMessage;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.wire.AppendCodec;
 import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.PeerKind;
@@ -29,11 +30,16 @@ final class PeerSender {
 
   private final PeerTransport transport;
   private final OutgoingBundles bundles;
+  private final Runnable beforeOutput;
   private @Nullable ReplicaMessage last;
   private byte[] lastEncoded = {};
 
-  PeerSender(PeerTransport transport, Executor endOfTurn, NodeLevel level) {
-    this.bundles = new OutgoingBundles(transport, endOfTurn, level);
+  /**
+   * @param beforeOutput writes the journal records of this loop
+   */
+  PeerSender(PeerTransport transport, Executor endOfTurn, NodeLevel level, Runnable beforeOutput) {
+    this.beforeOutput = beforeOutput;
+    this.bundles = new OutgoingBundles(transport, endOfTurn, level, beforeOutput);
     this.transport = transport;
   }
 
@@ -65,7 +71,22 @@ final class PeerSender {
     return !mayGetLost && send(to, PeerKind.FORWARD, ForwardCodec.toProto(message));
   }
 
+  /** Forwards requests of a run while bundles take them, and returns the rest. */
+  long bundle(NodeId to, RequestRun run, long requests, long firstId, int idStep) {
+    long left = requests;
+    while (left != 0) {
+      BundleWriter bundle = bundles.to(to);
+      long rest = bundle == null ? left : bundle.add(run, left, firstId, idStep);
+      if (rest == left) {
+        break;
+      }
+      left = rest;
+    }
+    return left;
+  }
+
   boolean send(NodeId to, int kind, MessageLite message) {
+    beforeOutput.run();
     bundles.flush(to);
     return message.getSerializedSize() <= SMALL_BYTES_MAX
         ? send(to, kind, message.toByteArray())
@@ -73,6 +94,7 @@ final class PeerSender {
   }
 
   boolean send(NodeId to, int kind, byte[] encoded) {
+    beforeOutput.run();
     bundles.flush(to);
     return transport.send(to, kind, (ByteBuf out) -> out.writeBytes(encoded));
   }

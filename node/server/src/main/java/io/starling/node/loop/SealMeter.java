@@ -37,6 +37,11 @@ final class SealMeter {
     }
   }
 
+  /** Whether any segment is known to be sealed. */
+  boolean isWaiting() {
+    return !sealedAtNanos.isEmpty();
+  }
+
   /** Somebody serves the segment. */
   void served(int segment, long nowNanos) {
     if (sealedAtNanos.isEmpty()) {

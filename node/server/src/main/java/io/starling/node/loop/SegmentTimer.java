@@ -35,7 +35,7 @@ final class SegmentTimer {
   private final SplittableRandom random = new SplittableRandom(0);
   private final SegmentMetrics metrics;
   private final LongSupplier nanoClock;
-  private long window;
+  private long window = Long.MIN_VALUE;
   private int timed;
 
   SegmentTimer(SegmentMetrics metrics, LongSupplier nanoClock) {
@@ -48,9 +48,23 @@ final class SegmentTimer {
     return new Observer(receiver, segment, weight(startNanos), startNanos);
   }
 
+  /** Records a request that has just been answered. */
+  void observe(int segment, Reply reply, long startNanos) {
+    record(segment, reply, weight(startNanos), startNanos);
+  }
+
+  private void record(int segment, Reply reply, int weight, long startNanos) {
+    if (weight > 0) {
+      metrics.of(segment).latency().record(nanoClock.getAsLong() - startNanos, weight);
+    }
+    if (reply instanceof Reply.Failure failure) {
+      countError(segment, failure.code());
+    }
+  }
+
   /** How many requests this one stands for; 0 if it is not timed. */
   private int weight(long nowNanos) {
-    if (nowNanos >> WINDOW_SHIFT != window) {
+    if (nowNanos >> WINDOW_SHIFT > window) {
       window = nowNanos >> WINDOW_SHIFT;
       timed = 0;
     }
@@ -89,12 +103,7 @@ final class SegmentTimer {
 
     @Override
     public void receive(Reply reply) {
-      if (weight > 0) {
-        metrics.of(segment).latency().record(nanoClock.getAsLong() - startNanos, weight);
-      }
-      if (reply instanceof Reply.Failure failure) {
-        countError(segment, failure.code());
-      }
+      record(segment, reply, weight, startNanos);
       receiver.receive(reply);
     }
 

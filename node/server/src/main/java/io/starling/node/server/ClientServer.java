@@ -2,6 +2,7 @@ package io.starling.node.server;
 
 import io.starling.node.actions.cluster.HistoryBackup;
 import io.starling.node.client.ClientPorts;
+import io.starling.node.client.LocalLoop;
 import io.starling.node.client.ServedNode;
 import io.starling.node.client.acl.AclExtension;
 import io.starling.node.client.blocking.BlockedClients;
@@ -99,6 +100,7 @@ final class ClientServer {
     return new ServedNode(
         services.level(),
         parts.loops().router(),
+        new CallingLoop(parts.loops()),
         crossSegment,
         cluster,
         facts,
@@ -106,6 +108,18 @@ final class ClientServer {
         parts.metrics(),
         parts.settings().clusterPort(),
         extensions(control.historyBackup()));
+  }
+
+  private record CallingLoop(NodeLoops loops) implements LocalLoop {
+    @Override
+    public void writeJournal() {
+      loops.writeJournal();
+    }
+
+    @Override
+    public void takeWaiting() {
+      loops.takeWaiting();
+    }
   }
 
   /** The extensions, in the order in which they check a command. */

@@ -65,6 +65,7 @@ final class TestPort implements AutoCloseable {
             new ServedNode(
                 node.level,
                 node,
+                LocalLoop.NONE,
                 node.across(),
                 node,
                 node,

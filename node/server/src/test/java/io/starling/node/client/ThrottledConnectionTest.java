@@ -56,6 +56,7 @@ class ThrottledConnectionTest {
                 new ServedNode(
                     node.level,
                     node,
+                    LocalLoop.NONE,
                     node.across(),
                     node,
                     node,
@@ -71,7 +72,7 @@ class ThrottledConnectionTest {
             metrics,
             new ClientDirectory(),
             new MemoryBudget(Long.MAX_VALUE),
-            loop -> new TurnBudget(laterTurns::add),
+            loop -> new ClientLoop(new TurnBudget(laterTurns::add), LocalLoop.NONE),
             () -> nowNanos);
     channel.pipeline().addLast(new ClientHandler(port));
     channel.pipeline().fireChannelActive();

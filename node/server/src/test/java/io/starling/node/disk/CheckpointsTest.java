@@ -8,8 +8,8 @@ import io.starling.node.loop.StoreThread;
 import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.journal.Checkpoint;
+import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalSettings;
-import io.starling.storage.journal.MappedJournal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -138,7 +138,7 @@ final class CheckpointsTest {
   /** The journal and the stores of a node. */
   private final class Disk implements AutoCloseable {
     private final CountDownLatch begun = new CountDownLatch(1);
-    private final MappedJournal journal;
+    private final FileJournal journal;
     private final StoreCatalogue stores;
     private final Checkpoints checkpoints;
 
@@ -149,7 +149,7 @@ final class CheckpointsTest {
     Disk(int node, int segments, Checkpoints.Limits limits) {
       Path own = directory.resolve("node" + node);
       journal =
-          MappedJournal.open(own.resolve("journal"), new JournalSettings(1 << 20), bytes -> true);
+          FileJournal.open(own.resolve("journal"), new JournalSettings(1 << 20), bytes -> true);
       stores =
           StoreCatalogue.open(
               own.resolve("segments"), PreviousStop.CLEAN, bytes -> true, (segment, key) -> {});

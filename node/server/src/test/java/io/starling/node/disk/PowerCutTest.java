@@ -113,7 +113,7 @@ class PowerCutTest {
     try (DataDisk disk = open("live")) {
       LongConsumer tick =
           buffered
-              ? disk.attach(new LoopPlace(SELF, 0, 1, false), loop.eventLoop(), 0)::tick
+              ? disk.attach(new LoopPlace(SELF, 0, 1, false), loop.eventLoop(), 0).stores()::tick
               : nanos -> {};
       SegmentCopy copy = disk.openCopy(0, Version.ZERO);
       write(copy, 100);

@@ -18,7 +18,7 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
-import io.starling.storage.journal.MappedJournal;
+import io.starling.storage.journal.FileJournal;
 import io.starling.storage.metadata.FileMetadataStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ final class RecoveryTest {
     DiskSpace space = bytes -> true;
     try (DataDirectory data = DataDirectory.open(settings.directory(), SELF, Optional::empty);
         FileMetadataStore records = FileMetadataStore.open(data.metadata());
-        MappedJournal journal = MappedJournal.open(data.journal(), settings.journal(), space);
+        FileJournal journal = FileJournal.open(data.journal(), settings.journal(), space);
         StoreCatalogue stores =
             StoreCatalogue.open(
                 data.segments(), data.previousStop(), space, (segment, key) -> {})) {

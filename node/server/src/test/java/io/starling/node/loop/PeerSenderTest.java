@@ -35,7 +35,7 @@ class PeerSenderTest {
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private final Links links = new Links();
   private final NodeLevel level = NodeLevel.inMemory(1);
-  private final PeerSender sender = new PeerSender(links, tasks::add, level);
+  private final PeerSender sender = new PeerSender(links, tasks::add, level, () -> {});
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 2 * OutgoingBundles.OPEN_MAX})

@@ -12,6 +12,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.wire.bundle.BundleReader;
 import io.starling.node.wire.bundle.BundleWriter;
+import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,14 +28,14 @@ import net.jqwik.api.Provide;
 class BundleCodecTest {
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
   void readsWhatWasAddedInOrder(@ForAll("messages") List<Object> messages) {
-    BundleWriter writer = new BundleWriter();
+    BundleWriter writer = new BundleWriter(() -> FeatureLevel.LATEST);
     List<Object> added = fill(writer, messages);
     assertEquals(added, read(Arrays.copyOf(writer.bytes(), writer.length())));
   }
 
   @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
   void refusesDamageInOneWayOnly(@ForAll("messages") List<Object> messages, @ForAll long seed) {
-    BundleWriter writer = new BundleWriter();
+    BundleWriter writer = new BundleWriter(() -> FeatureLevel.LATEST);
     assertTrue(writer.add(forward(ClientContext.DEFAULT, 3)));
     List<Object> unused = fill(writer, messages);
     byte[] damaged = Hostile.damaged(Arrays.copyOf(writer.bytes(), writer.length()), seed);
@@ -46,7 +47,7 @@ class BundleCodecTest {
     for (ClientContext context :
         List.of(
             ClientContext.DEFAULT, new ClientContext(9, "default"), new ClientContext(0, "zoë"))) {
-      BundleWriter writer = new BundleWriter();
+      BundleWriter writer = new BundleWriter(() -> FeatureLevel.LATEST);
       ForwardMessage message = forward(context, 3);
       assertTrue(writer.add(message));
       assertEquals(
@@ -57,7 +58,7 @@ class BundleCodecTest {
 
   @Example
   void hasRoomForTheLargestMessageUntilItIsFull() {
-    BundleWriter writer = new BundleWriter();
+    BundleWriter writer = new BundleWriter(() -> FeatureLevel.LATEST);
     assertFalse(writer.add(forward(ClientContext.DEFAULT, 13 << 10)));
     assertEquals(0, writer.length());
     for (int first = 0; first < 12_000; first += 7) {

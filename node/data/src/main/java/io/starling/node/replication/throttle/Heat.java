@@ -20,7 +20,9 @@ public final class Heat {
 
   /** One operation more. */
   public void used(long nowNanos) {
-    moveOn(nowNanos);
+    if (nowNanos - windowStartNanos >= WINDOW_NANOS) {
+      moveOn(nowNanos);
+    }
     inWindow++;
     usedAtNanos = nowNanos;
   }

@@ -1,11 +1,15 @@
 package io.starling.node.command.keyspace;
 
 import io.starling.node.command.EventClass;
+import io.starling.node.command.PackedArguments;
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.Shortcut.Found;
+import io.starling.node.command.Shortcut.OneKey;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Commands about the presence of keys, whatever their values. */
 final class Keyspace {
@@ -36,6 +40,22 @@ final class Keyspace {
       }
     }
     return Reply.number(present);
+  }
+
+  static @Nullable Reply delOne(PackedArguments arguments, OneKey key) {
+    Found found = key.header();
+    if (found == Found.STRING) {
+      key.delete();
+    }
+    return count(found);
+  }
+
+  static @Nullable Reply existsOne(PackedArguments arguments, OneKey key) {
+    return count(key.header());
+  }
+
+  private static @Nullable Reply count(Found found) {
+    return found == Found.OTHER ? null : Reply.flag(found == Found.STRING);
   }
 
   static Reply type(SegmentView view, List<byte[]> arguments) {

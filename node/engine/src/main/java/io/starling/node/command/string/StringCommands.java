@@ -43,11 +43,13 @@ public final class StringCommands {
           row("get", 2, READ_FAST, key(READ), StringReads::get)
               .since("1.0.0", "Returns a value.")
               .reply(WHOLE_STRING, NO_TIPS)
+              .shortcut(StringShortcuts::get)
               .hits(HitRule.VALUE)
               .traits(LEVEL_ONE),
           row("set", -3, GROW_SLOW, variableKey(StringWrites::usageOfSet), StringWrites::set)
               .since("1.0.0", "Sets a value.")
               .reply(STRING_IF_GET, NO_TIPS)
+              .shortcut(StringShortcuts::set)
               .hits(HitRule.VALUE_IF_GET)
               .traits(LEVEL_ONE),
           row("getex", -2, EDIT_FAST, key(READ_AND_UPDATE), StringWrites::getex)
@@ -68,6 +70,7 @@ public final class StringCommands {
           row("mget", -2, READ_FAST, allKeys(READ), StringReads::mget)
               .since("1.0.0", "Returns several values.")
               .reply(WHOLE_STRING, NO_TIPS)
+              .shortcut(StringShortcuts::mget)
               .split(Split.IN_ORDER)
               .hits(HitRule.VALUES)
               .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
@@ -87,10 +90,12 @@ public final class StringCommands {
           row("setex", 4, GROW_SLOW, key(OVERWRITE), StringWrites::setex)
               .since("2.0.0", "Sets a value with a time to live in seconds.")
               .reply(SMALL, NO_TIPS)
+              .shortcut(StringShortcuts::setex)
               .traits(LEVEL_ONE),
           row("psetex", 4, GROW_SLOW, key(OVERWRITE), StringWrites::psetex)
               .since("2.6.0", "Sets a value with a time to live in milliseconds.")
               .reply(SMALL, NO_TIPS)
+              .shortcut(StringShortcuts::psetex)
               .traits(LEVEL_ONE),
           row("append", 3, GROW_FAST, key(INSERT), Ranges::append)
               .since("2.0.0", "Appends to a value.")
@@ -118,18 +123,22 @@ public final class StringCommands {
           row("incr", 2, GROW_FAST, key(READ_AND_UPDATE), Counters::incr)
               .since("1.0.0", "Increments an integer by one.")
               .reply(SMALL, NO_TIPS)
+              .shortcut(StringShortcuts::incr)
               .traits(LEVEL_ONE),
           row("decr", 2, GROW_FAST, key(READ_AND_UPDATE), Counters::decr)
               .since("1.0.0", "Decrements an integer by one.")
               .reply(SMALL, NO_TIPS)
+              .shortcut(StringShortcuts::decr)
               .traits(LEVEL_ONE),
           row("incrby", 3, GROW_FAST, key(READ_AND_UPDATE), Counters::incrby)
               .since("1.0.0", "Increments an integer by an amount.")
               .reply(SMALL, NO_TIPS)
+              .shortcut(StringShortcuts::incrby)
               .traits(LEVEL_ONE),
           row("decrby", 3, GROW_FAST, key(READ_AND_UPDATE), Counters::decrby)
               .since("1.0.0", "Decrements an integer by an amount.")
               .reply(SMALL, NO_TIPS)
+              .shortcut(StringShortcuts::decrby)
               .traits(LEVEL_ONE),
           row("incrbyfloat", 3, GROW_FAST, key(READ_AND_UPDATE), Counters::incrbyfloat)
               .since("2.6.0", "Increments a floating-point number.")

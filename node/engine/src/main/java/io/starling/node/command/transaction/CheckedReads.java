@@ -11,6 +11,7 @@ import io.starling.node.command.ExecutionScope.BySegment;
 import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.Row;
 import io.starling.node.command.SegmentCommand;
+import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import java.util.List;
 
@@ -48,6 +49,16 @@ public final class CheckedReads {
     Row row =
         Row.internal(PREFIX + read.name(), read.arity(), read.flags(), read.keys(), evaluator)
             .reply(read.replyExtent(), NO_TIPS);
+    Shortcut shortcut = read.shortcut();
+    if (shortcut != null) {
+      row.shortcut(
+          (arguments, key) -> {
+            Reply reply = shortcut.run(arguments, key);
+            return reply == null
+                ? null
+                : new Reply.Array(List.of(reply, Reply.number(key.quietNanos())));
+          });
+    }
     return read.has(BOUNDED_BY_SIZE) ? row.traits(BOUNDED_BY_SIZE) : row;
   }
 

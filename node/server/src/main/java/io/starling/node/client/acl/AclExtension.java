@@ -76,6 +76,11 @@ public final class AclExtension implements ConnectionExtension, ConnectionExtens
   }
 
   @Override
+  public boolean passes(Connection connection, Command command, List<byte[]> arguments) {
+    return access.users().check(userOf(connection), command, arguments, connection.work()) == null;
+  }
+
+  @Override
   public @Nullable Reply refusalAtExec(
       Connection connection, Command command, List<byte[]> arguments) {
     Denial denial = access.users().check(userOf(connection), command, arguments, connection.work());

@@ -14,6 +14,11 @@ public interface ConnectionExtension {
     /** Returns the error, or null to let the command pass. */
     @Nullable Reply refusal(Connection connection, Command command, List<byte[]> arguments);
 
+    /** Whether {@link #refusal} would be null. Leaves no trace of a refusal. */
+    default boolean passes(Connection connection, Command command, List<byte[]> arguments) {
+      return refusal(connection, command, arguments) == null;
+    }
+
     /** The second check of a queued command. */
     default @Nullable Reply refusalAtExec(
         Connection connection, Command command, List<byte[]> arguments) {

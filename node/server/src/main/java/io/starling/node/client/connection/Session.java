@@ -13,6 +13,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.Ordering;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import java.util.EnumSet;
 import java.util.List;
@@ -196,6 +197,21 @@ public final class Session implements Caller {
     if (key != null) {
       chains.command(command.name(), key);
     }
+  }
+
+  /** The same for each request of a run, with its segment. */
+  public void noteRun(RequestRun run) {
+    for (int i = 0; i < run.size(); i++) {
+      chains.accessed(run.segment(i));
+      if (chains.takesCommand()) {
+        chains.sampleCommand(run.command().name(), run.arguments(i).get(RequestRun.KEY));
+      }
+    }
+  }
+
+  /** Whether its commands are simply run: it is in no transaction, and has not sent ASKING. */
+  public boolean isPlain() {
+    return authenticated && transaction == null && !refusing && !asking;
   }
 
   public void ask() {

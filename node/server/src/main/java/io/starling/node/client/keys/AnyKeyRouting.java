@@ -42,6 +42,11 @@ public final class AnyKeyRouting implements KeyRouting {
   }
 
   @Override
+  public int segmentForRun(int slot, Caller caller) {
+    return layout.segmentOfSlot(slot);
+  }
+
+  @Override
   public @Nullable Reply misrouting(List<byte[]> keys, Access access, Caller caller) {
     return KeySlots.common(keys, segmentOfSlot) == KeySlots.APART ? CROSS_SLOT : null;
   }

@@ -27,6 +27,12 @@ public interface KeyRouting {
    */
   void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply);
 
+  /**
+   * The segment of a slot, if a command on one key of it needs nothing but to be submitted there;
+   * otherwise -1.
+   */
+  int segmentForRun(int slot, Caller caller);
+
   /** Whether KEYS, DBSIZE and RANDOMKEY include this segment. */
   boolean covers(int segment);
 

@@ -88,6 +88,15 @@ public final class RedirectingRouting implements KeyRouting {
   }
 
   @Override
+  public int segmentForRun(int slot, Caller caller) {
+    int segment = view.layout().segmentOfSlot(slot);
+    scans.onKeyCommand(caller.scanState());
+    return view.placement(segment).primary().equals(view.self()) && view.readShare(segment) == null
+        ? segment
+        : -1;
+  }
+
+  @Override
   public @Nullable Reply misrouting(List<byte[]> keys, Access access, Caller caller) {
     int slot = KeySlots.common(keys, IntUnaryOperator.identity());
     if (slot == KeySlots.APART) {

@@ -5,14 +5,17 @@ import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.transaction.CheckedReads;
 import io.starling.node.routing.Levels;
-import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -69,9 +72,52 @@ final class SpanningRead implements ReplyReceiver {
       return;
     }
     byte[] name = CheckedReads.nameOf(command);
+    Command checked = Objects.requireNonNull(CommandTable.forSegment(List.of(name)));
+    List<SplitReply.Part> singles = new ArrayList<>();
     for (SplitReply.Part part : parts) {
-      SegmentRequest request = part.request(name, levels, connection, context);
-      caller.router().submitRepeatable(request, new CheckedPart(part), finishers::add);
+      if (checked.shortcut() != null
+          && part.isOneShortKey()
+          && caller.router().admitsAtOnce(checked, part.segment())) {
+        singles.add(part);
+        if (singles.size() == RequestRun.SIZE_MAX) {
+          submitRun(checked, name, singles);
+          singles = new ArrayList<>();
+        }
+      } else {
+        caller
+            .router()
+            .submitRepeatable(
+                part.request(name, levels, connection, context),
+                new CheckedPart(part),
+                finishers::add);
+      }
+    }
+    if (!singles.isEmpty()) {
+      submitRun(checked, name, singles);
+    }
+  }
+
+  /**
+   * The other parts are for other segments, so none that was submitted meanwhile holds these up.
+   */
+  private void submitRun(Command checked, byte[] name, List<SplitReply.Part> parts) {
+    List<List<byte[]>> calls = new ArrayList<>(parts.size());
+    parts.forEach(part -> calls.add(part.arguments(name)));
+    RequestRun run =
+        RequestRun.pack(
+            checked,
+            new RequestRun.Origin(levels, connection, context),
+            calls,
+            i -> parts.get(i).segment());
+    caller.router().submitAdmittedRepeatable(run, new CheckedRun(run, parts), finishers::add);
+  }
+
+  private void receivePart(SplitReply.Part part, Reply reply) {
+    if (reply instanceof Reply.Failure) {
+      part.receive(reply);
+    } else {
+      quietNanos = Math.min(quietNanos, CheckedReads.quietNanosOf(reply));
+      part.receive(CheckedReads.resultOf(reply));
     }
   }
 
@@ -128,12 +174,7 @@ final class SpanningRead implements ReplyReceiver {
 
     @Override
     public void receive(Reply reply) {
-      if (reply instanceof Reply.Failure) {
-        part.receive(reply);
-      } else {
-        quietNanos = Math.min(quietNanos, CheckedReads.quietNanosOf(reply));
-        part.receive(CheckedReads.resultOf(reply));
-      }
+      receivePart(part, reply);
     }
 
     @Override
@@ -144,6 +185,35 @@ final class SpanningRead implements ReplyReceiver {
     @Override
     public boolean reserve(long replyBytes) {
       return part.reserve(replyBytes);
+    }
+  }
+
+  /** The same for the parts of a run. */
+  private final class CheckedRun implements RunReceiver {
+    private final RequestRun run;
+    private final List<SplitReply.Part> parts;
+
+    CheckedRun(RequestRun run, List<SplitReply.Part> parts) {
+      this.run = run;
+      this.parts = parts;
+    }
+
+    @Override
+    public void receive(long answered) {
+      for (long left = answered; left != 0; left &= left - 1) {
+        int index = Long.numberOfTrailingZeros(left);
+        receivePart(parts.get(index), run.reply(index));
+      }
+    }
+
+    @Override
+    public long connection() {
+      return client.connection();
+    }
+
+    @Override
+    public boolean reserve(int index, long replyBytes) {
+      return parts.get(index).reserve(replyBytes);
     }
   }
 }

@@ -34,6 +34,9 @@ final class SplitReply {
           ErrorCode.ERR,
           "the values exceed " + KeysSearch.REPLY_BYTES_MAX + " bytes; ask for fewer keys");
 
+  /** So that a run of such keys stays small. */
+  private static final int SHORT_KEY_BYTES_MAX = 512;
+
   private final Command command;
   private final Split split;
   private final ReplyReceiver whole;
@@ -60,7 +63,9 @@ final class SplitReply {
       // In key order: the order of the parts would make neighbouring segments look related.
       accessed.accept(segment);
       Part part = parts.computeIfAbsent(segment, at -> new Part(at, arguments.get(0)));
-      part.arguments.addAll(arguments.subList(i, i + keys.step()));
+      for (int next = i; next < i + keys.step(); next++) {
+        part.arguments.add(arguments.get(next));
+      }
       part.positions.add(keyCount++);
     }
     inOrder = new Reply[split == Split.IN_ORDER ? keyCount : 0];
@@ -126,8 +131,8 @@ final class SplitReply {
   /** What one segment is asked. */
   final class Part implements ReplyReceiver {
     private final int segment;
-    private final List<byte[]> arguments = new ArrayList<>();
-    private final List<Integer> positions = new ArrayList<>();
+    private final List<byte[]> arguments = new ArrayList<>(3);
+    private final List<Integer> positions = new ArrayList<>(1);
 
     private Part(int segment, byte[] name) {
       this.segment = segment;
@@ -136,6 +141,16 @@ final class SplitReply {
 
     int segment() {
       return segment;
+    }
+
+    boolean isOneShortKey() {
+      return arguments.size() == 2 && arguments.get(1).length <= SHORT_KEY_BYTES_MAX;
+    }
+
+    /** Its arguments, under the command's name or that of an internal form of it. */
+    List<byte[]> arguments(byte[] name) {
+      arguments.set(0, name);
+      return arguments;
     }
 
     /**
@@ -153,11 +168,14 @@ final class SplitReply {
       }
     }
 
-    /** Its request, under the command's name or that of an internal form of it. */
     SegmentRequest request(byte[] name, Levels levels, long connection, ClientContext context) {
-      arguments.set(0, name);
       return new SegmentRequest(
-          segment, arguments, levels, connection, CommandTable.forSegment(arguments), context);
+          segment,
+          arguments(name),
+          levels,
+          connection,
+          CommandTable.forSegment(arguments),
+          context);
     }
 
     @Override

@@ -107,5 +107,12 @@ public final class RequestWindows {
           || Math.min(totalKeys, keys * busyConnections) >= keysLimit
           || Math.min(totalBytes, bytes * busyConnections) >= bytesLimit;
     }
+
+    /** About how many keys more would fill it. */
+    public long keysLeft() {
+      return Math.min(
+          CONNECTION_KEYS_MAX - keys,
+          Math.max(keysLimit - totalKeys, keysLimit / Math.max(1, busyConnections) - keys));
+    }
   }
 }

@@ -63,6 +63,19 @@ public final class TurnBudget {
     return true;
   }
 
+  /**
+   * How many requests may follow one that was just counted, before {@link #spend} is asked again.
+   */
+  public static int followersMax(int before) {
+    return REQUESTS_IN_A_ROW - 1 - before % REQUESTS_IN_A_ROW;
+  }
+
+  /** Counts such requests, and the size of all. */
+  public void spendFollowers(int requests, long bytes) {
+    taken += requests;
+    spendBytes(bytes);
+  }
+
   /** Counts the size of a request that was taken. */
   public void spendBytes(long bytes) {
     taken += (int) (bytes / BYTES_PER_REQUEST);

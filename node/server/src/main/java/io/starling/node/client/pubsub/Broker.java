@@ -187,6 +187,11 @@ public final class Broker implements EffectPublisher {
   }
 
   @Override
+  public boolean notifiesAny() {
+    return !events.letters().isEmpty();
+  }
+
+  @Override
   public synchronized int localReceivers(byte[] channel, boolean sharded, LongConsumer work) {
     Subscriptions subscriptions = core.subscriptions();
     long before = subscriptions.workUnits();

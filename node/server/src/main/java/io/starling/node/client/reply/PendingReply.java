@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The place of one reply among those of its connection. It may be answered while its command is
  * dispatched (the fast way: it never waits in the queue) or later, in the connection's event loop.
  */
-public final class PendingReply implements ReplyReceiver {
+public final class PendingReply extends Place implements ReplyReceiver {
   /** The answer of a command that has pushed its replies. Nothing is written for it. */
   public static final Reply NONE = new Reply.Aggregate(Reply.Aggregate.Kind.PUSH, List.of());
 
@@ -107,6 +107,7 @@ public final class PendingReply implements ReplyReceiver {
     arguments = request;
   }
 
+  @Override
   void recordIn(CommandRecorder recorder) {
     recorder.completed(command, arguments, reply, arrivedNanos);
   }

@@ -58,6 +58,11 @@ final class ReplyReservations {
     return permit.isGranted();
   }
 
+  /** Whether a reply that is not yet written has a reservation. */
+  boolean isInUse() {
+    return used;
+  }
+
   /**
    * A reply is in the output buffer. Returns its permit, if any, to be released once it is sent.
    */
@@ -72,6 +77,7 @@ final class ReplyReservations {
       return null;
     }
     reservedBytes -= held.bytes();
+    used = !bySequence.isEmpty();
     held.permit().awaitClient();
     return held.permit();
   }

@@ -12,6 +12,9 @@ import io.starling.node.client.stats.MonitorQueue;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.resp.RespVersion;
+import io.starling.node.resp.ShortReplies;
+import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.RunReceiver;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -49,7 +52,9 @@ public final class ReplyStream {
   private final RequestWindows.Window window;
   private final ReplyReservations reservations;
   private final CommandRecorder recorder;
-  private final ArrayDeque<PendingReply> waiting = new ArrayDeque<>();
+  private final LoopReplies loop;
+  private final ArrayDeque<Place> waiting = new ArrayDeque<>();
+  private int waitingCount;
   private @Nullable ByteBuf out;
   private long queuedBytes;
   private long nextSequence;
@@ -70,12 +75,22 @@ public final class ReplyStream {
     /** A reply was written into the buffer. */
     void onWritten(Reply reply);
 
-    /** Replies came after their command had been dispatched; perhaps more can be read now. */
-    void onProgress(PendingReply answered);
+    /**
+     * Replies came after their command had been dispatched; perhaps more can be read now. Null
+     * stands for those of a run.
+     */
+    void onProgress(@Nullable PendingReply answered);
 
     /** The client does not read what it asked for: the connection must be closed. */
     void onOverflow();
   }
+
+  /**
+   * What the connections of an event loop share.
+   *
+   * @param beforeOutput makes what the loop has written survive the process
+   */
+  public record LoopReplies(ShortReplies encoder, Runnable beforeOutput) {}
 
   /**
    * The replies of a connection.
@@ -88,7 +103,9 @@ public final class ReplyStream {
       LongSupplier bytesMax,
       RequestWindows.Window window,
       TransferQuota quota,
-      CommandRecorder recorder) {
+      CommandRecorder recorder,
+      LoopReplies loop) {
+    this.loop = loop;
     this.recorder = recorder;
     this.window = window;
     this.reservations = new ReplyReservations(quota, context.channel()::isWritable);
@@ -127,9 +144,61 @@ public final class ReplyStream {
     }
     pending.enqueue();
     waiting.add(pending);
+    waitingCount++;
     window.add(pending.keyCount(), pending.requestBytes());
     // What a client has just written it may well read next.
     replyBytesExpected = Math.max(replyBytesExpected, pending.requestBytes());
+  }
+
+  /** How many requests a run may have now, if it is not {@linkplain #isFull full}. */
+  public int roomForRun(int argumentCount) {
+    long byBytes = Math.ceilDiv(IN_FLIGHT_BYTES_MAX, Math.max(1, replyBytesExpected));
+    long room =
+        Math.min(
+            Math.min(WAITING_MAX, byBytes) - waitingCount,
+            window.keysLeft() / Math.max(1, argumentCount / 2));
+    return Math.clamp(room, 1, RequestRun.SIZE_MAX);
+  }
+
+  /** Whether the reply to the next request would not be sent. */
+  public boolean isMuted() {
+    return nextSequence < mutedBelowSequence;
+  }
+
+  /** Takes the places for the replies to a run, before it is submitted. */
+  public RunReceiver append(RequestRun run, RespVersion version, long arrivedNanos) {
+    PendingRun pending = new PendingRun(this, run, version, arrivedNanos, nextSequence);
+    nextSequence += run.size();
+    waiting.add(pending);
+    waitingCount += run.size();
+    window.add(run.size() * pending.keyCount(), (long) run.size() * pending.requestBytes());
+    replyBytesExpected = Math.max(replyBytesExpected, pending.requestBytes());
+    return pending;
+  }
+
+  /** Replies to a run have come. */
+  void answered(PendingRun pending) {
+    if (!released && waiting.peek() == pending) {
+      writeReady();
+    }
+    if (released) {
+      return;
+    }
+    long bytes = pending.queue();
+    if (bytes > 0 && !enqueue(bytes)) {
+      return;
+    }
+    listener.onProgress(null);
+  }
+
+  /** Counts replies that wait behind an earlier one; false if that ends the connection. */
+  private boolean enqueue(long bytes) {
+    queuedBytes += bytes;
+    boolean fits = pendingBytes() <= bytesMax.getAsLong();
+    if (!fits) {
+      listener.onOverflow();
+    }
+    return fits;
   }
 
   /** A reply that waits here has come. */
@@ -140,30 +209,76 @@ public final class ReplyStream {
     long size = ReplyWriter.sizeOf(answerOf(pending));
     replyBytesExpected = Math.max(Math.max(size, pending.requestBytes()), replyBytesExpected / 2);
     if (waiting.peek() == pending) {
-      writeHead(size);
-    } else {
-      queuedBytes += size;
-      if (pendingBytes() > bytesMax.getAsLong()) {
-        listener.onOverflow();
-        return;
-      }
+      writeHead(pending, size);
+      writeReady();
+    } else if (!enqueue(size)) {
+      return;
     }
     listener.onProgress(pending);
   }
 
-  private void writeHead(long firstSize) {
-    boolean first = true;
-    for (PendingReply head = waiting.peek();
-        head != null && head.reply() != null;
-        head = waiting.peek()) {
-      waiting.remove();
-      window.remove(head.keyCount(), head.requestBytes());
-      Reply reply = answerOf(head);
-      long size = first ? firstSize : ReplyWriter.sizeOf(reply);
-      queuedBytes -= first ? 0 : size;
-      first = false;
-      write(reply, size, head);
+  private void writeHead(PendingReply head, long size) {
+    waiting.remove();
+    waitingCount--;
+    window.remove(head.keyCount(), head.requestBytes());
+    write(answerOf(head), size, head);
+  }
+
+  /** Writes the replies that wait for no earlier one. */
+  private void writeReady() {
+    boolean goesOn = true;
+    while (goesOn) {
+      Place head = waiting.peek();
+      if (head instanceof PendingReply one && one.reply() != null) {
+        long size = ReplyWriter.sizeOf(answerOf(one));
+        queuedBytes -= size;
+        writeHead(one, size);
+      } else {
+        goesOn = head instanceof PendingRun run && writeReady(run);
+      }
     }
+  }
+
+  /** Returns whether all replies to the run are written. */
+  private boolean writeReady(PendingRun pending) {
+    int ready = pending.ready();
+    int count = ready - pending.written();
+    if (count == 0) {
+      return false;
+    }
+    boolean whole = ready == pending.run().size();
+    if (whole) {
+      waiting.remove();
+    }
+    waitingCount -= count;
+    queuedBytes -= pending.dequeue();
+    window.remove(count * pending.keyCount(), (long) count * pending.requestBytes());
+    replyBytesExpected =
+        Math.max(pending.requestBytes(), replyBytesExpected >> Math.min(count, Integer.SIZE));
+    while (pending.written() < ready && !released) {
+      if (reservations.isInUse() || !writeShort(pending, ready)) {
+        int index = pending.written();
+        Reply reply = pending.run().reply(index);
+        long size = ReplyWriter.sizeOf(reply);
+        replyBytesExpected = Math.max(replyBytesExpected, size);
+        pending.recordWritten(index + 1, recorder);
+        write(reply, size, pending.version(), pending.sequence(index));
+      }
+    }
+    return whole;
+  }
+
+  /** Writes the next replies to a run while they are short; false if the first is not. */
+  private boolean writeShort(PendingRun pending, int ready) {
+    ByteBuf buffer = buffer();
+    int from = pending.written();
+    int end = loop.encoder().write(pending.run().replies(), from, ready, pending.version(), buffer);
+    if (end > from) {
+      pending.recordWritten(end, recorder);
+      listener.onWritten(Reply.OK);
+      written(pending.sequence(end - 1), buffer);
+    }
+    return end > from;
   }
 
   private static Reply answerOf(PendingReply pending) {
@@ -176,6 +291,13 @@ public final class ReplyStream {
 
   private void write(Reply reply, long size, PendingReply pending) {
     pending.recordIn(recorder);
+    write(reply, size, pending.isSilent() ? null : pending.version(), pending.sequence());
+  }
+
+  /**
+   * @param version null if the reply is not sent
+   */
+  private void write(Reply reply, long size, @Nullable RespVersion version, long sequence) {
     if (released) {
       return;
     }
@@ -184,11 +306,15 @@ public final class ReplyStream {
       return;
     }
     ByteBuf buffer = buffer();
-    if (!pending.isSilent()) {
-      ReplyWriter.write(reply, pending.version(), buffer);
+    if (version != null) {
+      ReplyWriter.write(reply, version, buffer);
     }
     listener.onWritten(reply);
-    Permit permit = reservations.written(pending.sequence());
+    written(sequence, buffer);
+  }
+
+  private void written(long sequence, ByteBuf buffer) {
+    Permit permit = reservations.written(sequence);
     if (permit != null) {
       handOver(context.newPromise().addListener(sent -> permit.release()));
     } else if (buffer.readableBytes() >= CHUNK_BYTES) {
@@ -216,6 +342,7 @@ public final class ReplyStream {
   private void handOver(ChannelPromise sent) {
     ByteBuf buffer = out;
     if (buffer != null) {
+      loop.beforeOutput().run();
       out = null;
       int bytes = buffer.readableBytes();
       writtenBytes += bytes;
@@ -252,7 +379,7 @@ public final class ReplyStream {
       sent.accept(false);
       return;
     }
-    waiting.element().mute();
+    ((PendingReply) waiting.element()).mute();
     buffer().writeBytes(bytes);
     handOver(context.newPromise().addListener(write -> sent.accept(write.isSuccess())));
     flush();
@@ -300,16 +427,16 @@ public final class ReplyStream {
 
   /** Number of replies that are to come, or wait behind one. */
   public int waitingCount() {
-    return waiting.size();
+    return waitingCount;
   }
 
   /** Whether to stop reading requests; once full, it stays so until there is room to speak of. */
   public boolean isFull() {
     int waitingLimit = full ? RESUME_WAITING : WAITING_MAX;
     full =
-        waiting.size() >= waitingLimit
+        waitingCount >= waitingLimit
             || window.isFull()
-            || waiting.size() * replyBytesExpected >= IN_FLIGHT_BYTES_MAX
+            || waitingCount * replyBytesExpected >= IN_FLIGHT_BYTES_MAX
             || !context.channel().isWritable()
             || unhandedBytes() >= PAUSE_BYTES;
     return full;
@@ -351,6 +478,7 @@ public final class ReplyStream {
     released = true;
     waiting.forEach(pending -> pending.recordIn(recorder));
     waiting.clear();
+    waitingCount = 0;
     window.clear();
     reservations.close();
     ByteBuf buffer = out;

@@ -8,6 +8,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.metrics.LoopMetrics;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.settings.LatencySettings;
 import java.time.Instant;
 import java.util.Arrays;
@@ -109,6 +110,22 @@ public final class CommandRecorder {
     }
   }
 
+  /** The same for a range of the requests of a run, which have replies. */
+  public void completed(RequestRun run, int from, int to, long arrivedNanos) {
+    Command command = run.command();
+    Batch joined = null;
+    for (int i = from; i < to; i++) {
+      Reply reply = run.reply(i);
+      if (joined == null || logsEveryCall || reply instanceof Reply.Failure) {
+        completed(command, run.arguments(i), reply, arrivedNanos);
+        joined = reply instanceof Reply.Failure ? null : batchOf(command.id(), arrivedNanos);
+      } else {
+        lookups.count(run, i, reply);
+        joined.calls++;
+      }
+    }
+  }
+
   private void failed(
       @Nullable Command command,
       @Nullable List<byte[]> arguments,
@@ -127,17 +144,24 @@ public final class CommandRecorder {
   }
 
   private void add(int commandId, List<byte[]> arguments, long arrivedNanos) {
-    for (int i = batchCount - 1; i >= 0 && !logsEveryCall; i--) {
-      Batch batch = batches[i];
-      if (batch.arrivedNanos != arrivedNanos) {
-        break;
-      }
-      if (batch.commandId == commandId) {
-        batch.calls++;
-        return;
+    Batch batch = batchOf(commandId, arrivedNanos);
+    if (batch == null) {
+      startBatch(commandId, arguments, arrivedNanos);
+    } else {
+      batch.calls++;
+    }
+  }
+
+  /** The batch that a call can join; null if there is none. */
+  private @Nullable Batch batchOf(int commandId, long arrivedNanos) {
+    for (int i = batchCount - 1;
+        i >= 0 && !logsEveryCall && batches[i].arrivedNanos == arrivedNanos;
+        i--) {
+      if (batches[i].commandId == commandId) {
+        return batches[i];
       }
     }
-    startBatch(commandId, arguments, arrivedNanos);
+    return null;
   }
 
   private void startBatch(int commandId, List<byte[]> arguments, long arrivedNanos) {

@@ -5,6 +5,7 @@ import io.starling.node.command.argument.ValueOptions;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.HitRule;
 import io.starling.node.command.table.CommandTable;
+import io.starling.node.routing.RequestRun;
 import java.util.List;
 
 /**
@@ -40,6 +41,19 @@ final class KeyLookups {
       countOne(reply instanceof Reply.Bulk);
     } else if (rule != HitRule.BY_EVALUATOR && rule != HitRule.VALUE_IF_GET) {
       countOther(rule, arguments.size() - 1, reply);
+    }
+  }
+
+  /** The same for a request of a run. */
+  void count(RequestRun run, int index, Reply reply) {
+    HitRule rule = run.command().hitRule();
+    if (rule == HitRule.VALUE) {
+      countOne(reply instanceof Reply.Bulk);
+    }
+    // With the option GET, the reply would be a value or nil.
+    else if (rule != HitRule.BY_EVALUATOR
+        && !(rule == HitRule.VALUE_IF_GET && reply instanceof Reply.Status)) {
+      count(run.command().id(), run.arguments(index), reply);
     }
   }
 

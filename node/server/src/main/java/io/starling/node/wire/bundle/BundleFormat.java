@@ -12,5 +12,16 @@ public final class BundleFormat {
   static final byte ANSWER_NUMBER = 6;
   static final byte ANSWER_BULK = 7;
 
+  /**
+   * An append whose entries are the records of journal and map; from feature level 3, in place of
+   * {@link #APPEND}.
+   */
+  static final byte APPEND_RECORDS = 8;
+
+  /** An array of such answers, or of arrays of them; from feature level 3. */
+  static final byte ANSWER_ARRAY = 9;
+
+  static final int ARRAY_DEPTH_MAX = 2;
+
   private BundleFormat() {}
 }

@@ -1,78 +1,106 @@
 package io.starling.node.wire.bundle;
 
 import com.google.protobuf.CodedInputStream;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.command.table.CommandTable;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.node.replication.protocol.ReplicaMessage.Appended;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
-import io.starling.node.routing.ForwardMessage.Forward;
-import io.starling.node.routing.Levels;
-import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.ForwardedRun;
 import io.starling.node.wire.WriteCodec;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
+import io.starling.storage.record.EncodedEntries;
+import io.starling.storage.record.EntryRecord;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
-/** Decodes what a {@link BundleWriter} wrote. The messages share no memory with the input. */
+/**
+ * Decodes what a {@link BundleWriter} wrote. The messages share no memory with the input. Reusable,
+ * and not thread-safe.
+ */
 public final class BundleReader {
   /** Takes the messages of a bundle in order. */
   public interface Receiver {
     void receive(ReplicaMessage message);
 
     void receive(ForwardMessage message);
+
+    /** Takes consecutive forwards of one connection and command. */
+    default void receive(ForwardedRun forwarded) {
+      for (int i = 0; i < forwarded.run().size(); i++) {
+        receive(forwarded.forward(i));
+      }
+    }
   }
 
-  private final CodedInputStream in;
-  private final int length;
+  private final byte[] bytes = new byte[BundleFormat.BYTES_MAX];
+  private final ForwardCollector forwards = new ForwardCollector(bytes);
+  private final EntryRecord record = new EntryRecord();
+  private CodedInputStream in = CodedInputStream.newInstance(bytes, 0, 0);
+  private int length;
 
-  private BundleReader(byte[] bytes, int length) {
-    this.in = CodedInputStream.newInstance(bytes, 0, length);
-    this.length = length;
+  /** Reads the bundle in the first {@code length} bytes, like {@link #read(ByteBuf, Receiver)}. */
+  public static void read(byte[] bytes, int length, Receiver receiver) {
+    new BundleReader().read(Unpooled.wrappedBuffer(bytes, 0, length), receiver);
   }
 
   /**
-   * Reads the bundle in the first {@code length} bytes.
-   *
    * @throws IllegalArgumentException at a malformed record; those before it have been delivered
    */
-  public static void read(byte[] bytes, int length, Receiver receiver) {
-    BundleReader reader = new BundleReader(bytes, length);
+  public void read(ByteBuf bundle, Receiver receiver) {
+    length = bundle.readableBytes();
+    if (length > bytes.length) {
+      throw new IllegalArgumentException("bundle of " + length + " bytes exceeds the limit");
+    }
+    bundle.readBytes(bytes, 0, length);
+    in = CodedInputStream.newInstance(bytes, 0, length);
     try {
-      while (!reader.in.isAtEnd()) {
-        reader.next(receiver);
+      while (!in.isAtEnd()) {
+        next(receiver);
       }
     } catch (IOException malformed) {
       throw new IllegalArgumentException("malformed bundle", malformed);
+    } finally {
+      forwards.deliver(receiver);
     }
   }
 
   private void next(Receiver receiver) throws IOException {
     byte type = in.readRawByte();
-    if (type == BundleFormat.APPEND || type == BundleFormat.APPENDED) {
+    if (type == BundleFormat.FORWARD) {
+      forward(receiver);
+      return;
+    }
+    forwards.deliver(receiver);
+    if (type == BundleFormat.APPEND
+        || type == BundleFormat.APPEND_RECORDS
+        || type == BundleFormat.APPENDED) {
       int segment = WriteCodec.segment(in.readUInt32());
       long epoch = in.readUInt64();
       long sequence = in.readFixed64();
       receiver.receive(
-          type == BundleFormat.APPEND
-              ? new Append(segment, epoch, put(WriteCodec.version(epoch, sequence)))
-              : new Appended(segment, epoch, sequence, in.readBool()));
+          type == BundleFormat.APPENDED
+              ? new Appended(segment, epoch, sequence, in.readBool())
+              : new Append(segment, epoch, put(type, WriteCodec.version(epoch, sequence))));
     } else {
       long id = in.readFixed64();
-      receiver.receive(
-          type == BundleFormat.FORWARD ? new Forward(id, request()) : new Answer(id, reply(type)));
+      receiver.receive(new Answer(id, reply(type, BundleFormat.ARRAY_DEPTH_MAX)));
     }
   }
 
-  private Write.Put put(Version version) throws IOException {
+  private Write.Put put(byte type, Version version) throws IOException {
     int count = count();
+    if (type == BundleFormat.APPEND_RECORDS) {
+      return new Write.Put(
+          version, EncodedEntries.parse(in.readByteArray(), count, version, record));
+    }
     List<KeyedEntry> entries = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
       byte[] key = in.readByteArray();
@@ -82,36 +110,46 @@ public final class BundleReader {
     return new Write.Put(version, entries);
   }
 
-  private SegmentRequest request() throws IOException {
+  private void forward(Receiver receiver) throws IOException {
+    long id = in.readFixed64();
     int segment = WriteCodec.segment(in.readUInt32());
     long connection = in.readFixed64();
     ClientContext context =
         in.readBool()
             ? new ClientContext(in.readUInt32(), in.readStringRequireUtf8())
             : ClientContext.DEFAULT;
-    byte[][] words = new byte[count()][];
-    for (int i = 0; i < words.length; i++) {
-      words[i] = in.readByteArray();
+    int count = count();
+    char[] bounds = forwards.boundsFor(count);
+    for (int i = 0; i < count; i++) {
+      int argumentLength = in.readRawVarint32();
+      bounds[2 * i] = (char) in.getTotalBytesRead();
+      bounds[2 * i + 1] = (char) argumentLength;
+      in.skipRawBytes(argumentLength);
     }
-    // The same class of list as a client's request has, so that calls on it stay monomorphic.
-    List<byte[]> arguments = Arrays.asList(words);
-    return new SegmentRequest(
-        segment,
-        arguments,
-        Levels.DEFAULT,
-        connection,
-        CommandTable.forSegment(arguments),
-        context);
+    forwards.add(id, segment, connection, context, count, receiver);
   }
 
-  private Reply reply(byte type) throws IOException {
+  private Reply reply(byte type, int depth) throws IOException {
     return switch (type) {
       case BundleFormat.ANSWER_OK -> Reply.OK;
       case BundleFormat.ANSWER_NIL -> Reply.NIL;
       case BundleFormat.ANSWER_NUMBER -> new Reply.Number(in.readSInt64());
       case BundleFormat.ANSWER_BULK -> new Reply.Bulk(in.readByteArray());
+      case BundleFormat.ANSWER_ARRAY -> array(depth);
       default -> throw new IllegalArgumentException("unknown record type in a bundle: " + type);
     };
+  }
+
+  private Reply array(int depth) throws IOException {
+    int count = in.readUInt32();
+    if (depth == 0 || count < 0 || count > length - in.getTotalBytesRead()) {
+      throw new IllegalArgumentException("invalid array of " + count + " items in a bundle");
+    }
+    List<Reply> items = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      items.add(reply(in.readRawByte(), depth - 1));
+    }
+    return new Reply.Array(items);
   }
 
   /** Each item takes at least one byte. */

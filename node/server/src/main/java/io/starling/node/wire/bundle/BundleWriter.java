@@ -2,6 +2,7 @@ package io.starling.node.wire.bundle;
 
 import com.google.protobuf.CodedOutputStream;
 import io.starling.node.command.ClientContext;
+import io.starling.node.command.PackedArguments;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.Append;
@@ -10,14 +11,19 @@ import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.Levels;
+import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
+import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.record.EncodedEntries;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Encodes messages into one reusable array. Not thread-safe. */
 public final class BundleWriter {
@@ -32,12 +38,22 @@ public final class BundleWriter {
 
   private static final int UTF8_BYTES_PER_CHAR_MAX = 3;
 
+  private final PackedArguments arguments = new PackedArguments();
   private final byte[] bytes = new byte[BundleFormat.BYTES_MAX];
   private CodedOutputStream out = CodedOutputStream.newInstance(bytes);
 
+  private final IntSupplier featureLevel;
+
+  /**
+   * @param featureLevel that of the node
+   */
+  public BundleWriter(IntSupplier featureLevel) {
+    this.featureLevel = featureLevel;
+  }
+
   /** Whether the bundle must be sent before another message is added. */
   public boolean isFull() {
-    return length() > bytes.length - CONTENT_BYTES_MAX - HEAD_BYTES_MAX;
+    return out.getTotalBytesWritten() > bytes.length - CONTENT_BYTES_MAX - HEAD_BYTES_MAX;
   }
 
   /** The array itself, whose first {@link #length} bytes are the bundle. */
@@ -78,12 +94,73 @@ public final class BundleWriter {
     }
   }
 
+  /**
+   * Adds forwards for requests of a run until it is full, each with the id {@code firstId + index *
+   * idStep}.
+   *
+   * @return those that it has not added
+   */
+  public long add(RequestRun run, long requests, long firstId, int idStep) {
+    RequestRun.Origin origin = run.origin();
+    ClientContext context = origin.context();
+    if (!origin.levels().equals(Levels.DEFAULT)) {
+      return requests;
+    }
+    boolean hasContext = !context.equals(ClientContext.DEFAULT);
+    long left = requests;
+    try {
+      for (; left != 0 && !isFull(); left &= left - 1) {
+        int index = Long.numberOfTrailingZeros(left);
+        beginForward(
+            firstId + (long) index * idStep,
+            run.segment(index),
+            origin.connection(),
+            hasContext ? context : null);
+        writeArguments(run.arguments(index, arguments));
+      }
+      return left;
+    } catch (IOException full) {
+      throw new IllegalStateException("the bundle is full", full);
+    }
+  }
+
+  private void beginForward(long id, int segment, long connection, @Nullable ClientContext context)
+      throws IOException {
+    out.write(BundleFormat.FORWARD);
+    out.writeFixed64NoTag(id);
+    out.writeUInt32NoTag(segment);
+    out.writeFixed64NoTag(connection);
+    out.writeBoolNoTag(context != null);
+    if (context != null) {
+      out.writeUInt32NoTag(context.database());
+      out.writeStringNoTag(context.user());
+    }
+  }
+
+  private void writeArguments(PackedArguments arguments) throws IOException {
+    int count = arguments.size();
+    byte[] packed = arguments.bytes();
+    out.writeUInt32NoTag(count);
+    for (int i = 0; i < count; i++) {
+      int length = arguments.length(i);
+      out.writeUInt32NoTag(length);
+      out.writeRawBytes(packed, arguments.offset(i), length);
+    }
+  }
+
   private boolean addAppend(Append append) throws IOException {
     if (!(append.write() instanceof Write.Put(Version version, List<KeyedEntry> entries))
         || append.after() != null
         || version.epoch() != append.epoch()
         || !areSmall(entries)) {
       return false;
+    }
+    if (entries instanceof EncodedEntries encoded
+        && featureLevel.getAsInt() >= FeatureLevel.ELASTIC) {
+      begin(BundleFormat.APPEND_RECORDS, append.segment(), append.epoch(), version.sequence());
+      out.writeUInt32NoTag(entries.size());
+      out.writeByteArrayNoTag(encoded.bytes());
+      return true;
     }
     begin(BundleFormat.APPEND, append.segment(), append.epoch(), version.sequence());
     out.writeUInt32NoTag(entries.size());
@@ -106,6 +183,9 @@ public final class BundleWriter {
   }
 
   private static boolean areSmall(List<KeyedEntry> entries) {
+    if (entries instanceof EncodedEntries encoded) {
+      return encoded.bytes().length <= CONTENT_BYTES_MAX;
+    }
     int size = 0;
     for (int i = 0; i < entries.size() && size <= CONTENT_BYTES_MAX; i++) {
       KeyedEntry each = entries.get(i);
@@ -121,19 +201,15 @@ public final class BundleWriter {
         || !isSmall(request)) {
       return false;
     }
-    beginWithId(BundleFormat.FORWARD, forward.id());
-    out.writeUInt32NoTag(request.segment());
-    out.writeFixed64NoTag(request.connection());
     ClientContext context = request.context();
-    boolean hasContext =
-        context.database() != 0 || !context.user().equals(ClientContext.DEFAULT.user());
-    out.writeBoolNoTag(hasContext);
-    if (hasContext) {
-      out.writeUInt32NoTag(context.database());
-      out.writeStringNoTag(context.user());
-    }
+    beginForward(
+        forward.id(),
+        request.segment(),
+        request.connection(),
+        context.equals(ClientContext.DEFAULT) ? null : context);
     List<byte[]> arguments = request.arguments();
     out.writeUInt32NoTag(arguments.size());
+
     for (int i = 0; i < arguments.size(); i++) {
       out.writeByteArrayNoTag(arguments.get(i));
     }
@@ -143,6 +219,7 @@ public final class BundleWriter {
   private static boolean isSmall(SegmentRequest request) {
     List<byte[]> arguments = request.arguments();
     long size = (long) UTF8_BYTES_PER_CHAR_MAX * request.context().user().length();
+
     for (int i = 0; i < arguments.size() && size <= CONTENT_BYTES_MAX; i++) {
       size += arguments.get(i).length + ITEM_OVERHEAD_BYTES;
     }
@@ -151,24 +228,59 @@ public final class BundleWriter {
 
   private boolean addAnswer(Answer answer) throws IOException {
     Reply reply = answer.reply();
-    if (reply instanceof Reply.Bulk(byte[] value) && value.length <= CONTENT_BYTES_MAX) {
-      beginWithId(BundleFormat.ANSWER_BULK, answer.id());
-      out.writeByteArrayNoTag(value);
-    } else if (reply instanceof Reply.Number(long value)) {
-      beginWithId(BundleFormat.ANSWER_NUMBER, answer.id());
-      out.writeSInt64NoTag(value);
-    } else if (reply instanceof Reply.Nil) {
-      beginWithId(BundleFormat.ANSWER_NIL, answer.id());
-    } else if (Objects.equals(reply, Reply.OK)) {
-      beginWithId(BundleFormat.ANSWER_OK, answer.id());
-    } else {
+    int depth = featureLevel.getAsInt() >= FeatureLevel.ELASTIC ? BundleFormat.ARRAY_DEPTH_MAX : 0;
+    if (roomAfter(reply, CONTENT_BYTES_MAX + ITEM_OVERHEAD_BYTES, depth) < 0) {
       return false;
     }
+    out.write(typeOf(reply));
+    out.writeFixed64NoTag(answer.id());
+    writeValue(reply);
     return true;
   }
 
-  private void beginWithId(byte type, long id) throws IOException {
-    out.write(type);
-    out.writeFixed64NoTag(id);
+  /** The bytes that a reply leaves of so many; negative if it does not fit, or has no form here. */
+  private static int roomAfter(Reply reply, int room, int depth) {
+    int left = room - ITEM_OVERHEAD_BYTES;
+    if (reply instanceof Reply.Bulk(byte[] value)) {
+      return left - value.length;
+    }
+    if (reply instanceof Reply.Array(List<Reply> items) && depth > 0) {
+      for (int i = 0; i < items.size() && left >= 0; i++) {
+        left = roomAfter(items.get(i), left, depth - 1);
+      }
+      return left;
+    }
+    return reply instanceof Reply.Number
+            || reply instanceof Reply.Nil
+            || Objects.equals(reply, Reply.OK)
+        ? left
+        : -1;
+  }
+
+  private static byte typeOf(Reply reply) {
+    if (reply instanceof Reply.Status) {
+      return BundleFormat.ANSWER_OK;
+    }
+    if (reply instanceof Reply.Bulk) {
+      return BundleFormat.ANSWER_BULK;
+    }
+    if (reply instanceof Reply.Number) {
+      return BundleFormat.ANSWER_NUMBER;
+    }
+    return reply instanceof Reply.Nil ? BundleFormat.ANSWER_NIL : BundleFormat.ANSWER_ARRAY;
+  }
+
+  private void writeValue(Reply reply) throws IOException {
+    if (reply instanceof Reply.Bulk(byte[] value)) {
+      out.writeByteArrayNoTag(value);
+    } else if (reply instanceof Reply.Number(long value)) {
+      out.writeSInt64NoTag(value);
+    } else if (reply instanceof Reply.Array(List<Reply> items)) {
+      out.writeUInt32NoTag(items.size());
+      for (Reply item : items) {
+        out.write(typeOf(item));
+        writeValue(item);
+      }
+    }
   }
 }

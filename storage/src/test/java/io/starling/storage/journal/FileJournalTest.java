@@ -13,10 +13,10 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
+import io.starling.storage.journal.FileJournal.SyncTurn;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
-import io.starling.storage.journal.MappedJournal.SyncTurn;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -31,12 +31,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-final class MappedJournalTest {
+final class FileJournalTest {
   private static final JournalSettings SMALL = new JournalSettings(64 * 1024);
 
   @TempDir private Path directory;
   private boolean diskFull;
-  private MappedJournal journal;
+  private FileJournal journal;
 
   @AfterEach
   void close() {
@@ -126,7 +126,12 @@ final class MappedJournalTest {
     int to = (int) journal.position();
     journal.close();
     byte[] whole = Files.readAllBytes(files().getFirst());
-    for (int torn = from; torn < to - 2; torn++) {
+    int padding = to;
+    while (whole[padding - 1] == 0) {
+      padding--;
+    }
+    assertTrue(to - padding < Long.BYTES);
+    for (int torn = from; torn < padding; torn++) {
       byte[] content = whole.clone();
       Arrays.fill(content, torn, to, (byte) 0);
       Files.write(files().getFirst(), content);
@@ -313,7 +318,7 @@ final class MappedJournalTest {
   }
 
   private void open() {
-    journal = MappedJournal.open(directory, SMALL, bytes -> !diskFull);
+    journal = FileJournal.open(directory, SMALL, bytes -> !diskFull);
   }
 
   private void reopen() {

@@ -1,16 +1,12 @@
 package io.starling.storage.journal;
 
-import io.starling.storage.chronicle.CreateFailures;
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write;
-import io.starling.storage.journal.JournalRecord.Removed;
-import io.starling.storage.journal.JournalRecord.Reset;
-import io.starling.storage.journal.JournalRecord.Written;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +15,17 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal in files of mapped memory: to append is to copy the record and its checksum, so it
- * survives the process from that moment, and the machine once {@link #sync} has returned.
+ * The journal in preallocated files. A record survives the process once it is written, and the
+ * machine once {@link #sync} has returned. Event loops append through a {@link JournalBuffer} each;
+ * the methods here write at once.
  *
  * <p>Positions count bytes since the journal was founded and never go back; the position of a
  * record is that of its end. Files begin where the length of the one before ends.
@@ -34,23 +33,21 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread rule: any thread may append; {@link #sync} and {@link #cutBefore} belong to one disk
  * thread, and hold up appending only for some microseconds.
  */
-public final class MappedJournal implements WriteAheadLog, AutoCloseable {
+public final class FileJournal implements WriteAheadLog, AutoCloseable {
   private static final long UNREAD = -1;
 
   /** Longest record, in bytes: a batch above it is refused. */
   public static final int RECORD_LENGTH_MAX = 1 << 29;
-
-  private static final int PAGE = 4096;
 
   private final Path directory;
 
   /** Kept open so that a sync needs no free descriptor. */
   private final FileChannel directoryChannel;
 
-  private final JournalSettings settings;
-  private final DiskSpace space;
+  private final JournalFileSupply supply;
+  private final IntSupplier featureLevel;
   private final ReentrantLock lock = new ReentrantLock();
-  private final CRC32C crc = new CRC32C();
+  private @Nullable JournalBuffer unbuffered;
 
   /** Files of the processes before, as they were found. */
   private final List<JournalFile> inherited;
@@ -59,21 +56,31 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
   private final ArrayDeque<JournalFile> finished = new ArrayDeque<>();
 
   private final List<JournalFile> unsynced = new ArrayList<>();
-  private @Nullable JournalFile spare;
+
   private @Nullable JournalFile active;
   private long nextBase;
-  private long lastEnd;
-  private long syncedPosition;
-  private boolean namesChanged = true;
-  private @Nullable IOException syncFailure;
 
-  private MappedJournal(
-      Path directory, JournalSettings settings, DiskSpace space, List<JournalFile> inherited)
+  /** Bytes behind the end of the active file that buffers have reserved. */
+  private long reserved;
+
+  private volatile long lastEnd;
+  private volatile long syncedPosition;
+  private boolean namesChanged = true;
+
+  /** Of a write or a sync. */
+  private volatile @Nullable IOException failure;
+
+  private FileJournal(
+      Path directory,
+      JournalSettings settings,
+      DiskSpace space,
+      IntSupplier featureLevel,
+      List<JournalFile> inherited)
       throws IOException {
+    this.featureLevel = featureLevel;
     this.directory = directory;
     this.directoryChannel = FileChannel.open(directory, StandardOpenOption.READ);
-    this.settings = settings;
-    this.space = space;
+    this.supply = new JournalFileSupply(directory, settings.fileLength(), space);
     this.inherited = inherited;
     finished.addAll(inherited);
     if (!inherited.isEmpty()) {
@@ -85,13 +92,20 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     }
   }
 
+  /** Opens a journal that is written in the latest format. */
+  public static FileJournal open(Path directory, JournalSettings settings, DiskSpace space) {
+    return open(directory, settings, space, () -> FeatureLevel.LATEST);
+  }
+
   /**
    * Opens the journal in a directory, which is made if it is not there. What it holds is to be
    * replayed, and cut once the stores are synced.
    *
+   * @param featureLevel that of the node, which decides the format of new records
    * @throws UncheckedIOException if the directory cannot be read
    */
-  public static MappedJournal open(Path directory, JournalSettings settings, DiskSpace space) {
+  public static FileJournal open(
+      Path directory, JournalSettings settings, DiskSpace space, IntSupplier featureLevel) {
     try {
       Files.createDirectories(directory);
       List<JournalFile> inherited = new ArrayList<>();
@@ -103,7 +117,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
           Files.delete(path);
         }
       }
-      return new MappedJournal(directory, settings, space, inherited);
+      return new FileJournal(directory, settings, space, featureLevel, inherited);
     } catch (IOException e) {
       throw new UncheckedIOException("could not open the journal in " + directory, e);
     }
@@ -127,40 +141,94 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
 
   @Override
   public long append(int segment, Write write) {
-    return append(new Written(segment, write));
+    return appendNow(buffer -> buffer.append(segment, write));
   }
 
   @Override
   public long appendRemoval(int segment, Key key) {
-    return append(new Removed(segment, key));
+    return appendNow(buffer -> buffer.appendRemoval(segment, key));
   }
 
   @Override
   public long appendReset(int segment) {
-    return append(new Reset(segment));
+    return appendNow(buffer -> buffer.appendReset(segment));
   }
 
-  private long append(JournalRecord record) {
-    long payloadLength = JournalCodec.length(record);
-    if (payloadLength > RECORD_LENGTH_MAX) {
-      throw new IllegalArgumentException(
-          "a write must be at most " + RECORD_LENGTH_MAX + " bytes, not " + payloadLength);
-    }
-    int frameLength = Math.toIntExact(Frame.length(payloadLength));
+  private long appendNow(Consumer<JournalBuffer> append) {
     lock.lock();
     try {
-      JournalFile file = fileWithRoomFor(frameLength);
-      int offset = file.end();
-      ByteBuffer memory = file.memory();
-      memory.position(offset + Frame.HEAD_LENGTH);
-      JournalCodec.encode(record, memory);
-      Frame.seal(memory, offset, (int) payloadLength, file.base() + offset, crc);
-      file.setEnd(offset + frameLength);
-      lastEnd = file.endPosition();
+      if (unbuffered == null) {
+        unbuffered = newBuffer();
+      }
+      append.accept(unbuffered);
+      unbuffered.flush();
       return lastEnd;
     } finally {
       lock.unlock();
     }
+  }
+
+  /** A buffer for one thread. */
+  public JournalBuffer newBuffer() {
+    return new JournalBuffer(this, featureLevel);
+  }
+
+  /**
+   * Replaces a buffer's reservation by one of at least {@code needed} bytes, and returns it.
+   *
+   * @throws StoreFullException if there is no room; the buffer keeps what it held
+   */
+  int reserve(int held, int needed, int wanted) {
+    lock.lock();
+    try {
+      requireSound();
+      JournalFile file = fileWithRoomFor(Math.toIntExact(reserved - held + needed));
+      reserved -= held;
+      return take(file, needed, wanted);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Takes no more than half of the rest, so that other buffers need no new file for their next
+   * record.
+   */
+  private int take(JournalFile file, int needed, int wanted) {
+    long free = file.length() - file.end() - reserved;
+    int taken = (int) Math.max(needed, Math.min(wanted, free / 2));
+    reserved += taken;
+    return taken;
+  }
+
+  /** Writes frames for which a buffer has reserved room, and returns its next reservation. */
+  int write(byte[] frames, int length, int held, int wanted) {
+    lock.lock();
+    try {
+      requireSound();
+      JournalFile file = Objects.requireNonNull(active);
+      Frame.place(frames, length, file.endPosition());
+      file.append(frames, length);
+      lastEnd = file.endPosition();
+      reserved -= held;
+      return take(file, 0, wanted);
+    } catch (IOException e) {
+      failure = e;
+      throw failed(e);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void requireSound() {
+    IOException cause = failure;
+    if (cause != null) {
+      throw failed(cause);
+    }
+  }
+
+  private UncheckedIOException failed(IOException cause) {
+    return new UncheckedIOException("could not write or sync the journal in " + directory, cause);
   }
 
   private JournalFile fileWithRoomFor(int frameLength) {
@@ -168,9 +236,14 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     if (file != null && file.length() - file.end() >= frameLength) {
       return file;
     }
-    JournalFile next = begunFile(frameLength);
+    if (lastEnd == UNREAD) {
+      throw new IllegalStateException("the journal must be replayed before appending");
+    }
+    JournalFile next =
+        supply.begin(
+            frameLength, nextBase, file == null ? lastEnd : file.endPosition(), file == null);
     if (file != null) {
-      file.unmap();
+
       finished.add(file);
     }
     active = next;
@@ -180,53 +253,9 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     return next;
   }
 
-  private JournalFile begunFile(int frameLength) {
-    if (lastEnd == UNREAD) {
-      throw new IllegalStateException("the journal must be replayed before appending");
-    }
-    boolean standard = JournalFile.HEAD_LENGTH + frameLength <= settings.fileLength();
-    JournalFile taken = standard ? spare : null;
-    JournalFile next = null;
-    try {
-      next = taken != null ? taken : made(lengthFor(frameLength));
-      next.begin(nextBase, lastEnd, active == null || active.wasSyncedOften());
-      spare = taken != null ? null : spare;
-      return next;
-    } catch (IOException e) {
-      if (next != null && taken == null) {
-        next.delete();
-      }
-      throw CreateFailures.report(directory, e);
-    }
-  }
-
-  private int lengthFor(int frameLength) {
-    int pages = (JournalFile.HEAD_LENGTH + frameLength + PAGE - 1) / PAGE;
-    return Math.max(settings.fileLength(), pages * PAGE);
-  }
-
-  /** The first file of a process may take of the reserve: not even removals go without one. */
-  private JournalFile made(int length) throws IOException {
-    if (active != null && !space.hasRoomFor(length)) {
-      throw new StoreFullException(
-          "not enough disk space for a journal file of " + length + " bytes");
-    }
-    JournalFile kept = spare;
-    if (kept != null) {
-      kept.delete();
-      spare = null;
-    }
-    return JournalFile.makeSpare(directory, length);
-  }
-
   /** The position of the last record, synced or not. */
   public long position() {
-    lock.lock();
-    try {
-      return lastEnd;
-    } finally {
-      lock.unlock();
-    }
+    return lastEnd;
   }
 
   /** The position from which on records are kept; that of the last one if there are none. */
@@ -251,12 +280,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
 
   /** The position up to which all records are durable. */
   public long syncedPosition() {
-    lock.lock();
-    try {
-      return syncedPosition;
-    } finally {
-      lock.unlock();
-    }
+    return syncedPosition;
   }
 
   /**
@@ -267,13 +291,14 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
    *     and trying again would not tell
    */
   public long sync() {
+    requireSound();
     SyncTurn turn = beginSync();
     if (turn == null) {
       return syncedPosition();
     }
     force(turn);
     endSync(turn);
-    prepareSpare();
+    supply.prepare();
     return turn.position();
   }
 
@@ -307,7 +332,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     lock.lock();
     try {
       unsynced.removeIf(file -> file != turn.open() && turn.files().contains(file));
-      turn.files().forEach(JournalFile::countSync);
+
       syncedPosition = turn.position();
     } finally {
       lock.unlock();
@@ -316,9 +341,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
 
   private void force(SyncTurn turn) {
     try {
-      if (syncFailure != null) {
-        throw syncFailure;
-      }
+
       // Names first: else the name of a file that was cut could come back with what a later use
       // has written into it, and would be taken for damage.
       if (turn.names()) {
@@ -328,47 +351,12 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
         file.force();
       }
       JournalFile open = turn.open();
-      if (open != null) {
+      if (open != null && turn.position() > open.base()) {
         open.noteSynced(turn.position());
       }
     } catch (IOException e) {
-      syncFailure = e;
-      throw new UncheckedIOException("could not sync the journal in " + directory, e);
-    }
-  }
-
-  /**
-   * Has the next file there before it is needed, so that no loop waits for it; nor for the disk
-   * while it is made. Only whoever syncs calls this: one thread at a time.
-   */
-  private void prepareSpare() {
-    if (hasSpare() || !space.hasRoomFor(settings.fileLength())) {
-      return;
-    }
-    JournalFile made;
-    try {
-      made = JournalFile.makeSpareAhead(directory, settings.fileLength());
-    } catch (IOException e) {
-      return; // Whoever needs it tries again, and is told.
-    }
-    lock.lock();
-    try {
-      if (spare == null) {
-        spare = made;
-        return;
-      }
-    } finally {
-      lock.unlock();
-    }
-    made.delete();
-  }
-
-  private boolean hasSpare() {
-    lock.lock();
-    try {
-      return spare != null;
-    } finally {
-      lock.unlock();
+      failure = e;
+      throw failed(e);
     }
   }
 
@@ -378,11 +366,7 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
    * @param position that {@link #position} gave
    */
   public void cutBefore(long position) {
-    for (JournalFile file : takeFinishedBefore(position)) {
-      if (!recycled(file)) {
-        file.delete();
-      }
-    }
+    takeFinishedBefore(position).forEach(supply::release);
   }
 
   private List<JournalFile> takeFinishedBefore(long position) {
@@ -407,33 +391,16 @@ public final class MappedJournal implements WriteAheadLog, AutoCloseable {
     }
   }
 
-  private boolean recycled(JournalFile file) {
-    lock.lock();
-    try {
-      if (spare != null || file.length() != settings.fileLength() || !file.isWorthRecycling()) {
-        return false;
-      }
-      file.recycle();
-      spare = file;
-      return true;
-    } catch (IOException e) {
-      throw new UncheckedIOException("could not rename " + file, e);
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /** Closes the files and keeps them; does not sync. */
   @Override
   public void close() {
     lock.lock();
     try {
       finished.forEach(JournalFile::close);
-      for (JournalFile file : new JournalFile[] {active, spare}) {
-        if (file != null) {
-          file.close();
-        }
+      if (active != null) {
+        active.close();
       }
+      supply.close();
       directoryChannel.close();
     } catch (IOException e) {
       throw new UncheckedIOException("could not close " + directory, e);

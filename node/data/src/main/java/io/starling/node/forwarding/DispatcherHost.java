@@ -1,0 +1,72 @@
+package io.starling.node.forwarding;
+
+import io.starling.node.replication.protocol.Evaluation;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.replication.protocol.SegmentPause;
+import io.starling.node.routing.ForwardMessage;
+import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/** The rest of the event loop, as the {@link RequestDispatcher} needs it. */
+public interface DispatcherHost {
+  Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now);
+
+  /** Sends; false if it was certainly not sent. */
+  boolean send(NodeId to, ForwardMessage message);
+
+  /**
+   * Forwards requests of a run in order, each with the id {@code firstId + index * idStep}.
+   *
+   * @return the first that was certainly not sent and all after it
+   */
+  default long send(NodeId to, RequestRun run, long requests, long firstId, int idStep) {
+    long left = requests;
+    for (; left != 0; left &= left - 1) {
+      int index = Long.numberOfTrailingZeros(left);
+      if (!send(
+          to, new ForwardMessage.Forward(firstId + (long) index * idStep, run.request(index)))) {
+        break;
+      }
+    }
+    return left;
+  }
+
+  NodeId self();
+
+  /** The primary of a segment, as far as this node knows; null if it knows nothing of it. */
+  @Nullable NodeId primaryOf(int segment);
+
+  SegmentPause pauseOf(int segment);
+
+  /** Whether nothing was heard of a node for as long as a lease lasts. */
+  boolean isSilent(NodeId node);
+
+  /** A node has answered. With one that shares no segment with this, nothing else is said. */
+  void heard(NodeId node, Now now);
+
+  /** Tells a node that takes this one for the primary of a segment which one is. */
+  void tellWhoLeads(NodeId asker, int segment);
+
+  /** The primary has answered a request that was forwarded to it. */
+  void answeredElsewhere(int segment);
+
+  /**
+   * Takes a read that is to be answered from the copy here, on the primary's word.
+   *
+   * @return false if it cannot be; the receiver then hears nothing
+   */
+  boolean readConfirmed(SegmentRequest request, ReadReceiver receiver, Now now);
+
+  /** Whether the reads of a segment are spread over all who hold a copy. */
+  boolean spreadsReads(int segment);
+
+  /** A request is turned away that nobody has evaluated. */
+  void turnedAway(SegmentRequest request);
+
+  /** Has {@link RequestDispatcher#tryAgain} called when this turn of the loop is over. */
+  void tryAgainSoon();
+}
