@@ -241,6 +241,7 @@ public final class WriteBehind {
 
   private void endRound() {
     sealed.reset();
+    view.release();
     sealedBytes = 0;
     bytes = open.bytes();
     boolean refused = false;

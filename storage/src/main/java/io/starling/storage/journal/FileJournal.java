@@ -215,6 +215,10 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
     } catch (IOException e) {
       failure = e;
       throw failed(e);
+    } catch (RuntimeException | Error e) {
+      // The frames may be bound to their positions already, so they must not be written again.
+      failure = failure == null ? new IOException(e) : failure;
+      throw e;
     } finally {
       lock.unlock();
     }

@@ -32,12 +32,10 @@ public final class Prefetch {
   private final long[] entryAddresses;
   private final long[][] tables;
   private final int[] tableIndexes;
-  private final byte[][] buffers;
-  private final int[] bufferOffsets;
+
   private int count;
   private int entryCount;
   private int tableCount;
-  private int bufferCount;
 
   /** Keeps the compiler from leaving out what is read only to have it in the cache. */
   @SuppressWarnings("UnusedVariable")
@@ -53,8 +51,6 @@ public final class Prefetch {
     entryAddresses = new long[2 * keysMax];
     tables = new long[TABLES_PER_KEY * keysMax][];
     tableIndexes = new int[tables.length];
-    buffers = new byte[keysMax][];
-    bufferOffsets = new int[keysMax];
   }
 
   /** A key is going to be looked for. */
@@ -83,14 +79,6 @@ public final class Prefetch {
     if (tableCount < tables.length) {
       tables[tableCount] = table;
       tableIndexes[tableCount++] = index;
-    }
-  }
-
-  /** A place in a buffer is going to be used; one beyond its end is passed over. */
-  public void add(byte[] buffer, int offset) {
-    if (bufferCount < buffers.length) {
-      buffers[bufferCount] = buffer;
-      bufferOffsets[bufferCount++] = offset;
     }
   }
 
@@ -123,14 +111,11 @@ public final class Prefetch {
     for (int i = 0; i < tableCount; i++) {
       sum += (int) tables[i][tableIndexes[i]];
     }
-    for (int i = 0; i < bufferCount; i++) {
-      sum += bufferOffsets[i] < buffers[i].length ? buffers[i][bufferOffsets[i]] : 0;
-    }
+
     read += sum;
     Arrays.fill(tables, 0, tableCount, null);
-    Arrays.fill(buffers, 0, bufferCount, null);
+
     tableCount = 0;
-    bufferCount = 0;
   }
 
   private void readSlots() {

@@ -19,9 +19,11 @@ public abstract sealed class EntryView permits EntryRecord, Lookup {
   /** Has all bits of the type set. */
   static final int SYSTEM = ValueType.SYSTEM.flags();
 
+  static final byte[] NO_BYTES = {};
+
   private static final Hasher64 PLACEMENT = Hashing.xxh64();
 
-  public byte[] keyBytes = {};
+  public byte[] keyBytes = NO_BYTES;
   public int keyOffset;
   public int keyLength;
 
@@ -54,6 +56,11 @@ public abstract sealed class EntryView permits EntryRecord, Lookup {
         (stored & RecordLayout.EXPIRES) == 0
             ? EntryHeader.NEVER
             : (long) LONG.get(head, at + RecordLayout.FIXED_LENGTH);
+  }
+
+  /** Lets go of the arrays of the last use. */
+  public void release() {
+    keyBytes = NO_BYTES;
   }
 
   public final boolean isTombstone() {

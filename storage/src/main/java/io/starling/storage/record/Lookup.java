@@ -16,8 +16,6 @@ public final class Lookup extends EntryView {
   /** The entry is not in a map, or its place there is not known. */
   public static final long NO_PLACE = 0;
 
-  static final byte[] NO_VALUE = {};
-
   /** Where a map puts the first bytes of what it stores, before {@link #decodeHead}. */
   public final byte[] head = new byte[RecordLayout.HEAD_LENGTH_MAX];
 
@@ -30,7 +28,7 @@ public final class Lookup extends EntryView {
   final CRC32C crc = new CRC32C();
 
   private long place;
-  private byte[] value = NO_VALUE;
+  private byte[] value = NO_BYTES;
 
   /** A lookup whose result is known already. */
   public static Lookup of(Key key, @Nullable EntryHeader held) {
@@ -60,10 +58,10 @@ public final class Lookup extends EntryView {
     return this;
   }
 
-  /** Lets go of the arrays of the last use. */
+  @Override
   public void release() {
-    keyBytes = NO_VALUE;
-    value = NO_VALUE;
+    keyBytes = NO_BYTES;
+    value = NO_BYTES;
   }
 
   public @Nullable EntryHeader headerOrNull() {

@@ -35,11 +35,11 @@ public final class WriteScratch {
     if (lookups.length > KEPT_MAX) {
       lookups = Arrays.copyOf(lookups, KEPT_MAX);
     }
-    record.keyBytes = Lookup.NO_VALUE;
+    record.keyBytes = EntryView.NO_BYTES;
     for (int i = Math.min(entries, lookups.length) - 1; i >= 0; i--) {
       Lookup used = lookups[i];
       if (used != null) {
-        used.keyBytes = Lookup.NO_VALUE;
+        used.keyBytes = EntryView.NO_BYTES;
       }
     }
   }

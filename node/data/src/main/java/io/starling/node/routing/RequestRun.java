@@ -111,7 +111,8 @@ public final class RequestRun {
         && argumentCount <= PackedDecoder.ARGUMENTS_MAX
         && command.accepts(argumentCount)
         && !command.is(CommandFlag.BLOCKING)
-        && !command.has(Trait.UNMETERED);
+        && !command.has(Trait.UNMETERED)
+        && !command.has(Trait.PADS_STRING);
   }
 
   public Command command() {
@@ -201,9 +202,11 @@ public final class RequestRun {
     return Arrays.asList(replies);
   }
 
-  /** Lets go of the replies in a range, which were written. */
-  public void releaseReplies(int from, int to) {
-    Arrays.fill(replies, from, to, null);
+  /** Lets go of the replies to some requests, which nobody reads any more. */
+  public void releaseReplies(long requests) {
+    for (long left = requests; left != 0; left &= left - 1) {
+      replies[Long.numberOfTrailingZeros(left)] = null;
+    }
   }
 
   /** Collects requests that lie one after the other in an array of at most 64 KiB. Reusable. */

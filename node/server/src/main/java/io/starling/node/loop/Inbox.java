@@ -129,11 +129,6 @@ final class Inbox {
         && (command == null || !ReplyEstimate.mayBeLarge(copy, command, read.arguments()));
   }
 
-  /** A short step that looks nothing up. */
-  void add(Consumer<Now> step) {
-    add(step::accept, 1, /* mayWrite= */ false);
-  }
-
   /**
    * @param steps how many requests or messages it has
    */

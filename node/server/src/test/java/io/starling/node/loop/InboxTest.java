@@ -45,6 +45,10 @@ class InboxTest {
         now -> taken.add(command + " at " + now.monotonicNanos()));
   }
 
+  private void addStep(Inbox.Input step) {
+    inbox.add(step, 1, /* mayWrite= */ false);
+  }
+
   private void endTurn() {
     while (!tasks.isEmpty()) {
       tasks.remove().run();
@@ -117,7 +121,7 @@ class InboxTest {
 
   @Test
   void whatAStepAddsOvertakesNothingAndGetsATimeOfItsOwn() {
-    inbox.add(
+    addStep(
         now -> {
           nowNanos = 3;
           add(1, "GET added");
@@ -131,7 +135,7 @@ class InboxTest {
   @Test
   void aBugCostsItsStepAndNoOther() {
     RuntimeException bug = new IllegalStateException();
-    inbox.add(
+    addStep(
         now -> {
           throw bug;
         });

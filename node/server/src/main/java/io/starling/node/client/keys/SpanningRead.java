@@ -204,6 +204,8 @@ final class SpanningRead implements ReplyReceiver {
         int index = Long.numberOfTrailingZeros(left);
         receivePart(parts.get(index), run.reply(index));
       }
+      // The merged reply bounds the values that it keeps.
+      run.releaseReplies(answered);
     }
 
     @Override

@@ -115,8 +115,13 @@ public final class PendingRun extends Place implements RunReceiver {
   /** The replies up to an index are written, or about to be. */
   void recordWritten(int end, CommandRecorder recorder) {
     recorder.completed(run, written, end, arrivedNanos);
-    run.releaseReplies(written, end);
+    run.releaseReplies(below(end) & ~below(written));
     written = end;
+  }
+
+  /** The connection is gone, but requests that still wait keep the run on the heap. */
+  void discardReplies() {
+    run.releaseReplies(answered);
   }
 
   @Override
@@ -128,5 +133,6 @@ public final class PendingRun extends Place implements RunReceiver {
           (answered >>> written & 1) == 0 ? null : run.reply(written),
           arrivedNanos);
     }
+    discardReplies();
   }
 }

@@ -182,6 +182,7 @@ public final class ReplyStream {
       writeReady();
     }
     if (released) {
+      pending.discardReplies();
       return;
     }
     long bytes = pending.queue();
