@@ -70,7 +70,7 @@ public final class SegmentCopy {
   private Version purgedThrough = Version.ZERO;
   private boolean needsStoring;
 
-  private SegmentCopy(TrackedStore entries, SegmentJournal journal, Version floor) {
+  SegmentCopy(TrackedStore entries, SegmentJournal journal, Version floor) {
     this.entries = entries;
     this.store = entries.store();
     this.census = entries.census();

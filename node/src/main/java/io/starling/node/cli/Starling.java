@@ -54,9 +54,10 @@ public final class Starling implements Runnable {
     if (System.getProperty(LEAK_DETECTION) == null) {
       System.setProperty(LEAK_DETECTION, "disabled");
     }
-    // Building the parsers of all commands is a large part of the time of a small import.
-    boolean importing = arguments.length > 0 && arguments[0].equals("import");
-    System.exit(commandLine(name -> !importing || name.equals("import")).execute(arguments));
+    // Building the parsers of all commands is a large part of a small import, or of a restart.
+    String first = arguments.length > 0 ? arguments[0] : "";
+    boolean alone = first.equals("import") || first.equals("node");
+    System.exit(commandLine(name -> !alone || name.equals(first)).execute(arguments));
   }
 
   /** The parser with every command that is on the class path. */

@@ -3,8 +3,10 @@ package io.starling.storage.chronicle;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.mapfile.EntryJudge;
+import io.starling.storage.record.Lookup;
 import io.starling.storage.record.RecordLayout;
 import io.starling.storage.segment.EntrySize;
+import java.util.Arrays;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -13,7 +15,7 @@ final class EntryRecords implements EntryJudge {
   private static final int VALUE_LENGTH_MAX =
       RecordLayout.HEAD_LENGTH_MAX + ChronicleSegmentStore.INLINE_LENGTH_MAX;
 
-  private final RecordReader record = new RecordReader();
+  private final Lookup record = new Lookup();
   private final TreeMap<Long, LargeValue> largeValues = new TreeMap<>();
   private long usedBytes;
 
@@ -25,29 +27,36 @@ final class EntryRecords implements EntryJudge {
   }
 
   @Override
-  public boolean accept(byte[] key, byte[] value) {
-    record.read(key, value);
-    if (!record.intact() || !inlineValueMatches(value)) {
+  public boolean accept(byte[] bytes, int keyLength, int valueOffset, int valueLength) {
+    if (!readHead(bytes, keyLength, valueOffset, valueLength)
+        || !inlineValueMatches(bytes, valueOffset + valueLength)) {
       return false;
     }
-    usedBytes += EntrySize.of(Key.of(key), record.valueLength());
-    if (record.inParts()) {
-      largeValues.put(record.partsId(), new LargeValue(Key.of(key), record.valueLength()));
+    usedBytes += EntrySize.of(record);
+    if (record.inParts) {
+      Key key = Key.of(Arrays.copyOf(bytes, keyLength));
+      largeValues.put(record.partsId(), new LargeValue(key, record.valueLength));
     }
     return true;
   }
 
+  private boolean readHead(byte[] bytes, int keyLength, int valueOffset, int valueLength) {
+    System.arraycopy(
+        bytes, valueOffset, record.head, 0, Math.min(valueLength, RecordLayout.HEAD_LENGTH_MAX));
+    return record.of(bytes, 0, keyLength, /* hash= */ 0).decodeHead(valueLength);
+  }
+
   /** Whether the parts of a large value match is seen when they are read. */
-  private boolean inlineValueMatches(byte[] value) {
-    return record.inParts()
-        || Entry.hashValue(record.inlineValue(value)) == record.header().valueHash();
+  private boolean inlineValueMatches(byte[] bytes, int end) {
+    return record.inParts
+        || Entry.hashValue(bytes, end - record.valueLength, record.valueLength) == record.valueHash;
   }
 
   @Override
-  public void discard(byte[] key, byte[] value) {
-    record.read(key, value);
-    usedBytes -= EntrySize.of(Key.of(key), record.valueLength());
-    if (record.inParts()) {
+  public void discard(byte[] bytes, int keyLength, int valueOffset, int valueLength) {
+    boolean unused = readHead(bytes, keyLength, valueOffset, valueLength);
+    usedBytes -= EntrySize.of(record);
+    if (record.inParts) {
       largeValues.remove(record.partsId());
     }
   }

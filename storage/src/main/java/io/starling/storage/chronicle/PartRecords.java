@@ -35,12 +35,13 @@ final class PartRecords implements EntryJudge {
   }
 
   @Override
-  public boolean accept(byte[] key, byte[] value) {
-    int length = value.length - CHECKSUM_LENGTH;
-    if (RecordLayout.getInt(value, 0) != checksum(key, value, CHECKSUM_LENGTH, length)) {
+  public boolean accept(byte[] bytes, int keyLength, int valueOffset, int valueLength) {
+    int length = valueLength - CHECKSUM_LENGTH;
+    if (RecordLayout.getInt(bytes, valueOffset)
+        != checksum(bytes, bytes, valueOffset + CHECKSUM_LENGTH, length)) {
       return false;
     }
-    found.merge(RecordLayout.getLong(key, 0), 1, Integer::sum);
+    found.merge(RecordLayout.getLong(bytes, 0), 1, Integer::sum);
     return true;
   }
 
@@ -50,7 +51,7 @@ final class PartRecords implements EntryJudge {
   }
 
   @Override
-  public void discard(byte[] key, byte[] value) {
-    found.merge(RecordLayout.getLong(key, 0), -1, Integer::sum);
+  public void discard(byte[] bytes, int keyLength, int valueOffset, int valueLength) {
+    found.merge(RecordLayout.getLong(bytes, 0), -1, Integer::sum);
   }
 }

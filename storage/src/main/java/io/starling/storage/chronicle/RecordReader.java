@@ -4,7 +4,6 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.mapfile.StoredValue;
 import io.starling.storage.record.Lookup;
 import io.starling.storage.record.RecordLayout;
-import java.util.Arrays;
 
 /**
  * Reads the records of a table. One object serves all calls of its owner: it holds what the last
@@ -30,11 +29,6 @@ final class RecordReader {
   /** Reads the head of a record where it lies. The key is part of the checksum. */
   void read(byte[] key, StoredValue stored) {
     boolean unused = readHead(stored, found.of(key, 0, key.length, /* hash= */ 0));
-  }
-
-  /** The same of a record that is on the heap. */
-  void read(byte[] key, byte[] stored) {
-    read(key, stored, 0, stored.length);
   }
 
   /** The same of a record in part of an array. */
@@ -68,12 +62,7 @@ final class RecordReader {
     return found.header();
   }
 
-  /** The value of an intact record that is not in parts, and on the heap. */
-  byte[] inlineValue(byte[] stored) {
-    return Arrays.copyOfRange(stored, stored.length - valueLength(), stored.length);
-  }
-
-  /** The same of one that was read where it lies. */
+  /** The value of an intact record that is not in parts. */
   byte[] inlineValue(StoredValue stored) {
     return inlineValue(stored, valueLength());
   }

@@ -5,6 +5,7 @@ import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Key;
 import io.starling.storage.segment.LossListener;
 import io.starling.storage.segment.SegmentStore;
+import io.starling.storage.segment.SegmentTasks;
 import io.starling.storage.segment.StoreExtent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,9 +15,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,8 +26,9 @@ import java.util.function.IntPredicate;
 /**
  * The segment stores in one directory.
  *
- * <p>Thread rule: opened by one thread; then stores are made, found and dropped by the loops that
- * own them, while one disk thread syncs them all. They are prepared in any thread.
+ * <p>Thread rule: several stores are opened at once, each in one thread, which calls the hooks;
+ * then stores are made, found and dropped by the loops that own them, while one disk thread syncs
+ * them all. They are prepared in any thread.
  */
 public final class StoreCatalogue implements AutoCloseable {
   private final Path directory;
@@ -40,7 +42,7 @@ public final class StoreCatalogue implements AutoCloseable {
   private final MapHeads heads = new MapHeads();
   private final ConcurrentSkipListMap<Integer, ChronicleSegmentStore> stores =
       new ConcurrentSkipListMap<>();
-  private final SortedMap<Integer, StoreOpening> openings = new TreeMap<>();
+  private final SortedMap<Integer, StoreOpening> openings = new ConcurrentSkipListMap<>();
 
   private volatile boolean namesChanged;
 
@@ -80,7 +82,12 @@ public final class StoreCatalogue implements AutoCloseable {
               SegmentFiles.nextGeneration(directory));
       // Loads Chronicle Map here, not on the loop that creates the first store.
       byte[] unused = MapFile.head(TableShape.ENTRIES, catalogue.heads);
-      found.forEach((segment, files) -> catalogue.openOne(segment, files, stop));
+      SegmentTasks.start(
+              "starling-audit",
+              found.keySet(),
+              segment ->
+                  catalogue.openOne(segment, Objects.requireNonNull(found.get(segment)), stop))
+          .finish();
       return catalogue;
     } catch (IOException e) {
       throw new UncheckedIOException("could not read " + directory, e);

@@ -134,7 +134,12 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
    * anything else if there is a file of one. What cannot be read is damage.
    */
   public ReplaySummary replay(Visitor visitor) {
-    ReplaySummary summary = new JournalReader().read(inherited, visitor);
+    return replay((position, segment, isPut) -> true, visitor);
+  }
+
+  /** The same for some of the records. The others are checked and counted, but not decoded. */
+  public ReplaySummary replay(Selection selection, Visitor visitor) {
+    ReplaySummary summary = new JournalReader(selection, visitor).read(inherited);
     lastEnd = inherited.isEmpty() ? 0 : inherited.getLast().endPosition();
     return summary;
   }
@@ -420,5 +425,19 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
      * @param position of the beginning of the record
      */
     void visit(long position, JournalRecord record);
+
+    /** Sees a put that can be read without decoding it. */
+    default void visitEncoded(long position, EncodedPut put) {
+      visit(position, put.decode());
+    }
+
+    /** Follows the records of each file, whose bytes are overwritten afterwards. */
+    default void endOfFile() {}
+  }
+
+  /** Is asked for each record, in order, whether the visitor is to see it. */
+  @FunctionalInterface
+  public interface Selection {
+    boolean wants(long position, int segment, boolean isPut);
   }
 }

@@ -2,7 +2,6 @@ package io.starling.storage.journal;
 
 import static io.starling.storage.record.RecordLayout.INT;
 
-import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -53,26 +52,18 @@ final class Frame {
   }
 
   /** Length of the payload of the record at an offset, or -1 if there is no whole record. */
-  static int payloadLength(ByteBuffer file, int offset, int limit, long position, CRC32C crc) {
+  static int payloadLength(byte[] file, int offset, int limit, long position, CRC32C crc) {
     if (offset + HEAD_LENGTH > limit) {
       return -1;
     }
-    int length = file.getInt(offset);
-    boolean plausible = length > 0 && length <= limit - offset - HEAD_LENGTH;
-    if (!plausible
-        || file.getInt(offset + CHECKSUM) != checksum(file, offset, length, position, crc)) {
+    int length = (int) INT.get(file, offset);
+    if (length <= 0 || length > limit - offset - HEAD_LENGTH) {
       return -1;
     }
-    return length;
-  }
-
-  private static int checksum(
-      ByteBuffer file, int offset, int payloadLength, long position, CRC32C crc) {
     crc.reset();
-    file.limit(offset + HEAD_LENGTH + payloadLength).position(offset + HEAD_LENGTH);
-    crc.update(file);
-    file.limit(file.capacity());
-    return placed((int) crc.getValue(), position, payloadLength);
+    crc.update(file, offset + HEAD_LENGTH, length);
+    int checksum = placed((int) crc.getValue(), position, length);
+    return (int) INT.get(file, offset + CHECKSUM) == checksum ? length : -1;
   }
 
   /** The finalizer of MurmurHash3: every bit of the position counts. */

@@ -15,6 +15,7 @@ import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.record.EntryRecord;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -41,7 +42,7 @@ final class JournalCodec {
   private static final int VERSION_LENGTH = 2 * Long.BYTES;
   private static final int ENTRY_LENGTH = VERSION_LENGTH + 2 * Long.BYTES + 3 * Integer.BYTES;
 
-  private static final int RECORDS_HEAD_LENGTH = KIND_LENGTH + VERSION_LENGTH + Integer.BYTES;
+  static final int RECORDS_HEAD_LENGTH = KIND_LENGTH + VERSION_LENGTH + Integer.BYTES;
 
   private JournalCodec() {}
 
@@ -124,12 +125,34 @@ final class JournalCodec {
     }
   }
 
+  /** The segment of the record at an offset. */
+  static int segmentAt(byte[] bytes, int at) {
+    return (int) INT.get(bytes, at) & SEGMENT_MASK;
+  }
+
+  /** Whether the record at an offset is a put, in any encoding. */
+  static boolean isPutAt(byte[] bytes, int at) {
+    int kind = (int) INT.get(bytes, at) >>> KIND_SHIFT;
+    return kind == PUT || kind == RECORDS;
+  }
+
+  /** Whether the record at an offset can be read as an {@link EncodedPut}. */
+  static boolean isEncodedPutAt(byte[] bytes, int at) {
+    return (int) INT.get(bytes, at) >>> KIND_SHIFT == RECORDS;
+  }
+
+  /** The number of entries that such a record claims. */
+  static int entryCountAt(byte[] bytes, int at) {
+    return (int) INT.get(bytes, at + KIND_LENGTH + VERSION_LENGTH);
+  }
+
   /**
-   * Reads one record, which takes all that remains of the buffer.
+   * Reads the record in part of an array.
    *
    * @throws IllegalArgumentException if it is not a record, though its checksum was right
    */
-  static JournalRecord decode(ByteBuffer in) {
+  static JournalRecord decode(byte[] bytes, int at, int length) {
+    ByteBuffer in = ByteBuffer.wrap(bytes, at, length).order(ByteOrder.LITTLE_ENDIAN);
     int kindAndSegment = in.getInt();
     int segment = kindAndSegment & SEGMENT_MASK;
     int kind = kindAndSegment >>> KIND_SHIFT;

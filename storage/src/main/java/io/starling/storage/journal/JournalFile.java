@@ -9,6 +9,7 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -134,14 +135,18 @@ final class JournalFile {
    * The beginning of the file. Read, not mapped: of a sector that is damaged a mapped page would
    * end the process.
    *
-   * @param count of bytes, or as many as there are
+   * @param into is filled from its start, or as far as the file goes
    */
-  Content read(int count) {
-    ByteBuffer bytes = ByteBuffer.allocate(Math.min(length, count)).order(ByteOrder.LITTLE_ENDIAN);
+  Content read(byte[] into) {
+    ByteBuffer bytes =
+        ByteBuffer.wrap(into)
+            .slice(0, Math.min(length, into.length))
+            .order(ByteOrder.LITTLE_ENDIAN);
     boolean isWhole = true;
     for (int from = 0; from < bytes.capacity(); from += STRETCH) {
       bytes.limit(Math.min(bytes.capacity(), from + STRETCH)).position(from);
       isWhole &= readFully(bytes);
+      Arrays.fill(into, bytes.position(), bytes.limit(), (byte) 0);
     }
     return new Content(bytes.clear(), isWhole);
   }
@@ -188,7 +193,7 @@ final class JournalFile {
 
   /** The position up to which this file's head says that the journal was synced; 0 if none. */
   long syncedPosition() {
-    ByteBuffer head = read(HEAD_LENGTH).bytes();
+    ByteBuffer head = read(new byte[HEAD_LENGTH]).bytes();
     int offset = hasHead(head, base) ? head.getInt(SYNCED_END) : HEAD_LENGTH;
     return offset == HEAD_LENGTH ? 0 : base + (offset == 0 ? length : offset);
   }

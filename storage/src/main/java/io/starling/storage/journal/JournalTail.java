@@ -55,7 +55,8 @@ public final class JournalTail {
     long synced = files.stream().mapToLong(JournalFile::syncedPosition).max().orElse(0);
     List<JournalFile> tail =
         files.stream().filter(file -> file.base() + file.length() > synced).toList();
-    ReplaySummary found = new JournalReader().read(tail, (position, record) -> {});
+    ReplaySummary found =
+        new JournalReader((position, segment, isPut) -> false, (position, record) -> {}).read(tail);
     return Stream.concat(found.holes().stream(), found.damages().stream())
         .mapToLong(ReplaySummary.Damage::from)
         .filter(from -> from >= synced)

@@ -32,7 +32,15 @@ public final class Sweeps implements FileJournal.Visitor {
 
   /** Adds the floor that a segment has after the last record. */
   public void endWithFloor(int segment, Version floor) {
-    add(floors, segment, Long.MAX_VALUE, floor);
+    // No entry is at or below zero.
+    if (!floor.equals(Version.ZERO)) {
+      add(floors, segment, Long.MAX_VALUE, floor);
+    }
+  }
+
+  /** Whether a segment has a floor or a purge. */
+  boolean affect(int segment) {
+    return floors.containsKey(segment) || purges.containsKey(segment);
   }
 
   private static void add(Map<Integer, Limits> kind, int segment, long position, Version limit) {

@@ -1,6 +1,6 @@
 package io.starling.storage.mapfile;
 
-import com.dynatrace.hash4j.hashing.Hashing;
+import io.starling.storage.record.EntryView;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,9 @@ final class EntryWalk {
   private final MapGeometry geometry;
   private final EntryJudge judge;
   private final ByteBuffer slice;
+  private final int limit;
 
+  private byte[] copied = {};
   private int keyOffset;
   private int keyLength;
   private int valueOffset;
@@ -25,27 +27,36 @@ final class EntryWalk {
     this.geometry = geometry;
     this.judge = judge;
     this.slice = slice;
+    this.limit = geometry.chunkOffset(geometry.chunks());
   }
 
   /** Goes through the whole slice. */
   void into(FoundEntries found) {
     boolean inTorn = false;
     for (int chunk = 0; chunk < geometry.chunks(); ) {
-      byte @Nullable [] key = locate(chunk) ? key() : null;
-      if (key != null && judge.accept(key, value())) {
-        int taken = geometry.chunksOf(valueOffset + valueLength - geometry.chunkOffset(chunk));
-        found.add(chunk, taken, Hashing.xxh64().hashBytesToLong(key));
+      // No entry is all zeros: its value has a length.
+      if (isZero(chunk)) {
         inTorn = false;
-        chunk += taken;
-      } else {
-        boolean torn = !isZero(chunk);
-        if (torn && !inTorn) {
-          found.addTorn();
-        }
-        inTorn = torn;
         chunk++;
+        continue;
       }
+      int taken = accept(chunk, found);
+      if (taken == 0 && !inTorn) {
+        found.addTorn();
+      }
+      inTorn = taken == 0;
+      chunk += Math.max(1, taken);
     }
+  }
+
+  /** Adds the entry at a chunk, and returns how many chunks it takes; 0 if there is none. */
+  private int accept(int chunk, FoundEntries found) {
+    if (!locate(chunk) || !judge.accept(copy(), keyLength, valueOffset - keyOffset, valueLength)) {
+      return 0;
+    }
+    int taken = geometry.chunksOf(valueOffset + valueLength - geometry.chunkOffset(chunk));
+    found.add(chunk, taken, EntryView.hashKey(copied, 0, keyLength));
+    return taken;
   }
 
   /** Makes the chunks that no entry takes zeros again. */
@@ -83,29 +94,35 @@ final class EntryWalk {
     int start = geometry.chunkOffset(chunk);
     keyLength = lengthAt(start);
     keyOffset = start + stopBitLength(keyLength);
-    if (keyLength < 0 || (long) keyOffset + keyLength >= limit()) {
+    if (keyLength < 0 || (long) keyOffset + keyLength >= limit) {
       return false;
     }
     valueLength = lengthAt(keyOffset + keyLength);
     valueOffset = keyOffset + keyLength + stopBitLength(valueLength);
     return valueLength >= 0
-        && (long) valueOffset + valueLength <= limit()
+        && (long) valueOffset + valueLength <= limit
         && judge.isPlausible(keyLength, valueLength);
   }
 
   /** Tells the judge that the entry at a chunk is not in the map. */
   void discard(int chunk) {
     if (locate(chunk)) {
-      judge.discard(key(), value());
+      judge.discard(copy(), keyLength, valueOffset - keyOffset, valueLength);
     }
   }
 
-  private byte[] key() {
-    return bytes(keyOffset, keyLength);
+  /** Copies the located entry, from its key on. */
+  private byte[] copy() {
+    int length = valueOffset + valueLength - keyOffset;
+    if (copied.length < length) {
+      copied = new byte[Math.max(length, 2 * copied.length)];
+    }
+    slice.get(keyOffset, copied, 0, length);
+    return copied;
   }
 
-  private byte[] value() {
-    return bytes(valueOffset, valueLength);
+  private byte[] key() {
+    return Arrays.copyOf(copy(), keyLength);
   }
 
   /** Whether the entries that begin at two chunks have the same key. */
@@ -114,20 +131,10 @@ final class EntryWalk {
     return locate(other) && Arrays.equals(key, key());
   }
 
-  private int limit() {
-    return geometry.chunkOffset(geometry.chunks());
-  }
-
-  private byte[] bytes(int offset, int length) {
-    byte[] bytes = new byte[length];
-    slice.get(offset, bytes);
-    return bytes;
-  }
-
   /** A length, seven bits a byte, the lowest first, as it is shortest; -1 if there is none. */
   private int lengthAt(int offset) {
     int length = 0;
-    for (int i = 0; i < STOP_BIT_BYTES_MAX && offset + i < limit(); i++) {
+    for (int i = 0; i < STOP_BIT_BYTES_MAX && offset + i < limit; i++) {
       int bits = slice.get(offset + i);
       length |= (bits & 0x7f) << (7 * i);
       if (bits >= 0) {

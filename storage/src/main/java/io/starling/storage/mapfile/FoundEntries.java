@@ -73,8 +73,11 @@ final class FoundEntries {
   long[] takenBits(int words) {
     long[] bits = new long[words];
     for (int i = 0; i < count; i++) {
-      for (int bit = chunk[i]; bit < chunk[i] + taken[i]; bit++) {
-        bits[bit >>> 6] |= 1L << bit;
+      int end = chunk[i] + taken[i];
+      for (int bit = chunk[i]; bit < end; ) {
+        int inWord = Math.min(end - bit, Long.SIZE - bit % Long.SIZE);
+        bits[bit / Long.SIZE] |= -1L >>> (Long.SIZE - inWord) << bit;
+        bit += inWord;
       }
     }
     return bits;

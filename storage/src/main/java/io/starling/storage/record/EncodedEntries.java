@@ -94,7 +94,7 @@ public final class EncodedEntries extends AbstractList<KeyedEntry> implements Ra
     EncodedEntries encoded = new EncodedEntries(bytes, count);
     int at = 0;
     for (int i = 0; i < count; i++) {
-      if (!EntryRecord.isWellFormed(bytes, at)) {
+      if (!EntryRecord.isWellFormed(bytes, at, bytes.length)) {
         throw new IllegalArgumentException("malformed entry record at offset " + at);
       }
       at = view.read(bytes, at, /* hash= */ 0).end;

@@ -90,9 +90,9 @@ public final class EntryRecord extends EntryView {
         + (int) INT.get(bytes, at + STORED_LENGTH);
   }
 
-  /** Whether the lengths and flags of a record are possible, and it ends within its array. */
-  static boolean isWellFormed(byte[] bytes, int at) {
-    if (bytes.length - at < KEY) {
+  /** Whether the lengths and flags of a record are possible, and it ends no later than a limit. */
+  public static boolean isWellFormed(byte[] bytes, int at, int limit) {
+    if (limit - at < KEY) {
       return false;
     }
     int keyLength = (int) INT.get(bytes, at + KEY_LENGTH);
@@ -100,7 +100,7 @@ public final class EntryRecord extends EntryView {
     if (keyLength < 0
         || keyLength > Key.STORED_LENGTH_MAX
         || storedLength < RecordLayout.FIXED_LENGTH
-        || storedLength > bytes.length - at - KEY - keyLength) {
+        || storedLength > limit - at - KEY - keyLength) {
       return false;
     }
     byte stored = bytes[at + KEY + keyLength + RecordLayout.FLAGS];

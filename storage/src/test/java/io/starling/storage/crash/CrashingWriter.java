@@ -16,6 +16,7 @@ import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
+import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.journal.Sweeps;
 import io.starling.storage.metadata.FileMetadataStore;
 import io.starling.storage.segment.HeapSegmentStore;
@@ -61,7 +62,7 @@ final class CrashingWriter {
             (segment, key) -> {
               throw new IllegalStateException("damaged: " + key);
             });
-    replay = new StoreReplay(stores::find, new Sweeps());
+    replay = new StoreReplay(stores::find, new Sweeps(), HeldEntries.SKIP);
   }
 
   public static void main(String[] arguments) throws IOException {
@@ -130,7 +131,8 @@ final class CrashingWriter {
     for (int segment = 0; segment < RandomWrites.SEGMENTS; segment++) {
       model.put(segment, new HeapSegmentStore());
     }
-    StoreReplay onModel = new StoreReplay(segment -> Optional.of(model.get(segment)), new Sweeps());
+    StoreReplay onModel =
+        new StoreReplay(segment -> Optional.of(model.get(segment)), new Sweeps(), HeldEntries.SKIP);
     for (long n = 1; n <= done; n++) {
       onModel.visit(0, RandomWrites.number(n));
     }

@@ -1,5 +1,6 @@
 package io.starling.storage.journal;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -292,9 +293,12 @@ final class FileJournalTest {
     open();
     journal.append(1, put(1, 30));
     JournalFile file = JournalFile.open(files().getFirst());
-    assertTrue(file.read(file.length()).isWhole());
+    assertTrue(file.read(new byte[file.length()]).isWhole());
     file.close();
-    assertFalse(file.read(file.length()).isWhole());
+    byte[] reused = new byte[file.length()];
+    Arrays.fill(reused, (byte) 1);
+    assertFalse(file.read(reused).isWhole());
+    assertArrayEquals(new byte[file.length()], reused);
   }
 
   @Test

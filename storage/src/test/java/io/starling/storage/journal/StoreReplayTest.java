@@ -1,6 +1,7 @@
 package io.starling.storage.journal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
@@ -11,6 +12,8 @@ import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
+import io.starling.storage.journal.StoreReplay.HeldEntries;
+import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.segment.HeapSegmentStore;
 import io.starling.storage.segment.SegmentStore;
 import java.lang.reflect.Proxy;
@@ -62,16 +65,84 @@ final class StoreReplayTest {
     }
   }
 
+  @Test
+  void heldEntriesAreWrittenOnlyIfAskedForAndAStoreWithoutSweepsIsNotScanned() {
+    for (HeldEntries held : HeldEntries.values()) {
+      SegmentStore store = new HeapSegmentStore();
+      Entry entry = Entry.of(version(1), EntryHeader.NEVER, 0, new byte[3]);
+      store.put(key(0), entry);
+      List<String> calls = new ArrayList<>();
+      Sweeps sweeps = new Sweeps();
+      sweeps.endWithFloor(0, Version.ZERO);
+      StoreReplay replay =
+          new StoreReplay(segment -> Optional.of(recording(store, calls)), sweeps, held);
+
+      replay.sweep(0);
+      replay.visitEncoded(0, view(encoded(put(key(0), entry))));
+      replay.endOfFile();
+
+      assertEquals(held == HeldEntries.REWRITE, calls.contains("put"));
+      assertEquals(0, Collections.frequency(calls, "scan"));
+    }
+  }
+
+  @Test
+  void anEntryThatDiffersInOneFieldIsNotTakenForTheOneHeld() {
+    Entry held = Entry.of(version(1), 5, 0, new byte[] {1});
+    for (Entry other :
+        List.of(
+            Entry.of(version(2), 5, 0, new byte[] {1}),
+            Entry.of(new Version(2, 1), 5, 0, new byte[] {1}),
+            Entry.of(version(1), 6, 0, new byte[] {1}),
+            Entry.of(version(1), 5, EntryHeader.BATCH, new byte[] {1}),
+            Entry.of(version(1), 5, 0, new byte[] {2}))) {
+      SegmentStore store = new HeapSegmentStore();
+      store.put(key(0), held);
+      replay(List.of(put(key(0), other)), store);
+      assertEquals(other, store.get(key(0)));
+    }
+  }
+
+  @Test
+  void anEncodedPutMustConsistOfTheEntriesThatItClaims() {
+    byte[] whole = encoded(put(key(0), Entry.tombstone(version(1), 0)));
+    for (int length = 0; length < whole.length; length++) {
+      int cut = Math.max(length, Integer.BYTES);
+      assertThrows(IllegalArgumentException.class, () -> new EncodedPut().of(whole, 0, cut));
+    }
+    whole[JournalCodec.RECORDS_HEAD_LENGTH - Integer.BYTES]++;
+    assertThrows(IllegalArgumentException.class, () -> view(whole));
+  }
+
+  private static byte[] encoded(JournalRecord record) {
+    Write.Put put = (Write.Put) ((Written) record).write();
+    EncodedEntries entries = EncodedEntries.of(put.entries());
+    byte[] bytes = new byte[JournalCodec.length(entries)];
+    JournalCodec.encodeRecords(0, put.version(), entries, bytes, 0);
+    return bytes;
+  }
+
+  private static EncodedPut view(byte[] bytes) {
+    return new EncodedPut().of(bytes, 0, bytes.length);
+  }
+
+  /** Four of five puts come encoded, as in a journal that spans the end of an upgrade. */
   private static void replay(List<JournalRecord> journal, SegmentStore store) {
     Sweeps sweeps = new Sweeps();
     for (int position = 0; position < journal.size(); position++) {
       sweeps.visit(position, journal.get(position));
     }
-    StoreReplay replay = new StoreReplay(segment -> Optional.of(store), sweeps);
+    StoreReplay replay = new StoreReplay(segment -> Optional.of(store), sweeps, HeldEntries.SKIP);
     replay.sweep(0);
     for (int position = 0; position < journal.size(); position++) {
-      replay.visit(position, journal.get(position));
+      JournalRecord record = journal.get(position);
+      if (position % 5 < 4 && record instanceof Written(int segment, Write.Put put)) {
+        replay.visitEncoded(position, view(encoded(record)));
+      } else {
+        replay.visit(position, record);
+      }
     }
+    replay.endOfFile();
   }
 
   private static Map<Key, Entry> model(List<JournalRecord> records) {

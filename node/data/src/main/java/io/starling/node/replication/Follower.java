@@ -363,7 +363,9 @@ final class Follower implements Role {
 
   private boolean isTimeToTakeOver() {
     long now = context.nanos();
-    if (context.areTakeoversDeferred() || replica.copy() == null) {
+    // A sole member has no peer that its own stall could make seem silent.
+    boolean deferred = context.areTakeoversDeferred() && configuration.members().size() > 1;
+    if (deferred || replica.copy() == null) {
       return false;
     }
     if (configuration.primary().equals(context.self())) {

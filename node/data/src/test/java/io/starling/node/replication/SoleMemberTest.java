@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,6 +21,17 @@ class SoleMemberTest {
 
   private long records() {
     return ensemble.replica('a').copy().lastPosition();
+  }
+
+  @Test
+  void afterARestartItServesAtOnceThoughItsFirstTickIsLate() {
+    take("SET k v");
+    ensemble.settle();
+    ensemble.actor('a').restart();
+    ensemble.actor('a').context().deferTakeovers();
+    ensemble.pass(50);
+    assertTrue(ensemble.replica('a').isServing());
+    assertEquals("v", ensemble.valueAt('a', "k"));
   }
 
   @Test

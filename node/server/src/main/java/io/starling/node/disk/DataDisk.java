@@ -1,6 +1,7 @@
 package io.starling.node.disk;
 
 import io.netty.util.concurrent.EventExecutor;
+import io.starling.antientropy.copy.CountedStore;
 import io.starling.antientropy.copy.DetachedCopy;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.level.NodeLevel;
@@ -72,6 +73,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   private final StoreThread fileThread;
   private final FileOperations fileOperations;
   private final Checkpoints checkpoints;
+  private final InitialCounts counts = new InitialCounts();
   private final Map<Integer, StoreMaintenance> maintenanceByLoop = new ConcurrentHashMap<>();
 
   private DataDisk(
@@ -184,6 +186,16 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     }
   }
 
+  /** Starts to read the stores in the background, so that {@link #openCopy} need not. */
+  public void startCounting() {
+    counts.start(stores);
+  }
+
+  /** Blocks until that is done. Must be called before the event loops start. */
+  public void finishCounting() {
+    counts.finish();
+  }
+
   /** Who this node is. */
   public NodeId nodeId() {
     return directory.nodeId();
@@ -277,10 +289,13 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
 
   @Override
   public SegmentCopy openCopy(int segment, Version floor) {
-    Optional<SegmentStore> present = stores.find(segment);
-    SegmentStore store = present.isPresent() ? present.get() : stores.create(segment);
-    return SegmentCopy.open(
-        segment, buffers.open(segment, store), logOf(segment), log.floorOf(segment, floor));
+    Optional<CountedStore> counted = counts.take(segment);
+    SegmentStore store =
+        buffers.open(segment, stores.find(segment).orElseGet(() -> stores.create(segment)));
+    Version laid = log.floorOf(segment, floor);
+    return counted.isPresent()
+        ? counted.get().open(segment, store, logOf(segment), laid)
+        : SegmentCopy.open(segment, store, logOf(segment), laid);
   }
 
   private WriteAheadLog logOf(int segment) {
@@ -381,6 +396,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   @Override
   public void dropCopy(int segment) {
     long unused = logOf(segment).appendReset(segment);
+    counts.take(segment);
     buffers.drop(segment);
     stores.drop(segment, fileOperations);
   }
@@ -401,6 +417,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   /** Syncs and closes everything; the next start then need not repair anything. */
   @Override
   public void close() {
+    counts.finish();
     fileThread.close();
     storeThread.close();
     thread.close();

@@ -42,7 +42,7 @@ final class FileLosses implements LossListener {
   }
 
   @Override
-  public void beforeLoss(int segment) {
+  public synchronized void beforeLoss(int segment) {
     LOG.warn(
         "Segment {}: a file is missing, truncated or unreadable; the local replica is lost",
         segment);
@@ -50,7 +50,7 @@ final class FileLosses implements LossListener {
   }
 
   @Override
-  public void beforeBlankFile(int segment, boolean truncated) {
+  public synchronized void beforeBlankFile(int segment, boolean truncated) {
     if (pageCacheSurvived) {
       beforeLoss(segment);
     } else if (truncated) {
@@ -60,7 +60,7 @@ final class FileLosses implements LossListener {
   }
 
   @Override
-  public void beforeMissingValues(int segment, List<Key> keys) {
+  public synchronized void beforeMissingValues(int segment, List<Key> keys) {
     if (largeInJournal == null) {
       largeInJournal = scanJournal();
     }
@@ -74,9 +74,9 @@ final class FileLosses implements LossListener {
     Set<Key> keys = new HashSet<>();
     ReplaySummary unused =
         journal.replay(
+            loads.validRecords(),
             (position, record) -> {
-              if (record instanceof Written(int segment, Write.Put put)
-                  && !loads.isVoid(segment, position)) {
+              if (record instanceof Written(int segment, Write.Put put)) {
                 put.entries().stream()
                     .filter(
                         each ->

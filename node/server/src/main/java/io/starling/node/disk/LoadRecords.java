@@ -1,7 +1,9 @@
 package io.starling.node.disk;
 
+import io.starling.storage.journal.FileJournal.Selection;
 import io.starling.storage.metadata.MetadataStore;
 import java.nio.ByteBuffer;
+import java.util.Map;
 
 /**
  * Up to where the journal says nothing about a store any more: the store was filled past it and
@@ -27,10 +29,17 @@ final class LoadRecords {
         metadata.put(name, ByteBuffer.allocate(Long.BYTES).putLong(journalPosition).array());
   }
 
-  /** Whether a record that begins at a position is to be passed over. */
-  boolean isVoid(int segment, long journalPosition) {
-    byte[] record = metadata.get(PREFIX + segment);
-    return record != null && journalPosition < ByteBuffer.wrap(record).getLong();
+  /** Selects the records that are not void, by the present notes. */
+  Selection validRecords() {
+    Map<String, byte[]> notes = metadata.withPrefix(PREFIX);
+    int last = notes.keySet().stream().mapToInt(LoadRecords::segmentOf).max().orElse(-1);
+    long[] validFrom = new long[last + 1];
+    notes.forEach((name, record) -> validFrom[segmentOf(name)] = ByteBuffer.wrap(record).getLong());
+    return (position, segment, isPut) -> segment > last || position >= validFrom[segment];
+  }
+
+  private static int segmentOf(String name) {
+    return Integer.parseInt(name.substring(PREFIX.length()));
   }
 
   /** The journal is a new one if it ends before what was noted of it. */

@@ -13,18 +13,19 @@ import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.journal.FileJournal;
+import io.starling.storage.journal.FileJournal.Selection;
 import io.starling.storage.journal.JournalRecord;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalTail;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
+import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.journal.Sweeps;
 import io.starling.storage.metadata.MetadataStore;
 import java.nio.charset.StandardCharsets;
-import java.util.Set;
+import java.util.BitSet;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,26 +126,32 @@ final class Recovery {
    */
   void replay(FileJournal journal, StoreCatalogue stores, Notes notes) {
     Sweeps sweeps = new Sweeps();
-    TreeSet<Integer> storeless = new TreeSet<>();
-    TreeSet<Integer> replayed = new TreeSet<>();
+    Selection valid = notes.loads().validRecords();
+    boolean replays = !wasCleanStop();
+    BitSet recorded = new BitSet();
+    BitSet replayed = new BitSet();
     ReplaySummary first =
         journal.replay(
+            (position, segment, isPut) -> {
+              recorded.set(segment);
+              if (!replays || !valid.wants(position, segment, isPut)) {
+                return false;
+              }
+              replayed.set(segment);
+              return !isPut;
+            },
             (position, record) -> {
-              if (stores.find(record.segment()).isEmpty()) {
-                storeless.add(record.segment());
-              }
-              if (!wasCleanStop() && !notes.loads().isVoid(record.segment(), position)) {
-                sweeps.visit(position, record);
-                replayed.add(record.segment());
-                noteFloor(record, notes.floors());
-              }
+              sweeps.visit(position, record);
+              noteFloor(record, notes.floors());
             });
-    ReplaySummary second = wasCleanStop() ? first : restoreStores(journal, stores, notes, sweeps);
+    ReplaySummary second = replays ? restoreStores(journal, stores, notes, sweeps) : first;
     // A failing disk may read a stretch only one of the two times.
     ReplaySummary summary = first.isDamaged(directory.previousStop()) ? first : second;
     notes.loads().forgetBeyond(journal.position());
     // Done to a later store of the segment these records would bring back what was deleted since.
-    storeless.forEach(segment -> notes.loads().note(segment, journal.position()));
+    recorded.stream()
+        .filter(segment -> stores.find(segment).isEmpty())
+        .forEach(segment -> notes.loads().note(segment, journal.position()));
     if (!wasCleanStop() && summary.records() > 0) {
       LOG.info("Replayed {} journal records after an unclean shutdown", summary.records());
     }
@@ -158,20 +165,20 @@ final class Recovery {
     noteSync(journal);
   }
 
-  /** Scans each store once, and reads the journal a second time. */
-  private static ReplaySummary restoreStores(
+  /** Scans the stores that have floors or purges, and reads the journal a second time. */
+  private ReplaySummary restoreStores(
       FileJournal journal, StoreCatalogue stores, Notes notes, Sweeps sweeps) {
-    StoreReplay toStores = new StoreReplay(stores::find, sweeps);
+    StoreReplay toStores = new StoreReplay(stores::find, sweeps, heldEntries());
     for (int segment : stores.stores().keySet()) {
       sweeps.endWithFloor(segment, notes.floors().floorOf(segment, Version.ZERO));
       toStores.sweep(segment);
     }
-    return journal.replay(
-        (position, record) -> {
-          if (!notes.loads().isVoid(record.segment(), position)) {
-            toStores.visit(position, record);
-          }
-        });
+    return journal.replay(notes.loads().validRecords(), toStores);
+  }
+
+  /** After a failed sync, a page that reads right may still be wrong on disk. */
+  HeldEntries heldEntries() {
+    return mayHaveLostPages() ? HeldEntries.REWRITE : HeldEntries.SKIP;
   }
 
   /** What is noted beside the journal. */
@@ -185,13 +192,13 @@ final class Recovery {
     }
   }
 
-  private void judge(SortedMap<Integer, StoreOpening> openings, Set<Integer> replayed) {
+  private void judge(SortedMap<Integer, StoreOpening> openings, BitSet replayed) {
     openings.forEach(
         (segment, opening) -> {
           switch (opening) {
             case Intact intact -> {}
             case Recovered recovered -> {
-              if (isDamaged(recovered, replayed.contains(segment) ? TORN_ENTRIES_MAX : 0)) {
+              if (isDamaged(recovered, replayed.get(segment) ? TORN_ENTRIES_MAX : 0)) {
                 LOG.warn(
                     "Segment {}: {}; verifying the local replica and repairing it from other members",
                     segment,

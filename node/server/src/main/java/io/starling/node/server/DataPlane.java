@@ -120,6 +120,7 @@ final class DataPlane {
    * @param known is told the stored configuration of each segment
    */
   void startLoops(Consumer<Configuration> known) {
+    disk.finishCounting();
     for (SegmentRecord record : disk.segmentRecords().values()) {
       Configuration stored = record.chain().known();
       known.accept(stored);

@@ -37,6 +37,7 @@ record NodeStorage(DataDisk disk, NodeQuota quota, TurningLoops loops) {
                 loops::await,
                 failure -> exit.halt("disk failure", failure),
                 quota));
+    disk.startCounting();
     return new NodeStorage(disk, quota, loops);
   }
 }

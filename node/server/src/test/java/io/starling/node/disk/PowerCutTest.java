@@ -9,6 +9,7 @@ import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.loop.LoopBuffers;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.Shard.LoopPlace;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -111,12 +113,15 @@ class PowerCutTest {
     copy("live", "checkpoint");
     EmbeddedChannel loop = new EmbeddedChannel();
     try (DataDisk disk = open("live")) {
-      LongConsumer tick =
+      Optional<LoopBuffers> buffers =
           buffered
-              ? disk.attach(new LoopPlace(SELF, 0, 1, false), loop.eventLoop(), 0).stores()::tick
-              : nanos -> {};
+              ? Optional.of(disk.attach(new LoopPlace(SELF, 0, 1, false), loop.eventLoop(), 0))
+              : Optional.empty();
+      LongConsumer tick = nanos -> buffers.ifPresent(each -> each.stores().tick(nanos));
       SegmentCopy copy = disk.openCopy(0, Version.ZERO);
       write(copy, 100);
+      // As a loop does before it asks for a sync.
+      buffers.ifPresent(each -> each.journal().flush());
       disk.thread().start();
       CompletableFuture<Void> synced = new CompletableFuture<>();
       disk.thread().whenLogSynced(ImmediateEventExecutor.INSTANCE, () -> synced.complete(null));

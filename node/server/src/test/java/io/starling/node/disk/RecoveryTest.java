@@ -19,6 +19,7 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.FileJournal;
+import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.metadata.FileMetadataStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -111,6 +112,48 @@ final class RecoveryTest {
               new Recovery.Notes(new FloorRecords(journal, records), new LoadRecords(records)));
       assertTrue(journal.position() > 0);
       assertEquals(journal.position(), journal.syncedPosition());
+    }
+  }
+
+  @Test
+  void entriesThatSeemHeldAreWrittenAgainAfterAFailedSync() {
+    Path path = directory.resolve("data");
+    FailureMark failure = new FailureMark(path, new NodeId(1, ProcessHandle.current().pid()));
+    try (DataDirectory data = DataDirectory.open(path, SELF, Optional::empty);
+        FileMetadataStore records = FileMetadataStore.open(data.metadata())) {
+      Recovery recovery =
+          new Recovery(
+              data,
+              records,
+              new RecordedSegments(records),
+              DiskSettings.of(path, true, 0),
+              failure);
+      assertEquals(HeldEntries.SKIP, recovery.heldEntries());
+      failure.leave();
+      assertEquals(HeldEntries.REWRITE, recovery.heldEntries());
+    } finally {
+      failure.remove();
+    }
+  }
+
+  @Test
+  void countsMadeInTheBackgroundDescribeTheStoreAndAreDroppedWithIt() {
+    long root;
+    try (DataDisk disk = open("live", 0)) {
+      SegmentCopy copy = disk.openCopy(0, Version.ZERO);
+      fill(copy, "a", 1);
+      fill(disk.openCopy(1, Version.ZERO), "b", 1);
+      root = copy.root();
+    }
+    try (DataDisk disk = open("live", 0)) {
+      disk.startCounting();
+      disk.finishCounting();
+      SegmentCopy copy = disk.openCopy(0, Version.ZERO);
+      assertEquals(root, copy.root());
+      assertEquals(4, copy.keyCount());
+      assertEquals(new Version(1, 4), copy.highestVersion());
+      disk.dropCopy(1);
+      assertEquals(0, disk.openCopy(1, Version.ZERO).keyCount());
     }
   }
 

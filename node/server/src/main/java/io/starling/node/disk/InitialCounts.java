@@ -1,0 +1,45 @@
+package io.starling.node.disk;
+
+import io.starling.antientropy.copy.CountedStore;
+import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.segment.SegmentTasks;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the trees and counts of the recovered stores while the rest of the node is built. No one
+ * may change or close a store between {@link #start} and {@link #finish}.
+ */
+final class InitialCounts {
+  private final Map<Integer, CountedStore> counted = new ConcurrentHashMap<>();
+  private volatile @Nullable SegmentTasks running;
+
+  void start(StoreCatalogue stores) {
+    running =
+        SegmentTasks.start(
+            "starling-count",
+            stores.stores().keySet(),
+            segment ->
+                stores
+                    .find(segment)
+                    .flatMap(CountedStore::of)
+                    .ifPresent(store -> counted.put(segment, store)));
+  }
+
+  /** Blocks until all stores are counted. Does nothing unless a count is under way. */
+  void finish() {
+    SegmentTasks tasks = running;
+    if (tasks != null) {
+      tasks.finish();
+      running = null;
+    }
+  }
+
+  /** Removes the count of a store that is about to change, and returns it if there was one. */
+  Optional<CountedStore> take(int segment) {
+    finish();
+    return Optional.ofNullable(counted.remove(segment));
+  }
+}
