@@ -416,7 +416,7 @@ final class BufferedStore implements SegmentStore {
       count++;
     }
     prefetch.run();
-    EntryRecord record = new EntryRecord();
+    EntryRecord record = owner.drained();
     long bytes = 0;
     for (; count > 0 && bytes < GROUP_BYTES; count--) {
       buffer.read(nextSealed, record);

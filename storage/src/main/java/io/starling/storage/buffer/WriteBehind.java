@@ -74,6 +74,7 @@ public final class WriteBehind {
   private final WriteScratch scratch = new WriteScratch();
   private final Lookup lookup = new Lookup();
   private final EntryRecord view = new EntryRecord();
+  private final EntryRecord drained = new EntryRecord();
   private EntryBuffer open = new EntryBuffer();
   private EntryBuffer sealed = new EntryBuffer();
 
@@ -242,6 +243,7 @@ public final class WriteBehind {
   private void endRound() {
     sealed.reset();
     view.release();
+    drained.release();
     sealedBytes = 0;
     bytes = open.bytes();
     boolean refused = false;
@@ -301,6 +303,11 @@ public final class WriteBehind {
   /** For a store to read a buffered record. */
   EntryRecord view() {
     return view;
+  }
+
+  /** For a store to read the record that it writes to its map. */
+  EntryRecord drained() {
+    return drained;
   }
 
   /** The open buffer has changed. */

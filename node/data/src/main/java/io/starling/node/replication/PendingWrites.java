@@ -115,10 +115,16 @@ final class PendingWrites {
 
   /** Whether so little is pending that no write would be delayed or refused for it. */
   boolean isLight(ReplicaSettings settings) {
-    return (size == 0 && queue.isEmpty())
-        || (queue.groupCount() <= 1
-            && size() < settings.pendingWritesMax() / 2
-            && bytes() < settings.pendingBytesMax() / 4);
+    int groups = queue.groupCount();
+    if (groups != 1) {
+      return groups == 0 && (size == 0 || areFew(size, bytes, settings));
+    }
+    WriteGroup only = queue.first();
+    return areFew(size + only.size(), bytes + only.bytes(), settings);
+  }
+
+  private static boolean areFew(int writes, long bytes, ReplicaSettings settings) {
+    return writes < settings.pendingWritesMax() / 2 && bytes < settings.pendingBytesMax() / 4;
   }
 
   /** Holds a reply back until the latest write of this key, if there is one, has committed. */

@@ -90,7 +90,7 @@ final class RequestIntake {
 
   private void submit(RequestRun run, Session session) {
     Command command = run.command();
-    turns.spendFollowers(run.size() - 1, run.length());
+    turns.spendFollowers(run.size() - 1, run.length(), command.shortcut() != null);
     metrics.commands().add(run.size());
     connection.clock().requestCompleted();
     connection.barrier().beforeDispatch();

@@ -6,6 +6,7 @@ import io.starling.node.client.connection.Session;
 import io.starling.node.command.Command;
 import io.starling.node.command.PackedArguments;
 import io.starling.node.command.table.CommandTable;
+import io.starling.node.command.table.RecentCommand;
 import io.starling.node.resp.PackedDecoder;
 import io.starling.node.routing.RequestRun;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ final class RunReader {
   private final PackedDecoder decoder = new PackedDecoder();
   private final RequestRun.Builder builder = new RequestRun.Builder();
   private final PackedArguments arguments = new PackedArguments();
+  private final RecentCommand commands =
+      new RecentCommand(request -> CommandTable.find(request.get(0)));
   private final LocalLoop loop;
   private int start;
   private int end;
@@ -49,7 +52,7 @@ final class RunReader {
       return null;
     }
     argumentCount = decoder.argumentCount();
-    Command command = CommandTable.find(nextArguments().get(0));
+    Command command = commands.find(nextArguments());
     checksEach = true;
     return command != null
             && dispatch.formsRuns(command, argumentCount)

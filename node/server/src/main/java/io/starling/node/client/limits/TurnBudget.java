@@ -70,9 +70,12 @@ public final class TurnBudget {
     return REQUESTS_IN_A_ROW - 1 - before % REQUESTS_IN_A_ROW;
   }
 
-  /** Counts such requests, and the size of all. */
-  public void spendFollowers(int requests, long bytes) {
-    taken += requests;
+  /**
+   * Counts such requests, and the size of all. Those with a shortcut cost less than half as much as
+   * others.
+   */
+  public void spendFollowers(int requests, long bytes, boolean haveShortcut) {
+    taken += haveShortcut ? requests / 2 : requests;
     spendBytes(bytes);
   }
 

@@ -115,7 +115,7 @@ public final class PendingRun extends Place implements RunReceiver {
   /** The replies up to an index are written, or about to be. */
   void recordWritten(int end, CommandRecorder recorder) {
     recorder.completed(run, written, end, arrivedNanos);
-    run.releaseReplies(below(end) & ~below(written));
+    run.releaseReplies(below(end) & -1L << written);
     written = end;
   }
 

@@ -4,6 +4,7 @@ import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.PackedArguments;
 import io.starling.node.command.table.CommandTable;
+import io.starling.node.command.table.RecentCommand;
 import io.starling.node.resp.PackedDecoder;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardedRun;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class ForwardCollector {
   private final byte[] bytes;
   private final RequestRun.Builder run = new RequestRun.Builder();
+  private final PackedArguments arguments = new PackedArguments();
+  private final RecentCommand commands = new RecentCommand(CommandTable::forSegment);
   private final long[] ids = new long[RequestRun.SIZE_MAX];
   private char[] bounds = new char[2 * PackedDecoder.ARGUMENTS_MAX];
   private RequestRun.Origin origin =
@@ -54,8 +57,7 @@ final class ForwardCollector {
                 <= PackedDecoder.REQUEST_BYTES_MAX;
     if (!(fits && continuesRun(connection, context, count))) {
       deliver(receiver);
-      PackedArguments arguments = new PackedArguments().moveTo(bytes, bounds, 0, count);
-      Command named = CommandTable.forSegment(arguments);
+      Command named = commands.find(arguments.moveTo(bytes, bounds, 0, count));
       if (!fits || named == null || !RequestRun.carries(named, count)) {
         receiver.receive(
             new Forward(
