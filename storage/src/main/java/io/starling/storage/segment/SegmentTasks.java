@@ -28,7 +28,7 @@ public final class SegmentTasks {
     this.task = task;
   }
 
-  /** Starts the threads. The caller must call {@link #finish}. */
+  /** Starts the threads. The caller must call {@link #finish} or {@link #await}. */
   public static SegmentTasks start(
       String threadName, Collection<Integer> segments, IntConsumer task) {
     return start(
@@ -54,7 +54,13 @@ public final class SegmentTasks {
    */
   public void finish() {
     work();
+    await();
+  }
+
+  /** The same, but the caller works only if there is no other thread. */
+  public void await() {
     helpers.forEach(CompletableFuture::join);
+    work();
     Throwable first = failure.get();
     if (first instanceof Error error) {
       throw error;

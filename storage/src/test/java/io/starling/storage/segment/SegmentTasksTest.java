@@ -22,6 +22,9 @@ final class SegmentTasksTest {
       Queue<Integer> done = new ConcurrentLinkedQueue<>();
       SegmentTasks.start("test", helpers, SEGMENTS, done::add).finish();
       assertEquals(SEGMENTS, done.stream().sorted().toList());
+      done.clear();
+      SegmentTasks.start("test", helpers, SEGMENTS, done::add).await();
+      assertEquals(SEGMENTS, done.stream().sorted().toList());
     }
   }
 

@@ -32,7 +32,8 @@ final class InitialCounts {
   void finish() {
     SegmentTasks tasks = running;
     if (tasks != null) {
-      tasks.finish();
+      // Leaves a processor to the compiler: the scan is slow until it is optimised.
+      tasks.await();
       running = null;
     }
   }
