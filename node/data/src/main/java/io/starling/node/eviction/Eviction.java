@@ -103,7 +103,7 @@ public final class Eviction {
       return;
     }
     if (use.isWatching()) {
-      view.forEachKey(key -> use.used(key.placementHash(), nowNanos));
+      use.used(view, nowNanos);
     }
     long bytes = view.changedBytes();
     written(bytes);
@@ -113,11 +113,11 @@ public final class Eviction {
   }
 
   /**
-   * The same, under a policy that evicts, for a command that used one key so many times, and made
-   * no {@linkplain #isLargeWrite large write}.
+   * The same, under a policy that evicts, for a command that used one key and made no {@linkplain
+   * #isLargeWrite large write}.
    */
-  public void used(long keyHash, int uses, long writtenBytes, long nowNanos) {
-    for (int i = 0; i < uses && use.isWatching(); i++) {
+  public void used(long keyHash, long writtenBytes, long nowNanos) {
+    if (use.isWatching()) {
       use.used(keyHash, nowNanos);
     }
     written(writtenBytes);

@@ -10,9 +10,11 @@ import io.starling.storage.eviction.VictimChooser.Candidate;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks accesses to the keys of a loop's primaries, if the policy needs them. The sketch has a
@@ -48,6 +50,18 @@ final class KeyUse {
 
   boolean isWatching() {
     return watching;
+  }
+
+  /** A command on one key counts once, however often it has looked at the key or changed it. */
+  void used(CommandView view, long nowNanos) {
+    @Nullable Key[] last = new Key[1];
+    view.forEachKey(
+        key -> {
+          if (!Objects.equals(key, last[0])) {
+            last[0] = key;
+            used(key.placementHash(), nowNanos);
+          }
+        });
   }
 
   /** A key was read or written. */

@@ -128,7 +128,7 @@ final class ShortcutExecution {
       demand.written(key.changedBytes(), /* entries= */ 1);
     }
     if (eviction.evicts()) {
-      eviction.used(key.stored().keyHash, key.uses(), key.changedBytes(), context.nanos());
+      eviction.used(key.stored().keyHash, key.changedBytes(), context.nanos());
     }
   }
 }

@@ -152,11 +152,6 @@ final class ShortcutKey implements Shortcut.OneKey {
     return arguments;
   }
 
-  /** How often the general evaluation would count the key as used. */
-  int uses() {
-    return (read ? 1 : 0) + (newBytes == null ? 0 : 1);
-  }
-
   boolean isChanged() {
     return newBytes != null;
   }

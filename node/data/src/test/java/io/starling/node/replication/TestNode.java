@@ -50,6 +50,7 @@ final class TestNode implements ShardOutput {
   final Shard shard;
   boolean roomToDropCopies = true;
   boolean roomForCopies = true;
+  boolean acknowledgesAtOnce;
 
   /** The replica of this segment runs into a bug when it wants to say something. */
   int brokenSegment = -1;
@@ -135,6 +136,11 @@ final class TestNode implements ShardOutput {
   @Override
   public void whenAcknowledgeable(long logPosition, Runnable then) {
     then.run();
+  }
+
+  @Override
+  public boolean acknowledgesAtOnce() {
+    return acknowledgesAtOnce;
   }
 
   @Override
