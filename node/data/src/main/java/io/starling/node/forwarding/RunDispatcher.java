@@ -99,13 +99,11 @@ public final class RunDispatcher {
   private abstract class Part implements Deferral, WaitingRun.Owner {
     final RequestRun run;
     final Now now;
-    private final long firstTurn;
     private @Nullable WaitingRun committing;
 
     Part(RequestRun run, Now now) {
       this.run = run;
       this.now = now;
-      this.firstTurn = dispatcher.takeTurns(run);
     }
 
     /** Whether no earlier request waits here that the next must not pass. */
@@ -121,8 +119,9 @@ public final class RunDispatcher {
 
     void forwardAll() {}
 
+    /** Its turns follow those of the requests that were taken on their own so far. */
     final WaitingRun newWaitingRun() {
-      return new WaitingRun(run, this, now.monotonicNanos(), firstTurn);
+      return new WaitingRun(run, this, now.monotonicNanos(), dispatcher.takeTurns(run));
     }
 
     final void serve(long requests) {

@@ -3,7 +3,6 @@ package io.starling.node.forwarding;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
-import java.util.Objects;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +62,9 @@ final class WaitingRun {
   ReplyReceiver await(int index) {
     waiting |= 1L << index;
     return reply -> {
-      if (attempts != null) {
-        Objects.requireNonNull(attempts[index]).receive(reply);
+      Attempt expanded = attempts == null ? null : attempts[index];
+      if (expanded != null) {
+        expanded.receive(reply);
       } else if (take(index, reply)) {
         owner.answered(1L << index);
       }
