@@ -266,8 +266,13 @@ final class ClientConnection implements ReplyStream.Listener {
     if (reply instanceof Reply.Failure failure) {
       onFailure(failure);
     } else {
-      throttle.onSuccess();
+      throttle.onSuccesses(1);
     }
+  }
+
+  @Override
+  public void onSuccesses(int count) {
+    throttle.onSuccesses(count);
   }
 
   private void onFailure(Reply.Failure failure) {

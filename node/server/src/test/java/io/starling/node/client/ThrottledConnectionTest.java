@@ -170,6 +170,22 @@ class ThrottledConnectionTest {
   }
 
   @Test
+  void countsEachSuccessOfARunAgainstTheErrors() {
+    send("SET text x\r\n");
+    node.holdsBack = true;
+    String pipeline =
+        RawClient.request("INCR", "text").repeat(2) + RawClient.request("INCR", "n").repeat(4);
+
+    for (int round = 0; round < 300; round++) {
+      send(pipeline);
+      node.letGoBackwards();
+      channel.runPendingTasks();
+    }
+
+    assertEquals(600, takeErrors("-ERR value"));
+  }
+
+  @Test
   void doesNotSlowDownAClientWhoseRequestsMostlySucceed() {
     send("NOSUCH x 0\r\nGET a\r\n".repeat(500));
     assertEquals(500, takeErrors());

@@ -17,9 +17,9 @@ public final class ErrorThrottle {
     refilledNanos = nowNanos;
   }
 
-  public void onSuccess() {
+  public void onSuccesses(int count) {
     if (tokens < TOKENS_MAX) {
-      tokens++;
+      tokens += count;
     }
   }
 

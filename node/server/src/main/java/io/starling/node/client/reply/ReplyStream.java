@@ -75,6 +75,9 @@ public final class ReplyStream {
     /** A reply was written into the buffer. */
     void onWritten(Reply reply);
 
+    /** The same for so many replies, none of which is an error. */
+    void onSuccesses(int count);
+
     /**
      * Replies came after their command had been dispatched; perhaps more can be read now. Null
      * stands for those of a run.
@@ -276,7 +279,7 @@ public final class ReplyStream {
     int end = loop.encoder().write(pending.run().replies(), from, ready, pending.version(), buffer);
     if (end > from) {
       pending.recordWritten(end, recorder);
-      listener.onWritten(Reply.OK);
+      listener.onSuccesses(end - from);
       written(pending.sequence(end - 1), buffer);
     }
     return end > from;

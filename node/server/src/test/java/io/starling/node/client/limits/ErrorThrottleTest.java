@@ -31,14 +31,14 @@ class ErrorThrottleTest {
   @Test
   void letsAnErrorPassForEverySuccess() {
     spend(200);
-    throttle.onSuccess();
+    throttle.onSuccesses(1);
     assertEquals(0, throttle.onError(-5));
     assertEquals(TOKEN_NANOS, throttle.onError(-5));
   }
 
   @Test
   void savesNoMoreThanTwoHundred() {
-    throttle.onSuccess();
+    throttle.onSuccesses(1);
     spend(200);
     assertEquals(TOKEN_NANOS, throttle.onError(-5));
   }
