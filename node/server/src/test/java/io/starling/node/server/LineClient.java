@@ -3,11 +3,13 @@ package io.starling.node.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.node.command.WireReply;
+import io.starling.node.command.Words;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Sends inline commands, and reads replies when asked to. */
@@ -24,6 +26,20 @@ public final class LineClient implements AutoCloseable {
 
   public void send(String... lines) throws IOException {
     socket.getOutputStream().write((String.join("\r\n", lines) + "\r\n").getBytes(UTF_8));
+  }
+
+  /** Sends the lines as client libraries do: arrays of bulk strings, in one write. */
+  void sendAsArrays(List<String> lines) throws IOException {
+    StringBuilder bytes = new StringBuilder();
+    for (String line : lines) {
+      List<byte[]> words = Words.parse(line);
+      bytes.append('*').append(words.size()).append("\r\n");
+      for (byte[] word : words) {
+        bytes.append('$').append(word.length).append("\r\n");
+        bytes.append(Words.text(word)).append("\r\n");
+      }
+    }
+    socket.getOutputStream().write(Words.bytes(bytes.toString()));
   }
 
   WireReply readTyped() throws IOException {
