@@ -97,6 +97,7 @@ import io.starling.storage.id.ClusterId;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.segment.StoreExtent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,6 +129,7 @@ public final class PeerMessageSeeds {
     made.replica();
     made.lease();
     made.forward();
+    made.bundles();
     made.migration();
     made.sync();
     made.frames();
@@ -230,6 +232,35 @@ public final class PeerMessageSeeds {
     if (bundle.add(message) && bundle.add(new ForwardMessage.Forward(9, request))) {
       add(PeerDecoder.BUNDLE, Arrays.copyOf(bundle.bytes(), bundle.length()));
     }
+  }
+
+  /** The record types of feature level 3, and forwards that are joined into a run. */
+  private void bundles() {
+    BundleWriter bundle = new BundleWriter(() -> FeatureLevel.LATEST);
+    EncodedEntries entries =
+        EncodedEntries.of(
+            List.of(
+                entry("key", Entry.of(VERSION, 99, EntryHeader.BATCH, new byte[] {1, 2})),
+                entry("gone", Entry.tombstone(VERSION, EntryHeader.BATCH))));
+    addBundle(bundle, bundle.add(new ReplicaMessage.Append(5, 3, new Write.Put(VERSION, entries))));
+    Reply values = Reply.array(Reply.Bulk.of("bulk"), Reply.NIL, Reply.OK);
+    addBundle(
+        bundle, bundle.add(new ForwardMessage.Answer(9, Reply.array(values, Reply.number(-7)))));
+    SegmentRequest get =
+        new SegmentRequest(
+            5, List.of(new byte[] {'G', 'E', 'T'}, new byte[] {'k'}), Levels.DEFAULT, 1);
+    addBundle(
+        bundle,
+        bundle.add(new ForwardMessage.Forward(9, get))
+            && bundle.add(new ForwardMessage.Forward(10, get)));
+  }
+
+  private void addBundle(BundleWriter bundle, boolean taken) {
+    if (!taken) {
+      throw new IllegalStateException("a bundle does not carry its seed");
+    }
+    add(PeerDecoder.BUNDLE, Arrays.copyOf(bundle.bytes(), bundle.length()));
+    bundle.clear();
   }
 
   private void lease() {

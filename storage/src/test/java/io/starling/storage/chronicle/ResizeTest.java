@@ -2,6 +2,7 @@ package io.starling.storage.chronicle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.directory.PreviousStop;
@@ -10,6 +11,8 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.SliceCursor;
+import io.starling.storage.record.EntryRecord;
+import io.starling.storage.record.Lookup;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreExtent;
 import java.io.File;
@@ -84,6 +87,35 @@ final class ResizeTest {
     assertTrue(steps >= 5, steps + " steps");
     assertEquals(2, store.sliceCount());
     assertMatchesModel();
+  }
+
+  @Test
+  void overwritesAtRememberedPlacesSurviveAShrink() {
+    startShrinking();
+    List<Runnable> overwrites = IntStream.range(0, 2_000).mapToObj(this::overwriteLater).toList();
+    int done = 0;
+    for (; isResizing(); done += 20) {
+      tick();
+      overwrites.subList(done, done + 20).forEach(Runnable::run);
+    }
+    overwrites.subList(done, overwrites.size()).forEach(Runnable::run);
+
+    assertTrue(done >= 100, done + " overwrites during the shrink");
+    assertMatchesModel();
+  }
+
+  private Runnable overwriteLater(int number) {
+    Lookup held = new Lookup().of(key(number));
+    assertTrue(store.find(held, /* withValue= */ false));
+    Entry entry =
+        Entry.of(new Version(1, ++sequence), EntryHeader.NEVER, 0, new byte[held.valueLength]);
+    EntryRecord record = EntryRecord.of(key(number), entry);
+    long place = held.placeFor(record);
+    assertNotEquals(Lookup.NO_PLACE, place);
+    return () -> {
+      store.put(record, place);
+      model.put(key(number), entry);
+    };
   }
 
   @Test

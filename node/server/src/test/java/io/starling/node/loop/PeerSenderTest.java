@@ -18,7 +18,13 @@ import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.ReplicaCodec;
 import io.starling.node.wire.bundle.BundleReader;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
+import io.starling.storage.entry.Write;
+import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.record.EncodedEntries;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,6 +34,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seeded turns of a loop that sends to many peers over links that congest and recover. */
@@ -69,6 +76,24 @@ class PeerSenderTest {
     assertEquals(List.of(PeerKind.FORWARD, PeerKind.REPLICA, PeerKind.BUNDLE), links.kinds);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2, 1", "3, 8"})
+  void bundlesEntryRecordsAndArraysOnlyFromLevelThree(int current, byte appendType) {
+    level.raise(current);
+    Version version = new Version(1, 1);
+    List<KeyedEntry> entries = List.of(new KeyedEntry(Key.of("k"), Entry.tombstone(version, 0)));
+    Write write = new Write.Put(version, EncodedEntries.of(entries));
+
+    assertTrue(sender.send(new NodeId(0, 1), new ReplicaMessage.Append(2, 1, write)));
+    assertTrue(sender.send(new NodeId(0, 1), new ForwardMessage.Answer(1, Reply.array(Reply.NIL))));
+    endTurn();
+
+    assertEquals(appendType, links.firstBytes.getFirst());
+    assertEquals(
+        current == 2 ? List.of(PeerKind.BUNDLE, PeerKind.FORWARD) : List.of(PeerKind.BUNDLE),
+        links.kinds);
+  }
+
   private boolean send(NodeId to, long id, SplittableRandom random) {
     return switch (random.nextInt(20)) {
       case 0 -> sender.send(to, new ForwardMessage.NotServedHere(id));
@@ -90,6 +115,7 @@ class PeerSenderTest {
   private static final class Links implements PeerTransport {
     final Map<NodeId, List<Long>> arrived = new TreeMap<>();
     final List<Integer> kinds = new ArrayList<>();
+    final List<Byte> firstBytes = new ArrayList<>();
     boolean congested;
 
     @Override
@@ -99,6 +125,7 @@ class PeerSenderTest {
         return false;
       }
       kinds.add(kind);
+      firstBytes.add(bytes[0]);
       List<Long> ids = arrived.computeIfAbsent(to, unused -> new ArrayList<>());
       BundleReader.Receiver receiver =
           new BundleReader.Receiver() {
