@@ -121,7 +121,7 @@ final class NodeRuns implements RunDispatcher.Loop {
             .shortcut(
                 run,
                 index,
-                shortcut,
+                context.sabotage().shortcut(shortcut, process.shard(), request),
                 same -> {
                   deferred.add(deferral.receiverOf(same));
                   return acknowledgement;

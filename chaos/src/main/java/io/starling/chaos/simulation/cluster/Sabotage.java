@@ -1,6 +1,7 @@
 package io.starling.chaos.simulation.cluster;
 
 import io.starling.node.command.Command;
+import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.TargetConfiguration;
@@ -8,11 +9,13 @@ import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.shard.Shard;
 import io.starling.node.shard.ShardOutput;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a cluster is broken on purpose; by default not at all. Each method stands where a node meets
@@ -105,6 +108,12 @@ public interface Sabotage {
   /** What a serving primary takes a request for. */
   default SegmentRequest servedBy(Replica primary, SegmentRequest asked) {
     return asked;
+  }
+
+  /** The shortcut by which a node evaluates a request; null if it has none. */
+  default @Nullable Shortcut shortcut(
+      @Nullable Shortcut real, Shard shard, SegmentRequest request) {
+    return real;
   }
 
   /** What the sender of a transaction's step takes for its reply. */

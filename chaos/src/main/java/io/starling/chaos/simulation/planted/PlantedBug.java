@@ -299,7 +299,9 @@ public enum PlantedBug {
   UNLOCKED_SNAPSHOT(
       List.of(I36),
       "a snapshot begins its parts without locking the segments",
-      BrokenConnections::cutsWithoutLocks);
+      BrokenConnections::cutsWithoutLocks),
+  UNCOMMITTED_SHORTCUT(
+      List.of(I4), "a shortcut reads a key that has an uncommitted write", BrokenShortcuts::new);
 
   @SuppressWarnings("ImmutableEnumChecker") // From List.of.
   private final List<Invariant> breaks;
