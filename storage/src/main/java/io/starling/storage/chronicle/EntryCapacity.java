@@ -11,27 +11,18 @@ import net.openhft.chronicle.map.MapEntry;
  * @param memory the mapped slice
  * @param start offset of the first chunk
  * @param length total length of the chunks
- * @param chunkSize length of one chunk
  */
-record EntryCapacity(BytesStore<?, ?> memory, long start, long length, int chunkSize) {
+record EntryCapacity(BytesStore<?, ?> memory, long start, long length) {
   static EntryCapacity of(MapEntry<byte[], byte[]> entry, TableShape shape) {
     Data<byte[]> value = entry.value();
     long keySize = entry.key().size();
     long start = value.offset() - TableShape.lengthBefore(keySize, value.size());
     long length = (long) shape.chunks(keySize, value.size()) * shape.chunkSize();
-    return new EntryCapacity((BytesStore<?, ?>) value.bytes(), start, length, shape.chunkSize());
+    return new EntryCapacity((BytesStore<?, ?>) value.bytes(), start, length);
   }
 
   /** Leaves nothing of the entry. */
   void zero() {
-    zeroBehind(0);
-  }
-
-  /** Leaves nothing of the entry behind the first chunks. */
-  void zeroBehind(int chunksKept) {
-    long from = start + (long) chunksKept * chunkSize;
-    if (from < start + length) {
-      memory.zeroOut(from, start + length);
-    }
+    memory.zeroOut(start, start + length);
   }
 }

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bytes to bytes in one Chronicle map, which has room for so much and no more.
  *
- * <p>An entry that needs more room than the one before is never replaced in place: Chronicle Map
- * frees the old room first, and when there is no new room, the map is left with a key that points
- * nowhere. Here the old entry is removed, the new one inserted, and the old one put back if that
- * failed. A process that is killed in between finds the new one in its journal.
+ * <p>Chronicle Map is never asked to replace an entry with a larger one: it frees the old room
+ * first, and when there is no new room, the map is left with a key that points nowhere. If {@link
+ * EntryFinder} finds no room, the old entry is removed, the new one inserted, and the old one put
+ * back if that failed. A process that is killed in between finds the new one in its journal.
  *
  * <p>The room of an entry that is gone holds zeros, so that entries can be told from what is left
  * of others without the index of the file.
@@ -122,8 +122,19 @@ final class FixedTable {
    * @param found what it has said
    */
   boolean putLookedUp(byte[] key, long keyHash, HeapBytes value, boolean found) {
-    return (found ? finder.overwrite(value) : added(key, keyHash, value))
-        || putWherever(key, keyHash, value);
+    return (found
+            ? finder.overwrite(value) || resized(key, keyHash, value)
+            : added(key, keyHash, value))
+        || putWherever(key, value);
+  }
+
+  private boolean resized(byte[] key, long keyHash, HeapBytes value) {
+    int held = shape.chunks(key.length, finder.valueLength());
+    if (!finder.resize(key, keyHash, value)) {
+      return false;
+    }
+    chunks += shape.chunks(key.length, value.size()) - held;
+    return true;
   }
 
   private boolean added(byte[] key, long keyHash, HeapBytes value) {
@@ -134,7 +145,8 @@ final class FixedTable {
     return true;
   }
 
-  private boolean putWherever(byte[] keyBytes, long keyHash, HeapBytes value) {
+  /** For an entry that is new or grows, after the short search for room has failed. */
+  private boolean putWherever(byte[] keyBytes, HeapBytes value) {
     HeapBytes key = keyData.set(keyBytes);
     byte[] old;
     try (ExternalMapQueryContext<byte[], byte[], ?> query = map.queryContext(key)) {
@@ -143,23 +155,11 @@ final class FixedTable {
       if (entry == null) {
         return inserted(query, key, value);
       }
-      long oldSize = entry.value().size();
-      int growth = shape.chunks(key.size(), value.size()) - shape.chunks(key.size(), oldSize);
-      EntryCapacity room = EntryCapacity.of(entry, shape);
-      if (growth <= 0) {
-        entry.doReplaceValue(value);
-        room.zeroBehind(shape.chunks(key.size(), value.size()));
-        chunks += growth;
-        return true;
-      }
       old = entry.value().get();
-      entry.doRemove();
-      room.zero();
-      discount(key.size(), oldSize);
+      remove(entry);
+      discount(key.size(), old.length);
     }
-    // The removal may have shifted slots, so the free one is looked up again.
-    if ((!finder.find(keyBytes, keyHash) && added(keyBytes, keyHash, value))
-        || inserted(key, value)) {
+    if (inserted(key, value)) {
       return true;
     }
     if (!inserted(key, restored.set(old))) {

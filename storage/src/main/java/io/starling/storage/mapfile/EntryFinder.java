@@ -11,13 +11,13 @@ import net.openhft.chronicle.hash.Data;
 import net.openhft.chronicle.hash.impl.VanillaChronicleHash;
 
 /**
- * Finds entries along the index of a map, writes over them where they lie, and adds entries if room
- * is found soon. It does what Chronicle Map does when one thread has the map to itself, but without
- * lock, context and thread local: these cost more than what is done with them, above all where
- * there are hundreds of maps.
+ * Finds entries along the index of a map, writes over them where they lie, and adds or moves
+ * entries if room is found soon. It does what Chronicle Map does when one thread has the map to
+ * itself, but without lock, context and thread local: these cost more than what is done with them,
+ * above all where there are hundreds of maps.
  *
- * <p>Whatever moves or removes an entry, or looks further for room, goes through Chronicle Map.
- * Nothing outside of a slice is read or written, whatever the bytes of the file are.
+ * <p>Whatever removes an entry, or looks further for room, goes through Chronicle Map. Nothing
+ * outside of a slice is read or written, whatever the bytes of the file are.
  *
  * <p>Thread rule: the owner of the map, and not after the map was closed.
  */
@@ -233,6 +233,33 @@ public final class EntryFinder implements StoredValue {
   }
 
   /**
+   * Replaces the entry that was found with one of any size, which keeps its slot. False if no room
+   * was found soon; then nothing has changed.
+   *
+   * <p>A process that is killed in between leaves a torn entry or none, and never two of one key.
+   */
+  public boolean resize(byte[] key, long keyHash, Data<byte[]> value) {
+    int length = Math.toIntExact(value.size());
+    long keyEnd = place.keyAddress + place.keyLength - place.entryAddress;
+    int held = geometry.chunksOf(place.valueAddress + place.valueLength - place.entryAddress);
+    int wanted = geometry.chunksOf(keyEnd + EntryWalk.stopBitLength(length) + length);
+    int first = room.exchange(keyHash & sliceMask, chunk, held, wanted);
+    if (first == SliceCapacity.NONE) {
+      return false;
+    }
+    int kept = first == chunk ? wanted : 0;
+    if (kept < held) {
+      MEMORY.setMemory(
+          place.entryAddress + (long) kept * chunkLength,
+          (long) (held - kept) * chunkLength,
+          (byte) 0);
+    }
+    chunk = first;
+    writeEntry(key, value, length);
+    return true;
+  }
+
+  /**
    * Adds the entry of a key that was just looked for and not found. False if no room was found
    * soon; then nothing has changed.
    *
@@ -250,12 +277,17 @@ public final class EntryFinder implements StoredValue {
     if (chunk == SliceCapacity.NONE) {
       return false;
     }
+    writeEntry(key, value, length);
+    return true;
+  }
+
+  /** Writes an entry at the current chunk, and points the current slot to it. */
+  private void writeEntry(byte[] key, Data<byte[]> value, int length) {
     long address = slice + geometry.chunkOffset(chunk);
     long keyAddress = writeLength(key.length, address);
     MEMORY.writeBytes(keyAddress, key, 0, key.length);
     writeValue(value, length, keyAddress + key.length);
     geometry.setSlot(slice, slot, slotKey | (long) chunk << geometry.slotKeyBits());
-    return true;
   }
 
   /** Empties the map, whatever is in it: where all is zero there is nothing. */

@@ -25,6 +25,7 @@ final class SliceCapacity {
 
   private final MapGeometry geometry;
   private final long base;
+  private final long firstBitsOffset;
   private final @Nullable SearchHints[] hints;
 
   /**
@@ -33,6 +34,7 @@ final class SliceCapacity {
   SliceCapacity(MapGeometry geometry, long base) {
     this.geometry = geometry;
     this.base = base;
+    this.firstBitsOffset = geometry.sliceOffset(0) + geometry.freeListOffset();
     this.hints = new SearchHints[geometry.slices()];
   }
 
@@ -45,12 +47,52 @@ final class SliceCapacity {
   int take(long slice, int chunks) {
     long header = base + geometry.headersOffset() + slice * geometry.headerLength();
     int entries = MEMORY.readInt(header + SliceIndex.ENTRIES);
+    int first = entries < geometry.entriesMax() ? allocate(slice, header, chunks) : NONE;
+    if (first != NONE) {
+      MEMORY.writeInt(header + SliceIndex.ENTRIES, entries + 1);
+    }
+    return first;
+  }
+
+  /**
+   * Exchanges the chunks of an entry for another number of them, at the same place if possible.
+   *
+   * @return the first of the new ones, which may overlap the old; {@link #NONE} if none were found
+   *     soon, and the entry keeps its own
+   */
+  int exchange(long slice, int first, int held, int wanted) {
+    long header = base + geometry.headersOffset() + slice * geometry.headerLength();
+    long bits = bitsOf(slice);
+    if (wanted < held) {
+      release(header, bits, first + wanted, first + held);
+      return first;
+    }
+    if (wanted == held) {
+      return first;
+    }
+    if (wanted <= geometry.chunks() - first
+        && lastTaken(bits, first + held, first + wanted) == NONE) {
+      mark(bits, first + held, first + wanted);
+      return first;
+    }
+    release(header, bits, first, first + held);
+    int moved = allocate(slice, header, wanted);
+    if (moved == NONE) {
+      mark(bits, first, first + held);
+    }
+    return moved;
+  }
+
+  private long bitsOf(long slice) {
+    return base + firstBitsOffset + slice * geometry.sliceLength();
+  }
+
+  private int allocate(long slice, long header, int chunks) {
     int lowest = MEMORY.readInt(header + SliceIndex.LOWEST_FREE);
-    long bits = base + geometry.sliceOffset(0) + slice * geometry.sliceLength();
-    bits += geometry.freeListOffset();
-    if (entries >= geometry.entriesMax() || lowest < 0) {
+    if (lowest < 0) {
       return NONE;
     }
+    long bits = bitsOf(slice);
     int first =
         chunks < LARGE_CHUNKS
             ? find(bits, lowest, lowest + (long) SEARCH_CHUNKS_MAX, chunks)
@@ -62,8 +104,17 @@ final class SliceCapacity {
     if (first == lowest) {
       MEMORY.writeInt(header + SliceIndex.LOWEST_FREE, first + chunks);
     }
-    MEMORY.writeInt(header + SliceIndex.ENTRIES, entries + 1);
     return first;
+  }
+
+  private static void release(long header, long bits, int from, int to) {
+    for (int word = from >>> 6; word << 6 < to; word++) {
+      long at = bits + (long) word * Long.BYTES;
+      MEMORY.writeLong(at, MEMORY.readLong(at) & ~mask(word, from, to));
+    }
+    if (from < MEMORY.readInt(header + SliceIndex.LOWEST_FREE)) {
+      MEMORY.writeInt(header + SliceIndex.LOWEST_FREE, from);
+    }
   }
 
   private int findFromHint(int slice, long bits, int lowest, int chunks) {

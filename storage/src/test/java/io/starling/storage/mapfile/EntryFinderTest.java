@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -126,6 +127,63 @@ final class EntryFinderTest {
     assertTrue(leftToChronicle < 300, leftToChronicle + " searches failed");
     assertHolds(held);
     assertScansTo(held);
+  }
+
+  /** The slices are nearly full, so that entries grow in place, move, and find no room. */
+  @Test
+  void resizesEntriesAndLeavesNothingOfTheOldOnes() {
+    Map<String, byte[]> held = new TreeMap<>();
+    int[] outcomes = new int[3];
+    for (int i = 0; i < 30_000; i++) {
+      String key = "key:" + random.nextInt(700);
+      byte[] value = bytes(random.nextInt(1_200));
+      if (!found(key)) {
+        if (finder.add(keyOf(key), hash(key), new HeapData(value))) {
+          held.put(key, value);
+        }
+      } else if (random.nextInt(20) == 0) {
+        // Shrinking first leaves Chronicle Map less to remove; what it leaves is zeroed here.
+        assertTrue(finder.resize(keyOf(key), hash(key), new HeapData(new byte[0])));
+        long address = finder.entryAddress(hash(key), finder.chunk(), 0);
+        remove(held, key);
+        OS.memory().setMemory(address, (long) chunks(key, 0) * CHUNK_LENGTH, (byte) 0);
+      } else {
+        int before = finder.chunk();
+        boolean resized = finder.resize(keyOf(key), hash(key), new HeapData(value));
+        assertTrue(resized || value.length > held.get(key).length);
+        if (resized) {
+          held.put(key, value);
+        }
+        assertTrue(found(key));
+        outcomes[!resized ? 0 : finder.chunk() == before ? 1 : 2]++;
+      }
+    }
+
+    assertTrue(Arrays.stream(outcomes).allMatch(count -> count > 100), Arrays.toString(outcomes));
+    assertHolds(held);
+    assertScansTo(held);
+    assertEquals(
+        held.entrySet().stream().mapToInt(it -> chunks(it.getKey(), it.getValue().length)).sum(),
+        takenChunksAmongZeros());
+  }
+
+  /** Counts the chunks that are marked as taken, and checks that all others hold zeros. */
+  private int takenChunksAmongZeros() {
+    VanillaChronicleMap<?, ?, ?> vanilla = (VanillaChronicleMap<?, ?, ?>) map;
+    MapGeometry geometry = MapGeometry.of(vanilla);
+    int taken = 0;
+    for (int slice = 0; slice < SLICES; slice++) {
+      long address = vanilla.bsAddress() + geometry.sliceOffset(slice);
+      for (int chunk = 0; chunk < geometry.chunks(); chunk++) {
+        byte bits = OS.memory().readByte(address + geometry.freeListOffset() + chunk / Byte.SIZE);
+        if ((bits >> chunk % Byte.SIZE & 1) != 0) {
+          taken++;
+        } else {
+          assertEquals(0, OS.memory().readLong(address + geometry.chunkOffset(chunk)));
+        }
+      }
+    }
+    return taken;
   }
 
   @Test
