@@ -84,6 +84,13 @@ public final class Census {
     }
   }
 
+  /** Like {@link #replace} for a page that stays one, by the lengths of its values. */
+  void resizePage(int oldLength, int length) {
+    pageBytes += length - oldLength;
+    largeValues += length > SMALL_VALUE_BYTES_MAX ? 1 : 0;
+    largeValues -= oldLength > SMALL_VALUE_BYTES_MAX ? 1 : 0;
+  }
+
   private static boolean countAlike(EntryHeader old, EntryHeader now) {
     return old.isHead()
         && now.isHead()

@@ -342,6 +342,11 @@ public final class SegmentCopy {
     return store.header(key);
   }
 
+  /** See {@link SegmentStore#hotPage}. */
+  public byte @Nullable [] hotPage(Key key) {
+    return store.hotPage(key);
+  }
+
   /** See {@link SegmentStore#range}. */
   public byte[] range(Key key, int from, int to) {
     return entries.store().range(key, from, to);

@@ -30,6 +30,9 @@ final class TrackedStore {
   /** Old values kept to undo a batch, in bytes; a batch that replaces more by others is refused. */
   static final long UNDO_BYTES_MAX = 256L * 1024 * 1024;
 
+  /** The flags of a page that a command has written, together with its head. */
+  private static final int WRITTEN_PAGE = ValueType.PAGE.flags() | EntryHeader.BATCH;
+
   private final SegmentStore store;
   private final MerkleTree tree;
   private final Census census;
@@ -163,7 +166,9 @@ final class TrackedStore {
     }
     tree.replace(held, now);
     boolean system = now.isSystem();
-    if (system || !held.present || !held.hasShapeOf(now)) {
+    if (now.flags == WRITTEN_PAGE && held.present && held.flags == WRITTEN_PAGE) {
+      census.resizePage(held.valueLength, now.valueLength);
+    } else if (system || !held.present || !held.hasShapeOf(now)) {
       Key key = now.key();
       census.replace(key, held.headerOrNull(), now.header());
       if (system) {

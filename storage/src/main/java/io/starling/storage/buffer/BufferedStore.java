@@ -6,6 +6,7 @@ import io.starling.storage.chronicle.ChronicleSegmentStore;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.record.EntryRecord;
 import io.starling.storage.record.Lookup;
@@ -51,6 +52,7 @@ final class BufferedStore implements SegmentStore {
   /** Whether the map has yet to be cleared for the sealed changes. */
   private boolean clearDue;
 
+  private long pageOwner = PageCache.NO_OWNER;
   private long entryCount;
   private long usedBytes;
 
@@ -81,6 +83,22 @@ final class BufferedStore implements SegmentStore {
         find(lookup, /* withValue= */ true) ? new Entry(lookup.header(), lookup.value()) : null;
     lookup.release();
     return entry;
+  }
+
+  @Override
+  public byte @Nullable [] hotPage(Key key) {
+    PageCache cache = owner.pages();
+    if (pageOwner == PageCache.NO_OWNER) {
+      pageOwner = cache.newOwner();
+    }
+    byte[] page = failure == null ? cache.get(pageOwner, key) : null;
+    if (page == null) {
+      page = SegmentStore.super.hotPage(key);
+      if (page != null) {
+        cache.put(pageOwner, key, page);
+      }
+    }
+    return page;
   }
 
   @Override
@@ -202,6 +220,9 @@ final class BufferedStore implements SegmentStore {
 
   @Override
   public void replace(Lookup held, EntryRecord record) {
+    if (pageOwner != PageCache.NO_OWNER && record.keyLength == StoredKeys.PAGE_KEY_LENGTH) {
+      owner.pages().evict(pageOwner, record.keyHash);
+    }
     if (writesThrough) {
       map.put(record, Lookup.NO_PLACE);
       countMap();
@@ -221,6 +242,7 @@ final class BufferedStore implements SegmentStore {
   /** A tombstone leaves the map at once: that changes no value, and a purge removes millions. */
   @Override
   public void remove(Key key) {
+    owner.pages().evict(pageOwner, key.placementHash());
     EntryHeader held = readableHeader(key);
     if (writesThrough || (held != null && held.isTombstone() && !hides(key))) {
       map.remove(key);
@@ -262,6 +284,7 @@ final class BufferedStore implements SegmentStore {
 
   @Override
   public void clear() {
+    pageOwner = PageCache.NO_OWNER;
     if (writesThrough) {
       map.clear();
     } else {

@@ -72,6 +72,7 @@ public final class WriteBehind {
   private final Deque<BufferedStore> draining = new ArrayDeque<>();
   private final Prefetch prefetch = new Prefetch(BufferedStore.GROUP_ENTRIES);
   private final WriteScratch scratch = new WriteScratch();
+  private final PageCache pages = new PageCache();
   private final Lookup lookup = new Lookup();
   private final EntryRecord view = new EntryRecord();
   private final EntryRecord drained = new EntryRecord();
@@ -293,6 +294,10 @@ public final class WriteBehind {
 
   WriteScratch scratch() {
     return scratch;
+  }
+
+  PageCache pages() {
+    return pages;
   }
 
   /** For a store's own lookups. */

@@ -1,7 +1,10 @@
 package io.starling.storage.keyspace;
 
 import io.starling.storage.entry.Key;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -20,7 +23,13 @@ public final class StoredKeys {
   private static final byte[] PREFIX = java.util.HexFormat.of().parseHex("f7c19e00b5fe83d9");
   static final int KIND_AT = PREFIX.length;
   static final int BODY_AT = KIND_AT + 1;
+  public static final int PAGE_KEY_LENGTH = BODY_AT + Long.BYTES + Integer.BYTES;
   private static final int SPACE_BYTES_MAX = 7;
+  private static final byte[] BLANK_PAGE_KEY = reserved('P', Long.BYTES + Integer.BYTES).array();
+  private static final VarHandle INT =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+  private static final VarHandle LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
   /** Holds the {@link DatabaseMap}; absent while that is the initial one. */
   public static final Key DATABASES = Key.of(reserved('D', 0).array());
@@ -84,21 +93,24 @@ public final class StoredKeys {
   }
 
   public static Key page(long file, int page) {
-    return Key.of(reserved('P', Long.BYTES + Integer.BYTES).putLong(file).putInt(page).array());
+    byte[] key = BLANK_PAGE_KEY.clone();
+    LONG.set(key, BODY_AT, file);
+    INT.set(key, BODY_AT + Long.BYTES, page);
+    return Key.of(key);
   }
 
   public static boolean isPage(Key stored) {
-    return stored.length() == BODY_AT + Long.BYTES + Integer.BYTES
+    return stored.length() == PAGE_KEY_LENGTH
         && isReserved(stored)
         && stored.bytes()[KIND_AT] == 'P';
   }
 
   public static long fileOf(Key page) {
-    return ByteBuffer.wrap(page.bytes()).getLong(BODY_AT);
+    return (long) LONG.get(page.bytes(), BODY_AT);
   }
 
   public static int numberOf(Key page) {
-    return ByteBuffer.wrap(page.bytes()).getInt(BODY_AT + Long.BYTES);
+    return (int) INT.get(page.bytes(), BODY_AT + Long.BYTES);
   }
 
   /** Holds the element of the {@link Garbage} stack at this depth, while it is not the top. */

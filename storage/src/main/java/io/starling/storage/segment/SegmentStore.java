@@ -30,6 +30,17 @@ public interface SegmentStore extends AutoCloseable {
   /** The header of what a key maps to, without reading the value; null if nothing. */
   @Nullable EntryHeader header(Key key);
 
+  /**
+   * The value of a page that will be read again soon, and must not be modified; null if there is
+   * none or a tombstone. The store may keep it on the heap.
+   *
+   * @param key that of a page
+   */
+  default byte @Nullable [] hotPage(Key key) {
+    Entry entry = get(key);
+    return entry == null || entry.isTombstone() ? null : entry.value();
+  }
+
   /** The bytes from {@code from} to before {@code to} of a value that exists and has them. */
   default byte[] range(Key key, int from, int to) {
     return Arrays.copyOfRange(Objects.requireNonNull(get(key)).value(), from, to);

@@ -1,15 +1,20 @@
 package io.starling.storage.buffer;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
+import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.segment.HeapSegmentStore;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreFullException;
@@ -17,6 +22,7 @@ import io.starling.storage.segment.StoreUnavailableException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -77,6 +83,54 @@ class WriteBehindTest implements WriteBehind.Disk {
     assertTrue(buffer.flush());
     assertEquals(model, content(map));
     assertEquals(map.usedBytes(), bytes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void hotPagesFollowEveryChangeOfTheirOwnStore(boolean writesThrough) {
+    SplittableRandom random = new SplittableRandom(1);
+    List<SegmentStore> stores =
+        List.of(buffer.open(1, new HeapSegmentStore()), buffer.open(2, new HeapSegmentStore()));
+    stores.forEach(each -> each.writeThrough(writesThrough));
+    for (int step = 0; step < 20_000; step++) {
+      SegmentStore changed = stores.get(random.nextInt(2));
+      Key key = StoredKeys.page(1, random.nextInt(100));
+      Version version = new Version(1, ++position);
+      switch (random.nextInt(100)) {
+        case 0 -> changed.clear();
+        case 1 -> syncAndDrain();
+        case 2, 3, 4, 5 -> changed.remove(key);
+        case 6, 7, 8, 9 -> changed.put(key, Entry.tombstone(version, 0));
+        default -> changed.put(key, page(version));
+      }
+      for (SegmentStore each : stores) {
+        Entry held = each.get(key);
+        assertArrayEquals(
+            held == null || held.isTombstone() ? null : held.value(), each.hotPage(key));
+      }
+    }
+  }
+
+  @Test
+  void aHotPageIsCopiedOnceUntilItIsDisplaced() {
+    Entry page = page(new Version(1, ++position));
+    Key first = StoredKeys.page(1, 0);
+    store.put(first, page);
+    byte[] kept = store.hotPage(first);
+
+    assertSame(kept, store.hotPage(first));
+    for (int number = 1; number < 8 * PageCache.SLOTS; number++) {
+      store.put(StoredKeys.page(1, number), page(new Version(1, number)));
+      assertArrayEquals(
+          page(new Version(1, number)).value(), store.hotPage(StoredKeys.page(1, number)));
+    }
+    assertNotSame(kept, store.hotPage(first));
+    assertArrayEquals(kept, store.hotPage(first));
+  }
+
+  private static Entry page(Version version) {
+    return Entry.of(
+        version, EntryHeader.NEVER, ValueType.PAGE.flags(), Key.of("of " + version).bytes());
   }
 
   @Test

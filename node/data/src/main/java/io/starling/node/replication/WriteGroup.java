@@ -62,6 +62,9 @@ final class WriteGroup {
    * @param replaced bytes of stored values that they replace
    */
   boolean accepts(ChangeSet more, long replaced) {
+    if (evicted.isEmpty() && fits(more.bytes(), more.size(), replaced)) {
+      return !more.isFloor(); // They fit even if all their keys are new.
+    }
     long growth = 0;
     int newKeys = 0;
     for (int i = 0; i < more.size(); i++) {

@@ -79,6 +79,15 @@ class KeyLifecycleTest {
   }
 
   @Test
+  void aFlushedDatabaseCountsAsGarbageWithTheLatestLengthsOfItsPages() {
+    run("SELECT 3; SET elsewhere v; SELECT 0; RPUSH big" + MANY);
+    run("LSET big 100 longer-than-before");
+    long usage = Long.parseLong(run("MEMORY USAGE big"));
+    run("FLUSHDB");
+    assertEquals(usage, segment.copy.census().garbageBytes());
+  }
+
+  @Test
   void aRefusedCommandStillRemovesTheExpiredKeyThatItSaw() {
     run("RPUSH big" + MANY + "; PEXPIRE big 5");
     segment.nowMillis += 5;

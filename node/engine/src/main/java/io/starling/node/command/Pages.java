@@ -15,6 +15,11 @@ public interface Pages {
   /** A page, which must not be modified; null if there is none. */
   byte @Nullable [] read(long file, int page);
 
+  /** The same for an inner node of a tree, which many commands read. */
+  default byte @Nullable [] readHot(long file, int page) {
+    return read(file, page);
+  }
+
   /** Takes over the bytes. */
   void write(long file, int page, byte[] bytes);
 

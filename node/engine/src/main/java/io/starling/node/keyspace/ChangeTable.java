@@ -2,8 +2,6 @@ package io.starling.node.keyspace;
 
 import io.starling.storage.entry.Key;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeTable {
   private static final int UNINDEXED_MAX = 8;
-  private static final int ABSENT = -1;
+  private static final int ABSENT = HashChains.END;
 
   private Key[] keys = new Key[2];
   private Change[] changes = new Change[2];
-  private @Nullable Map<Key, Integer> index;
+  private @Nullable HashChains index;
   private int size;
 
   int size() {
@@ -59,19 +57,23 @@ final class ChangeTable {
     }
     Change before = changes[at];
     size--;
+    if (index != null) {
+      index.remove(at);
+    }
     keys[at] = keys[size];
     changes[at] = changes[size];
     changes[size] = Change.REMOVAL; // Releases the value.
-    if (index != null) {
-      index.put(keys[at], at);
-      index.remove(key);
-    }
     return before;
   }
 
   private int positionOf(Key key) {
     if (index != null) {
-      return index.getOrDefault(key, ABSENT);
+      int hash = key.hashCode();
+      int at = index.first(hash);
+      while (at != ABSENT && !keys[at].equals(key)) {
+        at = index.next(at);
+      }
+      return at;
     }
     for (int at = 0; at < size; at++) {
       if (keys[at].equals(key)) {
@@ -88,12 +90,12 @@ final class ChangeTable {
     }
     keys[size] = key;
     changes[size++] = change;
-    if (index == null && size > UNINDEXED_MAX) {
-      index = new LinkedHashMap<>();
-    }
     if (index != null) {
-      for (int at = index.size(); at < size; at++) {
-        index.put(keys[at], at);
+      index.add(key.hashCode());
+    } else if (size > UNINDEXED_MAX) {
+      index = new HashChains();
+      for (int at = 0; at < size; at++) {
+        index.add(keys[at].hashCode());
       }
     }
   }

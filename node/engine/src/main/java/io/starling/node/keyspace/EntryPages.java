@@ -38,15 +38,21 @@ record EntryPages(Overlay entries, int pageBytes, Consumer<Key> onRead) implemen
 
   @Override
   public byte @Nullable [] read(long file, int page) {
+    return read(StoredKeys.page(file, page), /* hot= */ false);
+  }
 
-    Key key = StoredKeys.page(file, page);
+  @Override
+  public byte @Nullable [] readHot(long file, int page) {
+    return read(StoredKeys.page(file, page), /* hot= */ true);
+  }
+
+  private byte @Nullable [] read(Key key, boolean hot) {
     onRead.accept(key);
-    Entry entry = entries.get(key);
-    if (entry == null) {
-      return null;
+    byte[] bytes = entries.page(key, hot);
+    if (bytes != null) {
+      entries.budget().charge(bytes.length / HELD_BYTES_PER_UNIT);
     }
-    entries.budget().charge(entry.value().length / HELD_BYTES_PER_UNIT);
-    return entry.value();
+    return bytes;
   }
 
   @Override

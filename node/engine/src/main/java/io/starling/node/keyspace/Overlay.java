@@ -77,6 +77,22 @@ final class Overlay {
     return entry == null || entry.isTombstone() ? null : entry;
   }
 
+  /** The value of a page; null if it has none. See {@link SegmentCopy#hotPage}. */
+  byte @Nullable [] page(Key key, boolean hot) {
+    Change change = find(key);
+    byte[] bytes;
+    if (change != null) {
+      bytes = change.value();
+    } else if (hot) {
+      bytes = copy.hotPage(key);
+    } else {
+      Entry entry = copy.get(key);
+      bytes = entry == null || entry.isTombstone() ? null : entry.value();
+    }
+    budget.chargeAccess((long) key.length() + (bytes == null ? 0 : bytes.length));
+    return bytes;
+  }
+
   @Nullable EntryHeader header(Key key) {
     budget.chargeAccess(key.length());
     return peek(key);

@@ -16,14 +16,17 @@ final class ChangeTableTest {
   @Property(tries = 200)
   void agreesWithALinkedMapThroughRollbacks(@ForAll long seed) {
     Random random = new Random(seed);
+    int keys = random.nextBoolean() ? 30 : 300;
     ChangeTable table = new ChangeTable();
     Map<Key, Change> model = new LinkedHashMap<>();
-    for (int step = 0; step < 100; step++) {
-      Key key = Key.of("k" + random.nextInt(30));
+    for (int step = 0; step < 400; step++) {
+      int number = random.nextInt(keys);
+      // Some keys share a bucket, and some their whole hash.
+      Key key = Key.of(Key.of("k" + number).bytes(), number / 2 * 8L);
       Change change = new Change(null, step, 0);
       assertEquals(model.get(key), table.get(key));
       assertEquals(model.put(key, change), table.put(key, change));
-      if (random.nextInt(12) == 0) {
+      if (random.nextInt(keys / 2) == 0) {
         for (Key late : model.keySet().stream().skip(random.nextInt(model.size())).toList()) {
           assertEquals(model.remove(late), table.remove(late));
           assertNull(table.remove(late));

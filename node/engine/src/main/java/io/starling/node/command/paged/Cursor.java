@@ -49,7 +49,7 @@ public final class Cursor {
 
   private void descend(int height, int cell) {
     cells[height] = cell;
-    nodes[height - 1] = new TreeNode(file.read(nodes[height].childPage(cell)));
+    nodes[height - 1] = file.child(nodes[height], cell);
   }
 
   /** Whether there is an item here. */

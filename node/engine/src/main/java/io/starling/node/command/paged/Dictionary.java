@@ -1,7 +1,10 @@
 package io.starling.node.command.paged;
 
 import io.starling.storage.entry.Entry;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,6 +25,8 @@ public final class Dictionary {
   private static final int PACKED_ITEM_BYTES_MAX = 65 << 10;
 
   private static final long HASH_MAX = 0xffff_ffffL;
+  private static final VarHandle BIG_ENDIAN_INT =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
   private final PagedValue value;
   private final Tree tree;
@@ -74,6 +79,9 @@ public final class Dictionary {
   }
 
   public byte @Nullable [] get(byte[] key) {
+    if (isHashed()) {
+      return tree.get(hashed(key));
+    }
     Cursor item = find(key);
     return item == null ? null : item.value();
   }
@@ -100,6 +108,9 @@ public final class Dictionary {
 
   /** Returns whether the key was there. */
   public boolean remove(byte[] key) {
+    if (isHashed()) {
+      return tree.remove(hashed(key));
+    }
     Cursor item = find(key);
     if (item != null) {
       tree.remove(item);
@@ -147,6 +158,9 @@ public final class Dictionary {
   }
 
   private static byte[] hashed(byte[] key) {
-    return ByteBuffer.allocate(Integer.BYTES + key.length).putInt(hashOf(key)).put(key).array();
+    byte[] hashed = new byte[Integer.BYTES + key.length];
+    BIG_ENDIAN_INT.set(hashed, 0, hashOf(key));
+    System.arraycopy(key, 0, hashed, Integer.BYTES, key.length);
+    return hashed;
   }
 }

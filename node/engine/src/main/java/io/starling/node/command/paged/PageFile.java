@@ -2,10 +2,9 @@ package io.starling.node.command.paged;
 
 import io.starling.node.command.Pages;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.paged.PageSlots.Slot;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +19,7 @@ final class PageFile {
   private static final byte[] NONE = new byte[0];
 
   private final Pages pages;
-  private final Map<Integer, Slot> slots = new LinkedHashMap<>();
+  private final PageSlots slots = new PageSlots();
   private long file;
   private int lastPage;
   private int pageCount;
@@ -29,16 +28,6 @@ final class PageFile {
 
   /** Four bytes for each page, as stored: most commands only copy them. */
   private byte[] free = NONE;
-
-  private static final class Slot {
-    private int storedLength;
-    private byte @Nullable [] bytes;
-    private boolean dirty;
-
-    Slot(int storedLength) {
-      this.storedLength = storedLength;
-    }
-  }
 
   PageFile(Pages pages) {
     this.pages = pages;
@@ -72,15 +61,23 @@ final class PageFile {
   }
 
   byte[] read(int page) {
-    Slot slot = slots.get(page);
-    byte[] content = slot == null ? pages.read(file, page) : slot.bytes;
+    return read(page, /* hot= */ false);
+  }
+
+  /** The node that a cell of an inner node points to. */
+  TreeNode child(TreeNode parent, int cell) {
+    return new TreeNode(read(parent.childPage(cell), /* hot= */ parent.height() > 1));
+  }
+
+  private byte[] read(int page, boolean hot) {
+    Slot slot = slots.find(page);
+    byte[] content =
+        slot != null ? slot.bytes : hot ? pages.readHot(file, page) : pages.read(file, page);
     if (content == null) {
       throw new RefusedException("the value is damaged: page " + page + " is missing");
     }
     if (slot == null) {
-      slot = new Slot(content.length);
-      slot.bytes = content;
-      slots.put(page, slot);
+      slots.add(page, content.length).bytes = content;
     }
     return content;
   }
@@ -127,9 +124,10 @@ final class PageFile {
   }
 
   private void change(int page, int storedLength, byte @Nullable [] content) {
-    Slot slot = slots.computeIfAbsent(page, unused -> new Slot(storedLength));
+    Slot held = slots.find(page);
+    Slot slot = held == null ? slots.add(page, storedLength) : held;
     slot.bytes = content;
-    slot.dirty = true;
+    slots.markDirty(slot);
   }
 
   /** Passes the changed pages on to the segment. */
@@ -137,12 +135,9 @@ final class PageFile {
     if (file == 0 && exists()) {
       file = pages.newFile();
     }
-    slots.forEach(
-        (page, slot) -> {
-          if (slot.dirty) {
-            flush(page, slot);
-          }
-        });
+    for (Slot slot = slots.takeDirty(); slot != null; slot = slots.takeDirty()) {
+      flush(slot.page, slot);
+    }
   }
 
   private void flush(int page, Slot slot) {
@@ -160,7 +155,6 @@ final class PageFile {
       pages.delete(file, page);
     }
     slot.storedLength = content == null ? ABSENT : content.length;
-    slot.dirty = false;
   }
 
   private void readFreeList(ByteBuffer in) {

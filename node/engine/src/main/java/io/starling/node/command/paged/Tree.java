@@ -26,6 +26,9 @@ public final class Tree {
   private TreeNode root;
   private int size;
 
+  /** The item of the last {@link #get} while the tree is unchanged: often it is written next. */
+  private @Nullable Cursor lastRead;
+
   Tree(SegmentView view, PageFile file, TreeNode root) {
     this.view = view;
     this.file = file;
@@ -73,12 +76,13 @@ public final class Tree {
 
   public byte @Nullable [] get(byte[] key) {
     Cursor cursor = find(key);
+    lastRead = cursor;
     return cursor == null ? null : cursor.value();
   }
 
   /** Sets the value of a key, and returns whether the key is new. */
   public boolean put(byte[] key, byte[] value) {
-    Cursor cursor = locate(key);
+    Cursor cursor = locateToChange(key);
     if (cursor.hasKey(key)) {
       setValue(cursor, value);
       return false;
@@ -89,11 +93,12 @@ public final class Tree {
 
   /** Returns whether the key was there. */
   public boolean remove(byte[] key) {
-    Cursor cursor = find(key);
-    if (cursor != null) {
+    Cursor cursor = locateToChange(key);
+    boolean found = cursor.hasKey(key);
+    if (found) {
       remove(cursor);
     }
-    return cursor != null;
+    return found;
   }
 
   public void remove(Cursor item) {
@@ -111,11 +116,14 @@ public final class Tree {
   public void setValue(Cursor item, byte[] value) {
     TreeNode leaf = item.node(0);
     int cell = item.cell(0);
-    Field old = leaf.value(cell);
-    if (!old.overflows() && Arrays.equals(old.bytes(), value)) {
+    if (leaf.hasInlineValue(cell, value)) {
       return;
     }
-    old.free(file);
+    if (leaf.inlineValueLength(cell) == value.length) {
+      replaceLeaf(item, leaf.withValue(cell, value));
+      return;
+    }
+    leaf.value(cell).free(file);
     replaceLeaf(
         item,
         leaf.splice(cell, cell + 1, TreeNode.of(0, leaf.key(cell), Field.ofValue(value, file))));
@@ -193,6 +201,10 @@ public final class Tree {
     return Cursor.atKey(view, file, root, key);
   }
 
+  private Cursor locateToChange(byte[] key) {
+    return lastRead != null && lastRead.hasKey(key) ? lastRead : locate(key);
+  }
+
   private void removeCells(Cursor first, int count) {
     TreeNode leaf = first.node(0);
     int from = first.cell(0);
@@ -208,6 +220,7 @@ public final class Tree {
 
   /** Stores a changed leaf, and splits, merges and recounts the nodes above it. */
   private void replaceLeaf(Cursor path, TreeNode leaf) {
+    lastRead = null;
     view.charge(CHANGE_UNITS_PER_NODE * (root.height() + 1L));
     int more = leaf.count() - path.node(0).count();
     size += more;
@@ -248,7 +261,7 @@ public final class Tree {
     if (isOverfull(node, file.pageBytes() * (node.isLeaf() ? 2 : 1))) {
       root = split(node, node.middle(), Field.EMPTY, file.add(EMPTY));
     } else if (!node.isLeaf() && node.count() == 1) {
-      root = child(node, 0);
+      root = file.child(node, 0);
       file.free(node.childPage(0), root.length());
     } else {
       root = node;
@@ -291,23 +304,19 @@ public final class Tree {
 
   /** Joins a child and the next one, or evens them out, and returns their changed parent. */
   private TreeNode merge(TreeNode parent, int cell) {
-    TreeNode right = child(parent, cell + 1);
+    TreeNode right = file.child(parent, cell + 1);
     file.free(parent.childPage(cell + 1), right.length());
     if (right.isLeaf()) {
       parent.key(cell + 1).free(file);
     } else {
       right = right.withFirstKey(parent.key(cell + 1));
     }
-    TreeNode joined = child(parent, cell).append(right);
+    TreeNode joined = file.child(parent, cell).append(right);
     int page = parent.childPage(cell);
     if (isOverfull(joined, file.pageBytes())) {
       return parent.splice(cell, cell + 2, split(joined, joined.middle(), parent.key(cell), page));
     }
     file.write(page, joined.bytes());
     return parent.splice(cell, cell + 2, TreeNode.parentOf(parent.key(cell), page, joined));
-  }
-
-  private TreeNode child(TreeNode parent, int cell) {
-    return new TreeNode(file.read(parent.childPage(cell)));
   }
 }

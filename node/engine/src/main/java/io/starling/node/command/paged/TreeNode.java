@@ -19,16 +19,28 @@ import java.util.function.Consumer;
  * and a value is the child's page and its number of items, four bytes each. Numbers are
  * little-endian.
  */
-record TreeNode(byte[] bytes) {
+final class TreeNode {
   private static final int HEADER = 3;
   private static final int KEY_OVERFLOWS = 0x7f;
   private static final int VALUE_OVERFLOWS = 0x80;
-  private static final VarHandle CHAR =
-      MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final VarHandle BIG_ENDIAN_LONG =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
   static final TreeNode EMPTY = new TreeNode(new byte[HEADER]);
+
+  private final byte[] bytes;
+  private final int count;
+
+  /** Where the end offsets begin, and the cells end. */
+  private final int offsets;
+
+  TreeNode(byte[] bytes) {
+    this.bytes = bytes;
+    this.count = charAt(bytes, 1);
+    this.offsets = bytes.length - Character.BYTES * count;
+  }
 
   /** A node with one cell. */
   static TreeNode of(int height, Field key, Field value) {
@@ -36,14 +48,14 @@ record TreeNode(byte[] bytes) {
     int end = HEADER + 1 + keyLength + value.bytes().length;
     byte[] out = new byte[end + Character.BYTES];
     out[0] = (byte) height;
-    CHAR.set(out, 1, (char) 1);
+    setChar(out, 1, 1);
     out[HEADER] =
         (byte)
             ((key.overflows() ? KEY_OVERFLOWS : keyLength)
                 | (value.overflows() ? VALUE_OVERFLOWS : 0));
     System.arraycopy(key.bytes(), 0, out, HEADER + 1, keyLength);
     System.arraycopy(value.bytes(), 0, out, HEADER + 1 + keyLength, value.bytes().length);
-    CHAR.set(out, end, (char) end);
+    setChar(out, end, end);
     return new TreeNode(out);
   }
 
@@ -53,6 +65,10 @@ record TreeNode(byte[] bytes) {
     INT.set(value, 0, page);
     INT.set(value, Integer.BYTES, child.items());
     return of(child.height() + 1, lowerBound, new Field(value, false));
+  }
+
+  byte[] bytes() {
+    return bytes;
   }
 
   int height() {
@@ -68,12 +84,12 @@ record TreeNode(byte[] bytes) {
   }
 
   int count() {
-    return (char) CHAR.get(bytes, 1);
+    return count;
   }
 
   /** The number of items in the leaves at or below this node. */
   int items() {
-    return itemsBefore(count());
+    return itemsBefore(count);
   }
 
   int itemsBefore(int cell) {
@@ -104,6 +120,18 @@ record TreeNode(byte[] bytes) {
     int start = start(cell);
     return new Field(
         Arrays.copyOfRange(bytes, keyEnd(start), end(cell)), (bytes[start] & VALUE_OVERFLOWS) != 0);
+  }
+
+  /** The length of a value that is in its cell; -1 for one that overflows. */
+  int inlineValueLength(int cell) {
+    int start = start(cell);
+    return (bytes[start] & VALUE_OVERFLOWS) == 0 ? end(cell) - keyEnd(start) : -1;
+  }
+
+  boolean hasInlineValue(int cell, byte[] value) {
+    int end = end(cell);
+    return inlineValueLength(cell) == value.length
+        && Arrays.equals(bytes, end - value.length, end, value, 0, value.length);
   }
 
   /** Visits the values of the cells {@code from} to {@code to}, excluded. */
@@ -145,10 +173,15 @@ record TreeNode(byte[] bytes) {
   /** In a leaf, the first cell that is not below a key. In an inner node, the key's child. */
   int search(byte[] key, PageFile file) {
     int low = isLeaf() ? 0 : 1;
-    int high = count();
+    int high = count;
+    long wanted = prefix(key, 0, key.length);
     while (low < high) {
       int middle = (low + high) >>> 1;
-      int order = compare(middle, key, file);
+      int start = start(middle);
+      int length = bytes[start] & KEY_OVERFLOWS;
+      long prefix = length == KEY_OVERFLOWS ? wanted : prefix(bytes, start + 1, length);
+      int order =
+          prefix == wanted ? compare(middle, key, file) : Long.compareUnsigned(prefix, wanted);
       if (order == 0) {
         return middle;
       } else if (order < 0) {
@@ -160,22 +193,35 @@ record TreeNode(byte[] bytes) {
     return isLeaf() ? low : low - 1;
   }
 
+  /** The first eight bytes of a key, padded with zeros. If two differ, they order their keys. */
+  private static long prefix(byte[] array, int from, int length) {
+    if (array.length - from >= Long.BYTES) {
+      long word = (long) BIG_ENDIAN_LONG.get(array, from);
+      return length >= Long.BYTES ? word : word & ~(-1L >>> (Byte.SIZE * length));
+    }
+    long word = 0;
+    for (int i = 0; i < length; i++) {
+      word |= (array[from + i] & 0xffL) << (Long.SIZE - Byte.SIZE * (i + 1));
+    }
+    return word;
+  }
+
   /** How many of the first or last cells fit a node of this size; at least one. */
   int cellsWithin(boolean first, int bytesMax) {
     int length = HEADER;
-    for (int cells = 0; cells < count(); cells++) {
-      int cell = first ? cells : count() - 1 - cells;
+    for (int cells = 0; cells < count; cells++) {
+      int cell = first ? cells : count - 1 - cells;
       length += end(cell) - start(cell) + Character.BYTES;
       if (length > bytesMax) {
         return Math.max(1, cells);
       }
     }
-    return count();
+    return count;
   }
 
   /** The first cell that starts in the second half of the node. */
   int middle() {
-    int half = start(count()) / 2;
+    int half = offsets / 2;
     int cell = 0;
     while (start(cell) < half) {
       cell++;
@@ -187,37 +233,43 @@ record TreeNode(byte[] bytes) {
    * This node with its cells {@code from} to {@code to}, excluded, replaced by those of another.
    */
   TreeNode splice(int from, int to, TreeNode other) {
-    int count = count();
     int added = other.count();
     int cut = start(from);
     int resume = start(to);
-    int addedBytes = other.start(added) - HEADER;
+    int addedBytes = other.offsets - HEADER;
     int shift = addedBytes - (resume - cut);
-    int cellsEnd = start(count);
+    int cellsEnd = offsets;
     int newCount = count - (to - from) + added;
     byte[] out = Arrays.copyOf(bytes, cellsEnd + shift + Character.BYTES * newCount);
-    CHAR.set(out, 1, (char) newCount);
+    setChar(out, 1, newCount);
     System.arraycopy(other.bytes, HEADER, out, cut, addedBytes);
     System.arraycopy(
         bytes, resume, out, resume + shift, cellsEnd - resume + Character.BYTES * from);
     int at = cellsEnd + shift + Character.BYTES * from;
     for (int i = 0; i < added; i++, at += Character.BYTES) {
-      CHAR.set(out, at, (char) (other.end(i) - HEADER + cut));
+      setChar(out, at, other.end(i) - HEADER + cut);
     }
     for (int i = cellsEnd + Character.BYTES * to;
         i < bytes.length;
         i += Character.BYTES, at += Character.BYTES) {
-      CHAR.set(out, at, (char) ((char) CHAR.get(bytes, i) + shift));
+      setChar(out, at, charAt(bytes, i) + shift);
     }
     return new TreeNode(out);
   }
 
   TreeNode append(TreeNode other) {
-    return splice(count(), count(), other);
+    return splice(count, count, other);
   }
 
   TreeNode withFirstKey(Field key) {
     return splice(0, 1, of(height(), key, value(0)));
+  }
+
+  /** Replaces a value that is in its cell with another of the same length. */
+  TreeNode withValue(int cell, byte[] value) {
+    byte[] out = bytes.clone();
+    System.arraycopy(value, 0, out, end(cell) - value.length, value.length);
+    return new TreeNode(out);
   }
 
   TreeNode withMoreItems(int cell, int more) {
@@ -231,7 +283,16 @@ record TreeNode(byte[] bytes) {
   }
 
   private int end(int cell) {
-    return (char) CHAR.get(bytes, bytes.length - Character.BYTES * (count() - cell));
+    return charAt(bytes, offsets + Character.BYTES * cell);
+  }
+
+  private static int charAt(byte[] bytes, int at) {
+    return (bytes[at] & 0xff) | (bytes[at + 1] & 0xff) << Byte.SIZE;
+  }
+
+  private static void setChar(byte[] bytes, int at, int value) {
+    bytes[at] = (byte) value;
+    bytes[at + 1] = (byte) (value >>> Byte.SIZE);
   }
 
   private boolean keyOverflows(int start) {

@@ -60,6 +60,37 @@ class TreeLawsTest {
     assertHoldsAndFrees(List.copyOf(model.values()), value, segment);
   }
 
+  /** A search pads short keys with zeros, and a change may reuse the position of the last read. */
+  @Property(tries = 30)
+  void ordersKeysOfExtremeBytesWhateverWasReadBefore(@ForAll long seed) {
+    Random random = new Random(seed);
+    FakeSegment segment = new FakeSegment(0);
+    TreeMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
+    PagedValue value = open(segment);
+    Tree tree = value.tree(0);
+    byte[] read = Tree.EMPTY;
+    for (int step = 0; step < 2_000; step++) {
+      byte[] key = new byte[random.nextInt(11)];
+      for (int i = 0; i < key.length; i++) {
+        key[i] = (byte) (random.nextInt(3) > 0 ? 0 : random.nextBoolean() ? 1 : 0xff);
+      }
+      assertEquals(model.headMap(key).size(), tree.rankOf(key));
+      byte[] changed = random.nextBoolean() ? key : read;
+      switch (random.nextInt(4)) {
+        case 0 -> {
+          read = key;
+          assertArrayEquals(model.get(key), tree.get(key));
+        }
+        case 1 -> assertEquals(model.remove(changed) != null, tree.remove(changed));
+        default -> {
+          byte[] mapped = element(random);
+          assertEquals(model.put(changed, mapped) == null, tree.put(changed, mapped));
+        }
+      }
+    }
+    assertHoldsAndFrees(List.copyOf(model.values()), value, segment);
+  }
+
   @Property(tries = 30)
   void behavesLikeAList(@ForAll long seed) {
     Random random = new Random(seed);
