@@ -1,5 +1,6 @@
 package io.starling.node.client;
 
+import io.starling.node.catalog.Section;
 import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.cluster.ClusterNode.Health;
 import io.starling.node.client.cluster.ClusterView;
@@ -8,6 +9,10 @@ import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.client.keys.SpanningCommands;
 import io.starling.node.client.server.ServerFacts;
+import io.starling.node.client.server.ServerFacts.KeyCounts;
+import io.starling.node.client.server.ServerFacts.KeyEvents;
+import io.starling.node.client.server.ServerFacts.MemoryUse;
+import io.starling.node.client.server.ServerFacts.ProcessorUse;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.FakeSegment;
 import io.starling.node.command.reply.ErrorCode;
@@ -15,8 +20,11 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.ReadShare;
+import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
@@ -50,6 +58,7 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   private final Queue<Runnable> heldBack = new ArrayDeque<>();
 
   final List<SegmentRequest> requests = new ArrayList<>();
+  final List<RequestRun> runs = new ArrayList<>();
   volatile boolean holdsBack;
   volatile Function<SegmentRequest, Reply> answer = this::evaluate;
   volatile boolean settled = true;
@@ -82,6 +91,12 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
     } else {
       reply.receive(answered);
     }
+  }
+
+  @Override
+  public void submit(RequestRun run, RunReceiver replies) {
+    runs.add(run);
+    SegmentRouter.super.submit(run, replies);
   }
 
   /** Gives the replies held back by now, in their order; to be called in the event loop. */

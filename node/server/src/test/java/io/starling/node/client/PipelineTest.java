@@ -18,8 +18,11 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -181,6 +184,23 @@ class PipelineTest {
       client.send("MGET a b c d e f g h i j k l m n o p\r\n");
       assertTrue(client.readLine().startsWith("-ERR the values exceed 67108864 bytes"));
     }
+    assertRunsHoldNoReplies();
+  }
+
+  @Test
+  void theRunsOfAClosedConnectionKeepNoReplies() throws IOException {
+    closesWhenRepliesComeAtOnce(request("GET", "a"), port.node::letGoBackwards);
+    assertRunsHoldNoReplies();
+  }
+
+  /** A request that still waits would keep them all on the heap. */
+  private void assertRunsHoldNoReplies() {
+    List<Long> held = new ArrayList<>();
+    port.inLoop(
+        () ->
+            port.node.runs.forEach(
+                run -> held.add(run.replies().stream().filter(Objects::nonNull).count())));
+    assertEquals(Set.of(0L), Set.copyOf(held));
   }
 
   @Test
@@ -208,13 +228,17 @@ class PipelineTest {
   }
 
   private void closesWhenRepliesComeAtOnce(Runnable letGo) throws IOException {
+    closesWhenRepliesComeAtOnce("GET a\r\n", letGo);
+  }
+
+  private void closesWhenRepliesComeAtOnce(String get, Runnable letGo) throws IOException {
     port.setLimits(new ClientLimits(100, 16L << 20, 16L << 20, Duration.ZERO));
     byte[] value = new byte[1 << 20];
     port.node.holdsBack = true;
     try (RawClient client = port.connect(PortMode.PLAIN)) {
       getSmallReplies(client);
       port.node.answer = any -> new Reply.Bulk(value);
-      client.send("GET a\r\n".repeat(40));
+      client.send(get.repeat(40));
       port.awaitInLoop(() -> port.node.heldBackCount() == 40);
       port.inLoop(letGo);
       try {
