@@ -55,7 +55,8 @@ final class SliceCapacity {
   }
 
   /**
-   * Exchanges the chunks of an entry for another number of them, at the same place if possible.
+   * Exchanges the chunks of an entry for another number of them. One that grows goes to the first
+   * room that fits, even if it could stay: growing in place leaves a slice more fragmented.
    *
    * @return the first of the new ones, which may overlap the old; {@link #NONE} if none were found
    *     soon, and the entry keeps its own
@@ -68,11 +69,6 @@ final class SliceCapacity {
       return first;
     }
     if (wanted == held) {
-      return first;
-    }
-    if (wanted <= geometry.chunks() - first
-        && lastTaken(bits, first + held, first + wanted) == NONE) {
-      mark(bits, first + held, first + wanted);
       return first;
     }
     release(header, bits, first, first + held);

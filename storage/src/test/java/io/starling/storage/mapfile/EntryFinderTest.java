@@ -129,7 +129,7 @@ final class EntryFinderTest {
     assertScansTo(held);
   }
 
-  /** The slices are nearly full, so that entries grow in place, move, and find no room. */
+  /** The slices are nearly full, so that entries stay, move, and find no room. */
   @Test
   void resizesEntriesAndLeavesNothingOfTheOldOnes() {
     Map<String, byte[]> held = new TreeMap<>();
