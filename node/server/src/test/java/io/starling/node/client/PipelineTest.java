@@ -184,6 +184,17 @@ class PipelineTest {
       client.send("MGET a b c d e f g h i j k l m n o p\r\n");
       assertTrue(client.readLine().startsWith("-ERR the values exceed 67108864 bytes"));
     }
+  }
+
+  @Test
+  void theRunsOfASpanningReadKeepNoReplies() throws IOException {
+    port.node.answer =
+        request ->
+            new Reply.Array(
+                List.of(new Reply.Array(List.of(Reply.NIL)), Reply.number(Long.MAX_VALUE)));
+    try (RawClient client = port.connect(PortMode.PLAIN)) {
+      client.exchange("MGET a b\r\n", "*2\r\n$-1\r\n$-1\r\n");
+    }
     assertRunsHoldNoReplies();
   }
 
