@@ -13,33 +13,29 @@ public final class KnownSeeds {
   /** Empty where seed 1 or a scenario finds the bug. */
   public static OptionalLong of(PlantedBug bug) {
     return switch (bug) {
-      case UNCOUNTED_PAUSE,
-          MAJORITY_FOR_ALL,
-          WORD_OF_ANOTHER,
-          IGNORED_DEADLINE,
-          MERGE_BELIEVES_ALL,
-          HIDDEN_GAP ->
+      case UNCOUNTED_PAUSE, MAJORITY_FOR_ALL, IGNORED_DEADLINE, MERGE_BELIEVES_ALL, HIDDEN_GAP ->
           OptionalLong.of(2);
       case SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(3);
       case UNSYNCED_SWITCH, FORGOTTEN_EPOCH -> OptionalLong.of(4);
-      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNLOCKED_SNAPSHOT -> OptionalLong.of(5);
+      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT -> OptionalLong.of(5);
       case REORDERED_QUEUE, SKIPPED_SEGMENT -> OptionalLong.of(6);
+      case WORD_OF_ANOTHER -> OptionalLong.of(9);
       case HALVED_DEADLINE -> OptionalLong.of(10);
       case IGNORED_WATCH -> OptionalLong.of(12);
       case FORGOTTEN_MOVE -> OptionalLong.of(14);
-      case UNRENEWED_WAIT -> OptionalLong.of(22);
-      case UNCHECKED_SPLIT_READ -> OptionalLong.of(26);
+      case INCOMPLETE_SOURCE -> OptionalLong.of(26);
       case EARLY_HANDOVER -> OptionalLong.of(30);
       case STALE_READ -> OptionalLong.of(32);
       case SEPARATE_EXPIRY -> OptionalLong.of(34);
+      case MAP_BEFORE_JOURNAL -> OptionalLong.of(35);
+      case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(37);
       case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS -> OptionalLong.of(39);
+      case UNRENEWED_WAIT -> OptionalLong.of(40);
       case IGNORED_RECEIPT -> OptionalLong.of(42);
-      case DECIDED_ALONE -> OptionalLong.of(66);
-      case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(73);
-      case INCOMPLETE_SOURCE -> OptionalLong.of(126);
-      case TWO_PROPOSALS_IN_A_BALLOT -> OptionalLong.of(132);
-      case MAP_BEFORE_JOURNAL -> OptionalLong.of(154);
-      case DISTRACTED_MEMBERS -> OptionalLong.of(1_062);
+      case DECIDED_ALONE -> OptionalLong.of(43);
+      case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
+      case UNLOCKED_SNAPSHOT -> OptionalLong.of(112);
+      case TWO_PROPOSALS_IN_A_BALLOT -> OptionalLong.of(587);
       default -> OptionalLong.empty();
     };
   }
