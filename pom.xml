@@ -595,6 +595,7 @@
               <exclude>io/starling/storage/mapfile/FileHead*</exclude>
               <exclude>io/starling/storage/mapfile/MapAudit*</exclude>
               <exclude>io/starling/storage/metadata/FileMetadataStore*</exclude>
+              <exclude>io/starling/storage/segment/SegmentTasks*</exclude>
               <exclude>io/starling/gossip/transport/AddressBook*</exclude>
               <exclude>io/starling/gossip/transport/InboundConnections*</exclude>
               <exclude>io/starling/gossip/transport/LocalPeer*</exclude>
