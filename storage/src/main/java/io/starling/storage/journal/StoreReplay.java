@@ -2,6 +2,7 @@ package io.starling.storage.journal;
 
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.journal.JournalRecord.Removed;
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * was in the store.
  *
  * <p>Floors and purges are applied ahead of their turn, so no record costs a scan: {@link #sweep}
- * applies them to what a store holds, and {@link #visit} to what the journal adds.
+ * applies them to what a store holds, and {@link #visit} to what the journal adds. An entry of
+ * version zero stands for a key that was forgotten.
  *
  * <p>Encoded entries are read where they lie, and put in groups whose memory is fetched together.
  * The stores must copy them, as maps do.
@@ -37,7 +39,6 @@ public final class StoreReplay implements FileJournal.Visitor {
 
   private final IntFunction<Optional<SegmentStore>> stores;
   private final Sweeps sweeps;
-  private final HeldEntries heldEntries;
 
   /** By segment; null until its first encoded put. */
   private final List<@Nullable Target> targets = new ArrayList<>();
@@ -47,14 +48,6 @@ public final class StoreReplay implements FileJournal.Visitor {
   private final Prefetch prefetch = new Prefetch(GROUP_ENTRIES);
   private final Lookup held = new Lookup();
   private int groupSize;
-
-  /** What becomes of an encoded entry that its store holds already. */
-  public enum HeldEntries {
-    /** It is left alone. The audit has checked its value, and the next sync covers its page. */
-    SKIP,
-    /** It is written again: after a failed sync, a page may be clean and yet not on disk. */
-    REWRITE
-  }
 
   private record Target(int segment, SegmentStore store, boolean isSwept) {}
 
@@ -68,11 +61,9 @@ public final class StoreReplay implements FileJournal.Visitor {
    * @param stores finds the store of a segment; records of a segment without one are passed over
    * @param sweeps has seen all the records that this will see
    */
-  public StoreReplay(
-      IntFunction<Optional<SegmentStore>> stores, Sweeps sweeps, HeldEntries heldEntries) {
+  public StoreReplay(IntFunction<Optional<SegmentStore>> stores, Sweeps sweeps) {
     this.stores = stores;
     this.sweeps = sweeps;
-    this.heldEntries = heldEntries;
   }
 
   /** Scans the store of a segment if it has sweeps. Call once for each, before the first record. */
@@ -142,15 +133,17 @@ public final class StoreReplay implements FileJournal.Visitor {
     }
   }
 
+  /**
+   * An entry that the store holds is written too: after a failed sync, its page may be clean and
+   * yet not on disk.
+   */
   private void putEncoded(long position, Target target, EntryRecord entry) {
     SegmentStore store = target.store();
-    if (target.isSwept() && sweeps.removeAfter(position, target.segment(), entry.header())) {
+    if (!entry.isAfter(Version.ZERO)
+        || (target.isSwept() && sweeps.removeAfter(position, target.segment(), entry.header()))) {
       store.remove(entry.key());
-    } else if (!findSound(store, entry) || held.inParts) {
-      // The audit does not compare a value in parts with its hash.
-      store.put(entry, Lookup.NO_PLACE);
-    } else if (heldEntries == HeldEntries.REWRITE || !isHeld(entry)) {
-      store.put(entry, held.placeFor(entry));
+    } else {
+      store.put(entry, findSound(store, entry) ? held.placeFor(entry) : Lookup.NO_PLACE);
     }
   }
 
@@ -160,15 +153,6 @@ public final class StoreReplay implements FileJournal.Visitor {
     } catch (DamagedEntryException damaged) {
       return false; // The put replaces it.
     }
-  }
-
-  private boolean isHeld(EntryRecord entry) {
-    return held.sequence == entry.sequence
-        && held.epoch == entry.epoch
-        && held.valueHash == entry.valueHash
-        && held.valueLength == entry.valueLength
-        && held.flags == entry.flags
-        && held.expireAtMillis == entry.expireAtMillis;
   }
 
   private void apply(long position, JournalRecord record, SegmentStore store) {
@@ -183,7 +167,8 @@ public final class StoreReplay implements FileJournal.Visitor {
 
   private void put(long position, int segment, Write.Put put, SegmentStore store) {
     for (KeyedEntry keyed : put.entries()) {
-      if (sweeps.removeAfter(position, segment, keyed.entry().header())) {
+      if (keyed.entry().version().equals(Version.ZERO)
+          || sweeps.removeAfter(position, segment, keyed.entry().header())) {
         store.remove(keyed.key());
       } else {
         store.put(keyed.key(), keyed.entry());

@@ -32,7 +32,7 @@ public final class Sweeps implements FileJournal.Visitor {
 
   /** Adds the floor that a segment has after the last record. */
   public void endWithFloor(int segment, Version floor) {
-    // No entry is at or below zero.
+    // No store holds an entry of version zero, and the replay adds none.
     if (!floor.equals(Version.ZERO)) {
       add(floors, segment, Long.MAX_VALUE, floor);
     }

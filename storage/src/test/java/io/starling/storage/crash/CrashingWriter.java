@@ -16,7 +16,6 @@ import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
-import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.journal.Sweeps;
 import io.starling.storage.metadata.FileMetadataStore;
 import io.starling.storage.segment.HeapSegmentStore;
@@ -62,7 +61,7 @@ final class CrashingWriter {
             (segment, key) -> {
               throw new IllegalStateException("damaged: " + key);
             });
-    replay = new StoreReplay(stores::find, new Sweeps(), HeldEntries.SKIP);
+    replay = new StoreReplay(stores::find, new Sweeps());
   }
 
   public static void main(String[] arguments) throws IOException {
@@ -131,8 +130,7 @@ final class CrashingWriter {
     for (int segment = 0; segment < RandomWrites.SEGMENTS; segment++) {
       model.put(segment, new HeapSegmentStore());
     }
-    StoreReplay onModel =
-        new StoreReplay(segment -> Optional.of(model.get(segment)), new Sweeps(), HeldEntries.SKIP);
+    StoreReplay onModel = new StoreReplay(segment -> Optional.of(model.get(segment)), new Sweeps());
     for (long n = 1; n <= done; n++) {
       onModel.visit(0, RandomWrites.number(n));
     }

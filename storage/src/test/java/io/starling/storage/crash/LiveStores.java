@@ -16,7 +16,6 @@ import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
-import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.journal.Sweeps;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.SegmentStore;
@@ -49,7 +48,7 @@ final class LiveStores implements AutoCloseable {
     this.stores =
         StoreCatalogue.open(
             directory.resolve("segments"), stop, bytes -> true, (segment, key) -> {});
-    this.replay = new StoreReplay(stores::find, new Sweeps(), HeldEntries.SKIP);
+    this.replay = new StoreReplay(stores::find, new Sweeps());
     this.replayed = journal.replay(stop == PreviousStop.CLEAN ? (position, record) -> {} : replay);
   }
 

@@ -12,7 +12,6 @@ import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.journal.JournalRecord.Removed;
 import io.starling.storage.journal.JournalRecord.Reset;
 import io.starling.storage.journal.JournalRecord.Written;
-import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.record.EncodedEntries;
 import io.starling.storage.segment.HeapSegmentStore;
 import io.starling.storage.segment.SegmentStore;
@@ -66,24 +65,26 @@ final class StoreReplayTest {
   }
 
   @Test
-  void heldEntriesAreWrittenOnlyIfAskedForAndAStoreWithoutSweepsIsNotScanned() {
-    for (HeldEntries held : HeldEntries.values()) {
-      SegmentStore store = new HeapSegmentStore();
-      Entry entry = Entry.of(version(1), EntryHeader.NEVER, 0, new byte[3]);
-      store.put(key(0), entry);
-      List<String> calls = new ArrayList<>();
-      Sweeps sweeps = new Sweeps();
-      sweeps.endWithFloor(0, Version.ZERO);
-      StoreReplay replay =
-          new StoreReplay(segment -> Optional.of(recording(store, calls)), sweeps, held);
+  void aHeldEntryIsWrittenAgainAndAStoreWithoutSweepsIsNotScanned() {
+    SegmentStore store = new HeapSegmentStore();
+    Entry entry = Entry.of(version(1), EntryHeader.NEVER, 0, new byte[3]);
+    store.put(key(0), entry);
+    List<String> calls = new ArrayList<>();
+    replay(List.of(put(key(0), entry)), recording(store, calls));
+    assertEquals(1, Collections.frequency(calls, "put"));
+    assertEquals(0, Collections.frequency(calls, "scan"));
+  }
 
-      replay.sweep(0);
-      replay.visitEncoded(0, view(encoded(put(key(0), entry))));
-      replay.endOfFile();
-
-      assertEquals(held == HeldEntries.REWRITE, calls.contains("put"));
-      assertEquals(0, Collections.frequency(calls, "scan"));
+  @Test
+  void aKeyThatASynchronisationForgotIsRemovedInEitherEncoding() {
+    SegmentStore store = new HeapSegmentStore();
+    List<JournalRecord> journal = new ArrayList<>();
+    for (int i = 0; i < KEYS; i++) {
+      store.put(key(i), Entry.of(version(1), EntryHeader.NEVER, 0, new byte[3]));
+      journal.add(put(key(i), Entry.tombstone(Version.ZERO, EntryHeader.BATCH)));
     }
+    replay(journal, store);
+    assertEquals(0, store.entryCount());
   }
 
   @Test
@@ -132,7 +133,8 @@ final class StoreReplayTest {
     for (int position = 0; position < journal.size(); position++) {
       sweeps.visit(position, journal.get(position));
     }
-    StoreReplay replay = new StoreReplay(segment -> Optional.of(store), sweeps, HeldEntries.SKIP);
+    sweeps.endWithFloor(0, Version.ZERO);
+    StoreReplay replay = new StoreReplay(segment -> Optional.of(store), sweeps);
     replay.sweep(0);
     for (int position = 0; position < journal.size(); position++) {
       JournalRecord record = journal.get(position);

@@ -20,7 +20,6 @@ import io.starling.storage.journal.JournalRecord.Written;
 import io.starling.storage.journal.JournalTail;
 import io.starling.storage.journal.ReplaySummary;
 import io.starling.storage.journal.StoreReplay;
-import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.journal.Sweeps;
 import io.starling.storage.metadata.MetadataStore;
 import java.nio.charset.StandardCharsets;
@@ -168,17 +167,12 @@ final class Recovery {
   /** Scans the stores that have floors or purges, and reads the journal a second time. */
   private ReplaySummary restoreStores(
       FileJournal journal, StoreCatalogue stores, Notes notes, Sweeps sweeps) {
-    StoreReplay toStores = new StoreReplay(stores::find, sweeps, heldEntries());
+    StoreReplay toStores = new StoreReplay(stores::find, sweeps);
     for (int segment : stores.stores().keySet()) {
       sweeps.endWithFloor(segment, notes.floors().floorOf(segment, Version.ZERO));
       toStores.sweep(segment);
     }
     return journal.replay(notes.loads().validRecords(), toStores);
-  }
-
-  /** After a failed sync, a page that reads right may still be wrong on disk. */
-  HeldEntries heldEntries() {
-    return mayHaveLostPages() ? HeldEntries.REWRITE : HeldEntries.SKIP;
   }
 
   /** What is noted beside the journal. */

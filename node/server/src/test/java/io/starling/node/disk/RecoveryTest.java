@@ -19,7 +19,6 @@ import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.FileJournal;
-import io.starling.storage.journal.StoreReplay.HeldEntries;
 import io.starling.storage.metadata.FileMetadataStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -112,27 +111,6 @@ final class RecoveryTest {
               new Recovery.Notes(new FloorRecords(journal, records), new LoadRecords(records)));
       assertTrue(journal.position() > 0);
       assertEquals(journal.position(), journal.syncedPosition());
-    }
-  }
-
-  @Test
-  void entriesThatSeemHeldAreWrittenAgainAfterAFailedSync() {
-    Path path = directory.resolve("data");
-    FailureMark failure = new FailureMark(path, new NodeId(1, ProcessHandle.current().pid()));
-    try (DataDirectory data = DataDirectory.open(path, SELF, Optional::empty);
-        FileMetadataStore records = FileMetadataStore.open(data.metadata())) {
-      Recovery recovery =
-          new Recovery(
-              data,
-              records,
-              new RecordedSegments(records),
-              DiskSettings.of(path, true, 0),
-              failure);
-      assertEquals(HeldEntries.SKIP, recovery.heldEntries());
-      failure.leave();
-      assertEquals(HeldEntries.REWRITE, recovery.heldEntries());
-    } finally {
-      failure.remove();
     }
   }
 
