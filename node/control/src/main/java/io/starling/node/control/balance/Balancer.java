@@ -382,9 +382,9 @@ public final class Balancer {
     memory.moved(news.segment(), nowMillis);
   }
 
-  /** Whether no move is pending and no node is being filled. */
+  /** Whether no move is pending or being evaluated, and no node is being filled. */
   public boolean isSettled(long nowNanos) {
-    return !hasPendingMoves() && !planner.spreading.isFilling(nowNanos);
+    return !hasPendingMoves() && evaluator.count() == 0 && !planner.spreading.isFilling(nowNanos);
   }
 
   /** Whether any move that was decided has not ended yet. */
