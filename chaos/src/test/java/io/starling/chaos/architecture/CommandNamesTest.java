@@ -42,6 +42,7 @@ class CommandNamesTest {
           "CommandNames",
           "CommandRules",
           "DiagnosticCommands",
+          "RecentCommand",
           "ReplyGuesses");
 
   /** A switch on a string compiles to calls of {@code hashCode} and {@code equals}. */
