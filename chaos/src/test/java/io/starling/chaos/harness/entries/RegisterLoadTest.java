@@ -27,6 +27,9 @@ final class RegisterLoadTest {
   /** Of so many writes one is acknowledged and not kept; 0: none. */
   private int lossEvery;
 
+  /** Keys that have lost a write. They keep no later one, which could hide the loss. */
+  private final Set<String> frozen = ConcurrentHashMap.newKeySet();
+
   private final class Client implements StoreClient {
     @Override
     public Answer call(Call call) {
@@ -34,7 +37,10 @@ final class RegisterLoadTest {
         case Call.Read read ->
             new Answer(new Outcome.Returned(store.get(read.key())), /* errorCode= */ null);
         case Call.Write write -> {
-          if (lossEvery == 0 || writes.incrementAndGet() % lossEvery != 0) {
+          if (lossEvery != 0 && writes.incrementAndGet() % lossEvery == 0) {
+            frozen.add(write.key());
+          }
+          if (!frozen.contains(write.key())) {
             store.put(write.key(), write.value());
           }
           yield new Answer(Outcome.APPLIED, /* errorCode= */ null);
@@ -116,7 +122,7 @@ final class RegisterLoadTest {
   }
 
   @Test
-  void findsEveryKindOfLoss() throws Exception {
+  void findsLostWritesUnderMixedLoad() throws Exception {
     lossEvery = 50;
     run();
     assertTrue(registers.wrongAnswers() > 0);
