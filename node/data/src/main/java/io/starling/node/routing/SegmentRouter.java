@@ -29,6 +29,9 @@ public interface SegmentRouter {
   /** Receives the one reply to a request. */
   @FunctionalInterface
   interface ReplyReceiver {
+    /** Any negative size makes {@link #reserve} do what {@link #stepAside} describes. */
+    long NO_ROOM = -1;
+
     void receive(Reply reply);
 
     /** In place of a reply: the request waited for a lock, and its primary has stopped serving. */
@@ -55,6 +58,15 @@ public interface SegmentRouter {
      */
     default boolean reserve(long replyBytes) {
       return true;
+    }
+
+    /**
+     * The request will take long: gives back the room that it has reserved. Any thread.
+     *
+     * @return whether all earlier replies of its connection are written, and mostly read
+     */
+    default boolean stepAside() {
+      return reserve(NO_ROOM);
     }
   }
 }

@@ -30,6 +30,10 @@ public interface CommandServices {
     return false;
   }
 
+  default LargeLimits limits() {
+    return LargeLimits.DEFAULT;
+  }
+
   /** See {@link Pages#pageBytes}. */
   default int pageBytes() {
     return Pages.PAGE_BYTES;

@@ -24,4 +24,18 @@ public interface Pages {
   void write(long file, int page, byte[] bytes);
 
   void delete(long file, int page);
+
+  /** Returns a new file with the same pages. */
+  default long copy(long file, int lastPage, int pageCount) {
+    long copy = newFile();
+    int left = pageCount;
+    for (int page = 1; page <= lastPage && left > 0; page++) {
+      byte[] content = read(file, page);
+      if (content != null) {
+        write(copy, page, content);
+        left--;
+      }
+    }
+    return copy;
+  }
 }

@@ -1,5 +1,6 @@
 package io.starling.node.command;
 
+import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.Reply;
@@ -191,6 +192,43 @@ public interface SegmentView {
    * @throws LimitExceededException beyond the limit
    */
   void charge(long units);
+
+  /**
+   * To be called before a string or an element is stored, or a string is made that long. If it is
+   * longer than an entry, this returns only where it may be stored in pages.
+   */
+  default void checkValue(long length) {
+    Limits.checkValue(length);
+  }
+
+  /** To be called as a reply grows, with its size so far. It reserves no memory. */
+  default void checkReply(long bytes) {
+    Limits.checkReply(bytes);
+  }
+
+  /**
+   * To be called before a command takes much heap, for its reply or its work; negative to give it
+   * back. What a command holds counts until it ends. Its reply counts on by its size.
+   *
+   * @throws LimitExceededException if there is not enough
+   */
+  default void hold(long bytes) {}
+
+  /**
+   * Whether a worker evaluates the request, under {@link CommandServices#limits}. Elsewhere, what
+   * exceeds a limit of the event loop throws {@link #tooLarge}.
+   */
+  default boolean isLarge() {
+    return false;
+  }
+
+  /**
+   * The exception for a request that exceeds a limit of the event loop: {@link Outgrown} if it can
+   * run again as a large request, otherwise one with this message.
+   */
+  default LimitExceededException tooLarge(String message) {
+    return new LimitExceededException(message);
+  }
 
   /** The work charged so far. */
   default long workUnits() {

@@ -70,6 +70,11 @@ public final class Limits {
     check("value", valueLength, Entry.VALUE_LENGTH_MAX);
   }
 
+  /** Refuses a value that is longer than an entry. */
+  public static void checkValue(long length) {
+    check("value", length, Entry.VALUE_LENGTH_MAX);
+  }
+
   public static void checkPattern(byte[] pattern) {
     check("pattern", pattern.length, Key.LENGTH_MAX);
   }

@@ -96,16 +96,8 @@ final class Transfers {
   /** Returns the head of the copy. */
   private static byte[] copyPages(Pages pages, byte[] head) {
     PageExtent extent = PageExtent.ofHead(head);
-    long file = pages.newFile();
-    int left = extent.pageCount();
-    for (int page = 1; page <= extent.lastPage() && left > 0; page++) {
-      byte[] content = pages.read(extent.file(), page);
-      if (content != null) {
-        pages.write(file, page, content);
-        left--;
-      }
-    }
-    return PageExtent.withFile(head, file);
+    return PageExtent.withFile(
+        head, pages.copy(extent.file(), extent.lastPage(), extent.pageCount()));
   }
 
   private static void store(SegmentView view, Key key, EntryHeader header, byte[] value) {
