@@ -5,6 +5,7 @@ import io.starling.node.command.CommandServices;
 import io.starling.node.command.Effect;
 import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.EventClass;
+import io.starling.node.command.LargeLimits;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.SegmentCut;
@@ -68,6 +69,11 @@ final class LoopServices implements CommandServices {
   @Override
   public SegmentLayout layout() {
     return node.layout();
+  }
+
+  @Override
+  public LargeLimits limits() {
+    return node.limits().get();
   }
 
   @Override

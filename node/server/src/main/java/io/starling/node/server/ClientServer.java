@@ -38,6 +38,7 @@ import java.util.SplittableRandom;
 final class ClientServer {
   private final NodeParts parts;
   private final NodeServices services;
+
   private final PubSubService pubSub;
   private final NodeFacts facts;
   private final ClientSettings settings;
@@ -52,20 +53,21 @@ final class ClientServer {
     NodeLoops loops = parts.loops();
     this.parts = parts;
     this.services = data.services();
+
     this.pubSub =
         new PubSubService(
             data.broker(), services.catalog(), disk.level(), parts.settings().keyspaceEvents());
     data.broker().start(disk.nodeId(), parts.membership());
     this.facts =
         new NodeFacts(
-            disk.nodeId(),
-            control.picture(),
-            parts.quota(),
-            loops,
-            services.scripting(),
-            pubSub::info);
+            disk.nodeId(), control.picture(), parts.quota(), loops, services, pubSub::info);
     this.settings =
-        new ClientSettings(parts.settings(), parts.metadata(), parts.quota(), services.access());
+        new ClientSettings(
+            parts.settings(),
+            parts.metadata(),
+            parts.quota(),
+            services.access(),
+            data.largeLimits());
     this.cluster =
         new LiveClusterView(
             disk.nodeId(),
@@ -148,6 +150,7 @@ final class ClientServer {
 
   private List<Parameter> parameters(ControlPlane control) {
     List<Parameter> all = new ArrayList<>(EncodingParameters.of(services.encodings()));
+
     all.add(pubSub.parameter());
     all.addAll(MoveParameters.of(control.loop().throttle()));
     all.add(importHold.parameter(services.level()));
@@ -158,7 +161,7 @@ final class ClientServer {
     NodeMetrics metrics = parts.metrics();
     pubSub.register(metrics);
     NodeGauges.register(metrics, picture, facts);
-    TransactionGauges.register(metrics, parts.loops());
+    TransactionGauges.register(metrics, parts.loops(), services.memory());
     metrics.totals(
         "acl.denials", "Refused logins and commands.", "reason", services.access().log()::totals);
   }

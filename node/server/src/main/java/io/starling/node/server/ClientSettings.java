@@ -14,6 +14,7 @@ import io.starling.node.client.server.ConfigurationParameters;
 import io.starling.node.client.server.Parameter;
 import io.starling.node.client.server.ParameterTable;
 import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.command.LargeLimits;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
@@ -29,10 +30,16 @@ final class ClientSettings {
   private final ClusterMetadata facts;
   private final NodeQuota quota;
   private final AccessControl access;
+  private final AtomicReference<LargeLimits> largeLimits;
   private final AtomicReference<ConnectionSettings> connections;
 
   ClientSettings(
-      NodeSettings settings, ClusterMetadata facts, NodeQuota quota, AccessControl access) {
+      NodeSettings settings,
+      ClusterMetadata facts,
+      NodeQuota quota,
+      AccessControl access,
+      AtomicReference<LargeLimits> largeLimits) {
+    this.largeLimits = largeLimits;
     this.settings = settings;
     this.facts = facts;
     this.quota = quota;
@@ -57,6 +64,7 @@ final class ClientSettings {
     rows.addAll(MemoryParameters.of(quota));
     rows.addAll(NodeParameters.of(settings, facts));
     rows.addAll(AclParameters.of(access));
+    rows.addAll(LargeRequestParameters.of(largeLimits, settings.largeRequests().memoryBytes()));
     rows.addAll(ofServices);
     return new ParameterTable(rows);
   }

@@ -7,6 +7,7 @@ import io.starling.node.acl.AccessControl;
 import io.starling.node.acl.Passwords;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.stats.CommandStatistics;
+import io.starling.node.command.LargeLimits;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.forwarding.DispatcherSettings;
@@ -24,6 +25,7 @@ import io.starling.node.server.catalog.ReplicatedCatalog;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.snapshot.SnapshotService;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Wires the event loops that serve segments, and the services that their commands share. */
@@ -47,6 +50,7 @@ final class DataPlane {
   private final ReplicatedCatalog catalog;
   private final Broker broker;
   private final SnapshotService snapshots;
+  private final AtomicReference<LargeLimits> largeLimits;
   private final NodeServices services;
   private final NodeLoops loops;
 
@@ -70,6 +74,7 @@ final class DataPlane {
     this.snapshots =
         new SnapshotService(
             disk.nodeId(), transport, directory, WireSettings.disk(settings).reserveBytes());
+    this.largeLimits = new AtomicReference<>(settings.largeRequests().limits());
     this.services = newServices(settings, layout, random);
     LoopContext context =
         new LoopContext(
@@ -100,7 +105,10 @@ final class DataPlane {
         snapshots.snapshots(),
         broker,
         commands::ofScripts,
-        new ConcurrentHashMap<>());
+        new ConcurrentHashMap<>(),
+        largeLimits::get,
+        new RequestMemory(settings.largeRequests().memoryBytes()),
+        settings.data().directory());
   }
 
   private NodeLoops newLoops(
@@ -163,6 +171,10 @@ final class DataPlane {
 
   NodeServices services() {
     return services;
+  }
+
+  AtomicReference<LargeLimits> largeLimits() {
+    return largeLimits;
   }
 
   NodeLoops loops() {

@@ -10,6 +10,7 @@ public enum Group {
   DURABILITY("Durability"),
   BALANCE("Balance"),
   CLIENTS("Clients"),
+  LARGE_REQUESTS("Large requests"),
   PROCESS("Process");
 
   private final String title;

@@ -52,7 +52,8 @@ final class RedisConf {
           "latency-monitor-threshold",
           "latency-tracking",
           "latency-tracking-info-percentiles",
-          "client-query-buffer-limit");
+          "client-query-buffer-limit",
+          "proto-max-bulk-len");
   private static final Set<String> COMMON =
       Set.of(
           "appendonly",

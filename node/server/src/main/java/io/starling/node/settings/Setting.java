@@ -6,426 +6,338 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Every setting of a node, in the order in which help and documents list them. A name that Redis
- * has for the same thing is kept.
+ * Every setting of a node, in the order in which help and documents list them. Its name is that of
+ * the constant, in lower case with hyphens. A name that Redis has for the same thing is kept.
  */
 public enum Setting {
-  DATA(Group.DATA, "data", "DIR", "", "Data directory. Each node needs its own."),
+  DATA(Group.DATA, "DIR", "", "Data directory. Each node needs its own."),
 
-  BIND(Group.NETWORK, "bind", "ADDRESS", "127.0.0.1", "Address that all ports listen on."),
-  PORT(
-      Group.NETWORK,
-      "port",
-      "PORT",
-      "6379",
-      "Port for plain Redis clients. Any node serves any key."),
-  CLUSTER_PORT(Group.NETWORK, "cluster-port", "PORT", "7379", "Port for Redis Cluster clients."),
-  PEER_PORT(Group.NETWORK, "peer-port", "PORT", "7946", "Port for traffic between nodes."),
-  ADMIN_PORT(
-      Group.NETWORK,
-      "admin-port",
-      "PORT",
-      "9379",
-      "Port for health, metrics and status over HTTP."),
-  AGENT_PORT(
-      Group.NETWORK, "agent-port", "PORT", "0", "Port for HAProxy agent checks; 0 disables it."),
+  BIND(Group.NETWORK, "ADDRESS", "127.0.0.1", "Address that all ports listen on."),
+  PORT(Group.NETWORK, "PORT", "6379", "Port for plain Redis clients. Any node serves any key."),
+  CLUSTER_PORT(Group.NETWORK, "PORT", "7379", "Port for Redis Cluster clients."),
+  PEER_PORT(Group.NETWORK, "PORT", "7946", "Port for traffic between nodes."),
+  ADMIN_PORT(Group.NETWORK, "PORT", "9379", "Port for health, metrics and status over HTTP."),
+  AGENT_PORT(Group.NETWORK, "PORT", "0", "Port for HAProxy agent checks; 0 disables it."),
   ADVERTISE(
       Group.NETWORK,
-      "advertise",
       "HOST",
       "",
       "Address that clients and peers use to reach this node. Default: the bind address."),
   ADVERTISE_PORT(
       Group.NETWORK,
-      "advertise-port",
       "PORT",
       "",
       "External port that NAT maps to the plain port. Default: the same port."),
   ADVERTISE_CLUSTER_PORT(
       Group.NETWORK,
-      "advertise-cluster-port",
       "PORT",
       "",
       "External port that NAT maps to cluster-port. Default: the same port."),
   ADVERTISE_PEER_PORT(
       Group.NETWORK,
-      "advertise-peer-port",
       "PORT",
       "",
       "External port that NAT maps to peer-port. Default: the same port."),
   ADVERTISE_ADMIN_PORT(
       Group.NETWORK,
-      "advertise-admin-port",
       "PORT",
       "",
       "External port that NAT maps to admin-port. Default: the same port."),
   ADMIN_HOSTS(
       Group.NETWORK,
-      "admin-hosts",
       "NAME,...",
       "",
       "Additional names that the admin API accepts in the Host header."),
   SEED(
       Group.NETWORK,
-      "seed",
       "HOST:PORT,...",
       "",
       "Peer addresses of nodes to join. Without a seed, an empty node creates a cluster."),
   BOOTSTRAP_EXPECT(
       Group.NETWORK,
-      "bootstrap-expect",
       "COUNT",
       "0",
       "Create a cluster once this many empty nodes and all seeds respond; 0 only joins."),
   ZONE(
       Group.NETWORK,
-      "zone",
       "NAME",
       "default",
       "Failure domain of this node, such as a rack or an availability zone."),
 
   SECRET(
       Group.SECURITY,
-      "secret",
       "TEXT",
       "",
       "Secret shared by all nodes. Prefer secret-file: other users can see flags."),
-  SECRET_FILE(Group.SECURITY, "secret-file", "FILE", "", "File with the shared secret."),
+  SECRET_FILE(Group.SECURITY, "FILE", "", "File with the shared secret."),
   PASSWORD(
       Group.SECURITY,
-      "password",
       "TEXT",
       "",
       "Password that clients send with AUTH. Default: the shared secret."),
-  PASSWORD_FILE(Group.SECURITY, "password-file", "FILE", "", "File with the password."),
+  PASSWORD_FILE(Group.SECURITY, "FILE", "", "File with the password."),
   ADMIN_AUTH(
       Group.SECURITY,
-      "admin-auth",
       "WHEN",
       "remote",
       "When admin actions need the secret: always, or remote (not directly from 127.0.0.1 or ::1)."),
   TLS_CERT(
       Group.SECURITY,
-      "tls-cert",
       "FILE",
       "",
       "Certificate chain (PEM). If set, both client ports require TLS."),
-  TLS_KEY(Group.SECURITY, "tls-key", "FILE", "", "Private key (PEM, unencrypted) of tls-cert."),
+  TLS_KEY(Group.SECURITY, "FILE", "", "Private key (PEM, unencrypted) of tls-cert."),
   TLS_CLIENT_CA(
       Group.SECURITY,
-      "tls-client-ca",
       "FILE",
       "",
       "CA certificates (PEM). If set, clients need a certificate signed by one of them."),
   ADMIN_TLS_CERT(
       Group.SECURITY,
-      "admin-tls-cert",
       "FILE",
       "",
       "Certificate chain (PEM). If set, the admin port serves only HTTPS."),
-  ADMIN_TLS_KEY(
-      Group.SECURITY,
-      "admin-tls-key",
-      "FILE",
-      "",
-      "Private key (PEM, unencrypted) of admin-tls-cert."),
+  ADMIN_TLS_KEY(Group.SECURITY, "FILE", "", "Private key (PEM, unencrypted) of admin-tls-cert."),
   PEER_TLS_CERT(
-      Group.SECURITY,
-      "peer-tls-cert",
-      "FILE",
-      "",
-      "Certificate chain (PEM) for mutual TLS between nodes."),
-  PEER_TLS_KEY(
-      Group.SECURITY,
-      "peer-tls-key",
-      "FILE",
-      "",
-      "Private key (PEM, unencrypted) of peer-tls-cert."),
+      Group.SECURITY, "FILE", "", "Certificate chain (PEM) for mutual TLS between nodes."),
+  PEER_TLS_KEY(Group.SECURITY, "FILE", "", "Private key (PEM, unencrypted) of peer-tls-cert."),
   PEER_TLS_CA(
       Group.SECURITY,
-      "peer-tls-ca",
       "FILE",
       "",
       "CA certificates (PEM) that verify the certificates of other nodes."),
 
   REPLICAS(
       Group.CLUSTER,
-      "replicas",
       "COUNT",
       "3",
       "Copies of each segment, an odd number. Inherited from the cluster if not set."),
-  SEGMENTS(
-      Group.CLUSTER,
-      "segments",
-      "COUNT",
-      "256",
-      "Number of segments in a new cluster, a power of two."),
-  LEASE(Group.CLUSTER, "lease", "TIME", "600ms", "Duration of a primary's lease in a new cluster."),
+  SEGMENTS(Group.CLUSTER, "COUNT", "256", "Number of segments in a new cluster, a power of two."),
+  LEASE(Group.CLUSTER, "TIME", "600ms", "Duration of a primary's lease in a new cluster."),
   WRITE_LEVEL(
       Group.CLUSTER,
-      "write-level",
       "LEVEL",
       "quorum",
       "Copies that must acknowledge a write: quorum, one or all. Inherited if not set."),
   READ_LEVEL(
       Group.CLUSTER,
-      "read-level",
       "LEVEL",
       "primary",
       "Copy that serves a read: primary (never stale) or one. Inherited if not set."),
 
   MAXMEMORY(
       Group.MEMORY,
-      "maxmemory",
       "BYTES",
       "0",
       "Memory limit for entries on this node; 0 means limited only by the disk."),
   MAXMEMORY_POLICY(
       Group.MEMORY,
-      "maxmemory-policy",
       "POLICY",
       "noeviction",
       "Eviction policy at maxmemory: noeviction, allkeys-lru, allkeys-lfu or volatile-ttl."),
   RESERVE(
       Group.MEMORY,
-      "reserve",
       "BYTES",
       "256mb",
       "Minimum space for incoming segments, in addition to maxmemory. Grows as needed."),
 
   DURABILITY(
       Group.DURABILITY,
-      "durability",
       "WHEN",
       "everysec",
       "When writes are synced to disk: sync (before the acknowledgement) or everysec."),
   DISK_RESERVE(
       Group.DURABILITY,
-      "disk-reserve",
       "BYTES",
       "256mb",
       "Writes are refused while free disk space is below this."),
   COMPARE_INTERVAL(
       Group.DURABILITY,
-      "compare-interval",
       "TIME",
       "10m",
       "Interval between anti-entropy comparisons of a segment's copies."),
   SCRUB_INTERVAL(
       Group.DURABILITY,
-      "scrub-interval",
       "TIME",
       "1s",
       "Interval at which each event loop checks a slice of one copy for corruption."),
 
   CAPACITY(
       Group.BALANCE,
-      "capacity",
       "SIZE",
       "1",
       "Node capacity: a factor of the machine, or cpu=2,memory=4g,disk=1t,network=1g,disk-io=200m."),
   BALANCE_ON(
       Group.BALANCE,
-      "balance-on",
       "RESOURCE",
       "dominant",
       "Resource to balance across nodes: dominant, cpu, memory, disk, network or disk-io."),
   STRATEGY(
       Group.BALANCE,
-      "strategy",
       "NAME",
       "balanced",
       "Balancing strategy: conservative, balanced or aggressive."),
   NODE_THRESHOLD(
       Group.BALANCE,
-      "node-threshold",
       "PERCENT",
       "",
       "Utilisation above which a node sheds load. Default: set by the strategy."),
   SEGMENT_THRESHOLD(
       Group.BALANCE,
-      "segment-threshold",
       "PERCENT",
       "",
       "Share of this node's capacity above which a segment is shed. Default: none."),
   CONFIDENCE(
       Group.BALANCE,
-      "confidence",
       "PERCENT",
       "90",
       "Required probability that a node stays within its limits. Higher values act earlier."),
   FORECAST_HORIZON(
       Group.BALANCE,
-      "forecast-horizon",
       "TIME",
       "1h",
       "How far ahead of forecast load segments start to move; 0s uses current load only."),
-  FORECAST_INTERVAL(
-      Group.BALANCE,
-      "forecast-interval",
-      "TIME",
-      "15m",
-      "Interval between load forecasts for a segment."),
+  FORECAST_INTERVAL(Group.BALANCE, "TIME", "15m", "Interval between load forecasts for a segment."),
   KEY_PATTERNS(
       Group.BALANCE,
-      "key-patterns",
       "PATTERN,...",
       "",
       "Patterns such as tenant:<tenant>:*. Load is reported and forecast by each placeholder's values."),
-  SCALE_LEAD_TIME(Group.BALANCE, "scale-lead-time", "TIME", "15m", "Time to start an empty node."),
-  SCALE_IN_DELAY(
-      Group.BALANCE, "scale-in-delay", "TIME", "5m", "Wait before advising fewer nodes."),
+  SCALE_LEAD_TIME(Group.BALANCE, "TIME", "15m", "Time to start an empty node."),
+  SCALE_IN_DELAY(Group.BALANCE, "TIME", "5m", "Wait before advising fewer nodes."),
   MAX_ADDED_LATENCY(
       Group.BALANCE,
-      "max-added-latency",
       "TIME",
       "5ms",
       "Maximum request latency that moving an unhealthy segment to another node may add."),
   MOVE_BANDWIDTH(
       Group.BALANCE,
-      "move-bandwidth",
       "BYTES",
       "1g",
       "Bandwidth limit for moves to and from this node, in bytes per second."),
   MOVE_BANDWIDTH_MIN(
       Group.BALANCE,
-      "move-bandwidth-min",
       "BYTES",
       "0",
       "Bytes per second that moves may use even if that delays clients."),
   REPAIR_GOAL(
       Group.BALANCE,
-      "repair-goal",
       "TIME",
       "10m",
       "Time in which missing or endangered copies should be replaced, once that starts."),
   RAMP(
       Group.BALANCE,
-      "ramp",
       "TIME",
       "2s",
       "Time over which a segment's reads shift to a new primary; 0s is immediate."),
   PROBATION(
       Group.BALANCE,
-      "probation",
       "TIME",
       "30s",
       "How long the old copy is kept after a move, so that the move can be rolled back."),
   EVACUATION(
       Group.BALANCE,
-      "evacuation",
       "TIME",
       "10s",
       "Time over which a node at risk of failure hands over primary roles; 0s is immediate."),
   WARM_UP(
       Group.BALANCE,
-      "warm-up",
       "TIME",
       "14s",
       "Time over which a new or restarted node receives primary roles; 0s is immediate."),
   GRACE(
       Group.BALANCE,
-      "grace",
       "TIME",
       "60s",
       "How long a node may be down before its copies are replaced on other nodes."),
 
   MAXCLIENTS(
       Group.CLIENTS,
-      "maxclients",
       "COUNT",
       "10000",
       "Maximum number of client connections, across both client ports."),
   CLIENT_QUERY_BUFFER_LIMIT(
       Group.CLIENTS,
-      "client-query-buffer-limit",
       "BYTES",
       "64mb",
       "Close a connection whose unanswered requests exceed this size."),
   CLIENT_OUTPUT_BUFFER_LIMIT(
-      Group.CLIENTS,
-      "client-output-buffer-limit",
-      "BYTES",
-      "64mb",
-      "Close a connection whose unread replies exceed this size."),
+      Group.CLIENTS, "BYTES", "64mb", "Close a connection whose unread replies exceed this size."),
   TIMEOUT(
       Group.CLIENTS,
-      "timeout",
       "TIME",
       "0",
       "Close a connection that is idle for this long; 0 disables the timeout."),
   ORDERING(
       Group.CLIENTS,
-      "ordering",
       "MODE",
       "default",
       "default, or strict: a connection runs one command at a time, and MSET and DEL are atomic."),
   CLUSTER_SLOTS_REPLICAS(
       Group.CLIENTS,
-      "cluster-slots-replicas",
       "WHEN",
       "auto",
       "Whether CLUSTER SLOTS lists replicas: always, never, or auto (not to ioredis and node-redis)."),
   CLUSTER_SCAN_WINDOW(
       Group.CLIENTS,
-      "cluster-scan-window",
       "TIME",
       "5m",
       "How long SCAN on the cluster port includes a segment after its primary role left this node."),
 
   NOTIFY_KEYSPACE_EVENTS(
-      Group.CLIENTS,
-      "notify-keyspace-events",
-      "LETTERS",
-      "",
-      "Keyspace events to publish, such as Ex; none if empty."),
+      Group.CLIENTS, "LETTERS", "", "Keyspace events to publish, such as Ex; none if empty."),
   SLOWLOG_LOG_SLOWER_THAN(
       Group.CLIENTS,
-      "slowlog-log-slower-than",
       "MICROS",
       "10000",
       "Duration from which SLOWLOG records a command; 0 records all, -1 none."),
-  SLOWLOG_MAX_LEN(Group.CLIENTS, "slowlog-max-len", "COUNT", "128", "Entries kept by SLOWLOG."),
+  SLOWLOG_MAX_LEN(Group.CLIENTS, "COUNT", "128", "Entries kept by SLOWLOG."),
   LATENCY_MONITOR_THRESHOLD(
-      Group.CLIENTS,
-      "latency-monitor-threshold",
-      "MILLIS",
-      "0",
-      "Duration from which LATENCY records a spike; 0 records none."),
-  LATENCY_TRACKING(
-      Group.CLIENTS, "latency-tracking", "yes|no", "yes", "Keep a latency histogram per command."),
+      Group.CLIENTS, "MILLIS", "0", "Duration from which LATENCY records a spike; 0 records none."),
+  LATENCY_TRACKING(Group.CLIENTS, "yes|no", "yes", "Keep a latency histogram per command."),
   LATENCY_TRACKING_INFO_PERCENTILES(
       Group.CLIENTS,
-      "latency-tracking-info-percentiles",
       "LIST",
       "50 99 99.9",
       "Percentiles in INFO latencystats, separated by spaces."),
+
+  PROTO_MAX_BULK_LEN(
+      Group.LARGE_REQUESTS,
+      "BYTES",
+      "512mb",
+      "Maximum size of a string, an element or an argument."),
+  LARGE_REQUEST_MEMORY(
+      Group.LARGE_REQUESTS,
+      "BYTES",
+      "0",
+      "Heap that large requests and their replies share; 0 means three eighths of the heap."),
+  SCRIPT_MEMORY_LIMIT(Group.LARGE_REQUESTS, "BYTES", "256mb", "Memory that one script may use."),
+  SCRIPT_TIME_LIMIT(
+      Group.LARGE_REQUESTS, "TIME", "5s", "CPU time after which a script is stopped."),
+  LOCK_TIMEOUT(
+      Group.LARGE_REQUESTS,
+      "TIME",
+      "5m",
+      "How long a command waits for keys that a large request has locked."),
+
   LOOPS(
       Group.PROCESS,
-      "loops",
       "COUNT",
       "0",
       "Number of event loops; 0 means one per two processors, or per two cores of cpu-request."),
-  CPU_REQUEST(
-      Group.PROCESS, "cpu-request", "CORES", "0", "Reserved CPU, such as 2 or 500m; 0 means all."),
+  CPU_REQUEST(Group.PROCESS, "CORES", "0", "Reserved CPU, such as 2 or 500m; 0 means all."),
   METRICS_SEGMENTS(
       Group.PROCESS,
-      "metrics-segments",
       "COUNT",
       "16",
       "Maximum number of segments in each per-segment metric; 0 for none."),
   IO_URING(
       Group.PROCESS,
-      "io-uring",
       "WHEN",
       "auto",
       "Whether sockets use io_uring: auto (on Linux 6.15 or later, if permitted) or never."),
   STOP_TIMEOUT(
-      Group.PROCESS,
-      "stop-timeout",
-      "TIME",
-      "20s",
-      "Maximum time to hand over primary roles during shutdown.");
+      Group.PROCESS, "TIME", "20s", "Maximum time to hand over primary roles during shutdown.");
 
   private final Group group;
   private final String name;
@@ -433,9 +345,9 @@ public enum Setting {
   private final String defaultText;
   private final String meaning;
 
-  Setting(Group group, String name, String placeholder, String defaultText, String meaning) {
+  Setting(Group group, String placeholder, String defaultText, String meaning) {
     this.group = group;
-    this.name = name;
+    this.name = name().toLowerCase(Locale.ROOT).replace('_', '-');
     this.placeholder = placeholder;
     this.defaultText = defaultText;
     this.meaning = meaning;

@@ -52,6 +52,8 @@ final class SettingsReader {
           parsed(Setting.KEY_PATTERNS, KeyPatterns::parse),
           parsed(Setting.NOTIFY_KEYSPACE_EVENTS, KeyspaceEvents::new),
           clients(),
+          LargeRequestSettings.parse(
+              setting -> sources.value(setting).text(), Runtime.getRuntime().maxMemory()),
           parsed(Setting.ORDERING, text -> SettingText.choice(text, Ordering.class)),
           LatencySettings.parse(setting -> sources.value(setting).text()),
           clusterPort(),

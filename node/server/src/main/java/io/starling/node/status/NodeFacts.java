@@ -1,15 +1,20 @@
 package io.starling.node.status;
 
+import io.starling.node.catalog.Section;
 import io.starling.node.client.server.ServerFacts;
+import io.starling.node.client.server.ServerFacts.KeyCounts;
+import io.starling.node.client.server.ServerFacts.KeyEvents;
+import io.starling.node.client.server.ServerFacts.MemoryUse;
+import io.starling.node.client.server.ServerFacts.ProcessorUse;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
+import io.starling.node.loop.NodeServices;
 import io.starling.node.metrics.LoopCounter;
 import io.starling.node.platform.ProcessorTime;
 import io.starling.node.platform.ResidentMemory;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.replication.KeyspaceCounters;
-import io.starling.node.script.Scripting;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -26,7 +31,7 @@ public final class NodeFacts implements ServerFacts {
   private final ClusterPicture picture;
   private final NodeQuota quota;
   private final NodeLoops loops;
-  private final Scripting scripting;
+  private final NodeServices services;
   private final Supplier<List<Section>> ofServices;
   private final long startedAtNanos = System.nanoTime();
 
@@ -35,10 +40,10 @@ public final class NodeFacts implements ServerFacts {
       ClusterPicture picture,
       NodeQuota quota,
       NodeLoops loops,
-      Scripting scripting,
+      NodeServices services,
       Supplier<List<Section>> ofServices) {
     this.ofServices = ofServices;
-    this.scripting = scripting;
+    this.services = services;
     this.self = self;
     this.picture = picture;
     this.quota = quota;
@@ -130,7 +135,13 @@ public final class NodeFacts implements ServerFacts {
 
   private List<Section> ownSections() {
     return List.of(
-        new Section("Memory", scripting.infoLines()),
+        new Section("Memory", services.scripting().infoLines()),
+        new Section(
+            "Memory",
+            List.of(
+                "large_request_memory:" + services.memory().usedBytes(),
+                "large_request_memory_limit:" + services.memory().bytesMax(),
+                "large_requests_waiting:" + services.memory().waitingCount())),
         new Section(
             "Starling",
             List.of(

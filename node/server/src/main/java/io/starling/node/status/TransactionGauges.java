@@ -4,13 +4,22 @@ import io.starling.node.loop.LoopTransactions;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.transaction.RequestMemory;
 import java.util.function.ToLongFunction;
 
-/** The metrics of transactions across segments. */
+/** The metrics of transactions across segments and of large requests. */
 public final class TransactionGauges {
   private TransactionGauges() {}
 
-  public static void register(NodeMetrics metrics, NodeLoops loops) {
+  public static void register(NodeMetrics metrics, NodeLoops loops, RequestMemory memory) {
+    metrics.gauge(
+        "large.request.memory.bytes",
+        "Heap that large requests and their replies hold.",
+        memory::usedBytes);
+    metrics.gauge(
+        "large.request.memory.limit.bytes", "The setting large-request-memory.", memory::bytesMax);
+    metrics.gauge(
+        "large.requests.waiting", "Large requests that queue for memory.", memory::waitingCount);
     metrics.total(
         "transactions",
         "Transactions across segments that this node started.",

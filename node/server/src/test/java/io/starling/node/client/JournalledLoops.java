@@ -14,6 +14,7 @@ import io.starling.gossip.transport.PeerMessageHandler;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.command.Effect;
 import io.starling.node.command.EventClass;
+import io.starling.node.command.LargeLimits;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.Words;
 import io.starling.node.forwarding.DispatcherSettings;
@@ -37,6 +38,7 @@ import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.shard.Shard.LoopPlace;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
@@ -132,7 +134,10 @@ final class JournalledLoops implements AutoCloseable {
             /* snapshots= */ null,
             new Publisher(),
             loop -> ScriptStatistics.NONE,
-            Map.of());
+            Map.of(),
+            () -> LargeLimits.DEFAULT,
+            new RequestMemory(64 << 20),
+            Path.of(System.getProperty("java.io.tmpdir")));
     return new LoopContext(
         NodeClock.system(),
         links,

@@ -1,12 +1,15 @@
 package io.starling.node.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.starling.node.acl.AccessControl;
 import io.starling.node.acl.Passwords;
 import io.starling.node.catalog.MemoryCatalog;
 import io.starling.node.client.server.ConfigurationParameters;
+import io.starling.node.client.server.ConfigurationParameters.Change;
 import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.command.LargeLimits;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.routing.Levels;
 import io.starling.node.settings.NodeSettings;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 /** What CONFIG GET tells of a node. */
@@ -51,7 +55,8 @@ class ClientSettingsTest {
                   Levels.DEFAULT),
               NodeQuota.unlimited(1),
               AccessControl.following(
-                  new MemoryCatalog(), Passwords.ANY, InstantSource.system(), () -> 1))
+                  new MemoryCatalog(), Passwords.ANY, InstantSource.system(), () -> 1),
+              new AtomicReference<>(LargeLimits.DEFAULT))
           .parameters(List.of());
 
   @Test
@@ -87,5 +92,18 @@ class ClientSettingsTest {
     assertEquals("16", all.get("segments"));
     assertEquals("1000ms", all.get("lease"));
     assertEquals("10.0.0.1:7946,[::1]:7", all.get("seed"));
+  }
+
+  @Test
+  void changesTheLimitsOfLargeRequestsButNotTheirMemory() {
+    assertEquals(
+        new Change.Made(),
+        PARAMETERS.change(Map.of("script-time-limit", "1m", "proto-max-bulk-len", "16mb")));
+    assertEquals("60000ms", PARAMETERS.all().get("script-time-limit"));
+    assertEquals("16777216", PARAMETERS.all().get("proto-max-bulk-len"));
+    assertEquals("300000ms", PARAMETERS.all().get("lock-timeout"));
+    assertInstanceOf(Change.Refused.class, PARAMETERS.change(Map.of("proto-max-bulk-len", "2gb")));
+    assertInstanceOf(
+        Change.Refused.class, PARAMETERS.change(Map.of("large-request-memory", "16mb")));
   }
 }

@@ -33,10 +33,7 @@ public final class ClientParameters {
     rows.add(
         Parameter.fixed(
             "requirepass", () -> settings.get().credentials().defaultHasPassword() ? "***" : ""));
-    rows.add(
-        Parameter.fixed(
-            "proto-max-bulk-len",
-            () -> Integer.toString(settings.get().requests().argumentLengthMax())));
+
     rows.add(
         Parameter.changeable(
             "protected-mode",
