@@ -21,7 +21,12 @@ public interface ScriptStatistics {
   /** A script got an error that it did not pass on to its client. */
   default void handled(ErrorCode error) {}
 
-  /** A script causes an entry in the node's log or the ACL log. */
+  /** A script writes a line to the node's log. */
+  default void print(Runnable write) {
+    write.run();
+  }
+
+  /** A script causes an entry in the ACL log. */
   default void log(Runnable write) {
     write.run();
   }

@@ -7,6 +7,7 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.FunctionInfo;
 import io.starling.node.command.engine.ScriptEngine;
 import io.starling.node.command.engine.ScriptHost;
+import io.starling.node.command.engine.ScriptMeter;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.lua.library.StandardLibraries;
@@ -17,6 +18,7 @@ import io.starling.node.lua.vm.ScriptError;
 import io.starling.node.lua.vm.SourceCompiler;
 import io.starling.node.lua.vm.Strings;
 import io.starling.node.lua.vm.Table;
+import io.starling.node.transaction.proto.TransactionProto.Invocation;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -34,6 +36,11 @@ public final class LuaEngine implements ScriptEngine {
   private static final LuaString KEYS = Strings.of("KEYS");
   private static final LuaString ARGV = Strings.of("ARGV");
   private static final int MESSAGE_BYTES_MAX = 512;
+
+  /** A shorter source cannot take long to compile. */
+  private static final int UNTIMED_BYTES = 64 << 10;
+
+  private static final long COMPILE_NANOS_MAX = 5_000_000_000L;
 
   private final LuaSettings settings;
   private final Machine machine;
@@ -75,8 +82,8 @@ public final class LuaEngine implements ScriptEngine {
   }
 
   @Override
-  public Script compileScript(byte[] source) {
-    Code code = compile(source, "user_script", SYNTAX_ERROR);
+  public Script compileScript(byte[] source, LongConsumer work) {
+    Code code = compile(source, "user_script", SYNTAX_ERROR, work);
     return (invocation, host) ->
         run(
             invocation,
@@ -90,13 +97,13 @@ public final class LuaEngine implements ScriptEngine {
   }
 
   @Override
-  public Library compileLibrary(byte[] source) {
-    Code code = compile(source, "user_function", "Error compiling function: ");
+  public Library compileLibrary(byte[] source, LongConsumer work) {
+    Code code = compile(source, "user_function", "Error compiling function: ", work);
     return new Library() {
       @Override
-      public List<FunctionInfo> functions(LongConsumer work) {
+      public List<FunctionInfo> functions(ScriptMeter meter) {
         return machine.run(
-            work,
+            meter,
             () ->
                 machine.protect(
                     () -> load(code, false).functions(),
@@ -121,21 +128,38 @@ public final class LuaEngine implements ScriptEngine {
     };
   }
 
-  private Code compile(byte[] source, String chunk, String errorPrefix) {
+  private Code compile(byte[] source, String chunk, String errorPrefix, LongConsumer work) {
     try {
-      return SourceCompiler.compile(source, chunk, settings.nanos());
-    } catch (RefusedException invalid) {
+      return SourceCompiler.compile(
+          source, chunk, 0, source.length <= UNTIMED_BYTES ? work : work.andThen(timeLimit(chunk)));
+    } catch (SourceCompiler.InvalidSourceException invalid) {
       throw new RefusedException(
-          errorPrefix + CommandErrors.echo(invalid.text().getBytes(UTF_8), MESSAGE_BYTES_MAX));
+          errorPrefix
+              + CommandErrors.echo(
+                  String.valueOf(invalid.getMessage()).getBytes(UTF_8), MESSAGE_BYTES_MAX));
     }
+  }
+
+  /** Stops a source that makes the compiler far slower than its length says. */
+  private LongConsumer timeLimit(String chunk) {
+    long startNanos = settings.processorNanos().getAsLong();
+    return units -> {
+      if (settings.processorNanos().getAsLong() - startNanos > COMPILE_NANOS_MAX) {
+        throw new SourceCompiler.InvalidSourceException(chunk + ": compilation takes too long");
+      }
+    };
   }
 
   private Reply run(Invocation invocation, ScriptHost host, Supplier<LuaValue> body) {
     redis.attach(host);
     try {
       return machine.run(
-          host::charge,
-          () -> machine.protect(() -> reply(body.get()), error -> failure(error, invocation)));
+          host,
+          () -> {
+            machine.keep(globals);
+            return machine.protect(
+                () -> reply(body.get(), host), error -> failure(error, invocation));
+          });
     } finally {
       redis.attach(null);
       libraries.reset();
@@ -178,8 +202,9 @@ public final class LuaEngine implements ScriptEngine {
     return table;
   }
 
-  private Reply reply(LuaValue result) {
-    return new LuaToReply(machine, redis.isResp3()).convert(result);
+  private Reply reply(LuaValue result, ScriptMeter meter) {
+    machine.keep(result);
+    return new LuaToReply(machine, meter, redis.isResp3()).convert(result);
   }
 
   private Reply failure(ScriptError error, Invocation invocation) {

@@ -3,7 +3,7 @@ package io.starling.node.lua;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.LimitExceededException;
+import io.starling.node.command.engine.ScriptMeter;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.lua.vm.Machine;
@@ -26,17 +26,19 @@ final class LuaToReply {
   private static final int LINE_BYTES_MAX = 16 << 10;
   private static final int ITEM_BYTES = 16;
 
-  /** One string travels between nodes in one message. */
+  /** On an event loop: one string travels between nodes in one message. */
   private static final int BYTES_MAX = 10 << 20;
 
   private static final Reply TOO_DEEP = Reply.failure(ErrorCode.ERR, "reached lua stack limit");
 
   private final Machine machine;
+  private final ScriptMeter meter;
   private final boolean resp3;
   private long bytes;
 
-  LuaToReply(Machine machine, boolean resp3) {
+  LuaToReply(Machine machine, ScriptMeter meter, boolean resp3) {
     this.machine = machine;
+    this.meter = meter;
     this.resp3 = resp3;
   }
 
@@ -135,8 +137,11 @@ final class LuaToReply {
   private void count(int more) {
     machine.budget().step(2 + more / 16);
     bytes += more;
-    if (bytes > BYTES_MAX) {
-      throw new LimitExceededException(
+    if (meter.isLarge()) {
+      meter.checkReply(bytes);
+      machine.budget().cover(bytes);
+    } else if (bytes > BYTES_MAX) {
+      throw meter.tooLarge(
           "the script's reply would have more than " + BYTES_MAX + " bytes; nothing was changed");
     }
   }

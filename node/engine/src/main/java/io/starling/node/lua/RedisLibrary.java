@@ -137,7 +137,9 @@ final class RedisLibrary {
     List<byte[]> command = new ArrayList<>(count);
     for (int i = 1; i <= count; i++) {
       if (in.get(i) instanceof LuaString string) {
-        machine.budget().allocate(string.length());
+        // A worker keeps what commands store outside the heap, so only a copy counts there.
+        boolean shared = machine.budget().isLarge() && string.m_length == string.m_bytes.length;
+        machine.budget().allocate(shared ? 0 : string.length());
         command.add(Strings.bytes(string));
       } else {
         command.add(
@@ -155,8 +157,10 @@ final class RedisLibrary {
       throw error("wrong number of arguments");
     }
     LuaString text = in.get(1).isstring() ? in.string(1) : LuaValue.EMPTYSTRING;
-    machine.budget().step(40 + text.length() / 4);
-    return machine.string(Digest.of(Strings.bytes(text)));
+    machine.budget().step(40);
+    machine.budget().cover(text.length());
+    return machine.string(
+        Digest.of(Strings.bytes(text), units -> machine.budget().charge(2 * units)));
   }
 
   private LuaValue errorReply(Parameters in) {

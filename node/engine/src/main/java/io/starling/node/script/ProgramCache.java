@@ -5,16 +5,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.starling.node.catalog.CatalogChange;
 import io.starling.node.catalog.Section;
 import io.starling.node.command.LimitExceededException;
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.Digest;
 import io.starling.node.command.engine.FunctionInfo;
 import io.starling.node.command.engine.Programs;
 import io.starling.node.command.engine.ScriptEngine;
+import io.starling.node.command.engine.ScriptMeter;
 import io.starling.node.command.reply.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
 /** The engine of one thread, and what it has compiled lately. */
@@ -23,7 +22,9 @@ public final class ProgramCache implements Programs {
   private static final long CACHED_BYTES_MAX = 2 << 20;
 
   private static final int COMPILE_UNITS = 200;
-  private static final int HASHED_BYTES_PER_UNIT = 32;
+
+  /** About the 500 ms that Redis allows. */
+  private static final long LOAD_UNITS_MAX = 5_000_000;
 
   private final ScriptEngine engine;
   private final ScriptRegistry scripts;
@@ -40,8 +41,15 @@ public final class ProgramCache implements Programs {
 
   @Override
   public Program fromSource(byte[] source, LongConsumer work) {
-    work.accept(source.length / HASHED_BYTES_PER_UNIT);
-    return script(digestOf(source), source, work);
+    String digest = Digest.of(source, work);
+    return source.length > CatalogChange.VALUE_BYTES_MAX
+        ? compile(digest, source, work)
+        : script(digest, source, work);
+  }
+
+  /** Returns the digest of a source that compiles and that the catalog can hold, or refuses it. */
+  public String examineScript(byte[] source) {
+    return script(digestOf(source), source, units -> {}).name();
   }
 
   @Override
@@ -69,10 +77,10 @@ public final class ProgramCache implements Programs {
   public FunctionLibrary examine(byte[] source) {
     String name = Shebang.libraryName(source);
     String digest = digestOf(source);
-    LongConsumer work = budget("FUNCTION LOAD timeout");
+
     List<FunctionInfo> registered;
     try {
-      registered = library(digest, source, work).functions(work);
+      registered = library(digest, source, units -> {}).functions(new LoadMeter());
     } catch (LimitExceededException exceeded) {
       throw new RefusedException("Error registering functions: ERR " + exceeded.getMessage());
     }
@@ -96,24 +104,32 @@ public final class ProgramCache implements Programs {
     return libraries;
   }
 
-  /** The work limit of a request, for code that runs outside a segment. */
-  private static LongConsumer budget(String error) {
-    AtomicLong spent = new AtomicLong();
-    return units -> {
-      if (spent.addAndGet(units) > Limits.WORK_UNITS_MAX) {
-        throw new LimitExceededException(error);
+  /** Limits the code of a library while it is loaded. */
+  private static final class LoadMeter implements ScriptMeter {
+    private long spent;
+
+    @Override
+    public void charge(long units) {
+      spent += units;
+      if (spent > LOAD_UNITS_MAX) {
+        throw new LimitExceededException("FUNCTION LOAD timeout");
       }
-    };
+    }
+
+    @Override
+    public RuntimeException tooLarge(String message) {
+      return new LimitExceededException(message);
+    }
   }
 
   private Program script(String digest, byte[] source, LongConsumer work) {
     return compiledScripts.computeIfAbsent(
-        digest,
-        source.length,
-        () -> {
-          work.accept(COMPILE_UNITS + source.length);
-          return new Program(digest, Shebang.scriptFlags(source), engine.compileScript(source));
-        });
+        digest, source.length, () -> compile(digest, source, work));
+  }
+
+  private Program compile(String digest, byte[] source, LongConsumer work) {
+    work.accept(COMPILE_UNITS);
+    return new Program(digest, Shebang.scriptFlags(source), engine.compileScript(source, work));
   }
 
   private ScriptEngine.Library library(String digest, byte[] source, LongConsumer work) {
@@ -121,8 +137,8 @@ public final class ProgramCache implements Programs {
         digest,
         source.length,
         () -> {
-          work.accept(COMPILE_UNITS + source.length);
-          return engine.compileLibrary(source);
+          work.accept(COMPILE_UNITS);
+          return engine.compileLibrary(source, work);
         });
   }
 

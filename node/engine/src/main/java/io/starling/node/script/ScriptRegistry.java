@@ -51,13 +51,16 @@ public final class ScriptRegistry {
     catalog.watch(this::forgetIfFlushed);
   }
 
-  /** Keeps the source of an EVAL, and returns its digest. */
+  /**
+   * Keeps the source of an EVAL and returns its digest, which is empty if it is too long to keep.
+   */
   public String remember(byte[] source) {
+    if (source.length > CatalogChange.VALUE_BYTES_MAX) {
+      return "";
+    }
     String digest = Digest.of(source);
-    if (source.length <= CatalogChange.VALUE_BYTES_MAX) {
-      synchronized (this) {
-        recent.computeIfAbsent(digest, source.length, () -> new Recent(source));
-      }
+    synchronized (this) {
+      recent.computeIfAbsent(digest, source.length, () -> new Recent(source));
     }
     return digest;
   }

@@ -8,7 +8,6 @@ import io.starling.node.command.Words;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.ScriptEngine;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.lua.vm.SourceCompiler;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -114,7 +113,8 @@ class LuaSandboxTest {
     ScriptEngine.Library library =
         host.engine.compileLibrary(
             Words.bytes(
-                "local t = {} redis.register_function('f', function() t[#t + 1] = 1 return #t end)"));
+                "local t = {} redis.register_function('f', function() t[#t + 1] = 1 return #t end)"),
+            host::charge);
     ScriptEngine.Invocation call = new ScriptEngine.Invocation("f", List.of(), List.of());
     assertEquals(Reply.number(1), library.call(call, host));
     assertEquals(Reply.number(1), library.call(call, host));
@@ -127,19 +127,26 @@ class LuaSandboxTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"(", "do ", "a,", "a=a or b ", "a=function() ", "a={", "local a ", "\033Lua"})
+      strings = {"(", "do ", "a,", "goto a ", "a=function() ", "a={", "local a ", "\033Lua"})
   void theCompilerRefusesWhatIsTooComplex(String part) {
-    assertThrows(RefusedException.class, () -> host.run(part.repeat(50_000)));
+    assertThrows(
+        RefusedException.class,
+        () -> host.engine.compileScript(Words.bytes(part.repeat(50_000)), units -> {}));
   }
 
   @Test
-  void aSlowCompilationIsAbandoned() {
+  void aCompilationIsAbandonedAfterFiveSecondsOfProcessorTime() {
     AtomicLong nanos = new AtomicLong();
+    LuaEngine engine =
+        new LuaEngine(
+            new LuaSettings("7.0.15", LuaSettings.BYTES_MAX, nanos::get, (warning, line) -> {}));
     byte[] source = Words.bytes("f() ".repeat(30_000));
+    engine.compileScript(source, units -> nanos.addAndGet(30_000_000));
     RefusedException refused =
         assertThrows(
             RefusedException.class,
-            () -> SourceCompiler.compile(source, "slow", () -> nanos.addAndGet(100_000_000)));
-    assertEquals("slow:1: compilation takes too long", refused.text());
+            () -> engine.compileScript(source, units -> nanos.addAndGet(100_000_000)));
+    assertEquals(
+        ScriptEngine.SYNTAX_ERROR + "user_script: compilation takes too long", refused.text());
   }
 }

@@ -9,6 +9,7 @@ import io.starling.node.command.argument.Limits;
 import io.starling.node.command.engine.Digest;
 import io.starling.node.command.engine.ScriptEngine;
 import io.starling.node.command.engine.ScriptHost;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import java.io.IOException;
@@ -23,6 +24,14 @@ final class TestHost implements ScriptHost {
           new LuaSettings("7.0.15", LuaSettings.BYTES_MAX, () -> 0, (warning, line) -> {}));
   private final FakeSegment segment = new FakeSegment(0);
   long work;
+  long workMax = Limits.WORK_UNITS_MAX;
+  boolean large;
+  long liveBytesMax = 256L << 20;
+  long held;
+  RuntimeException stop = new LimitExceededException("too much work");
+
+  /** The most work between two calls of {@link #charge}. */
+  long longestStep;
 
   static List<String> scripts(String name) throws IOException {
     try (InputStream file = TestHost.class.getResourceAsStream("/lua/" + name + ".txt")) {
@@ -35,9 +44,11 @@ final class TestHost implements ScriptHost {
 
   Reply run(String script, String... arguments) {
     work = 0;
+    held = 0;
+    longestStep = 0;
     byte[] source = Words.bytes(script);
     return engine
-        .compileScript(source)
+        .compileScript(source, this::charge)
         .run(new ScriptEngine.Invocation(Digest.of(source), List.of(), Words.of(arguments)), this);
   }
 
@@ -58,9 +69,35 @@ final class TestHost implements ScriptHost {
   @Override
   public void charge(long units) {
     work += units;
-    if (work > Limits.WORK_UNITS_MAX) {
-      throw new LimitExceededException("too much work");
+    longestStep = Math.max(longestStep, units);
+    if (work > workMax) {
+      throw stop;
     }
+  }
+
+  @Override
+  public RuntimeException tooLarge(String message) {
+    return new LimitExceededException(ErrorCode.TRYAGAIN, message);
+  }
+
+  @Override
+  public boolean isLarge() {
+    return large;
+  }
+
+  @Override
+  public long liveBytesMax() {
+    return liveBytesMax;
+  }
+
+  @Override
+  public void hold(long bytes) {
+    held += bytes;
+  }
+
+  @Override
+  public void checkReply(long bytes) {
+    Limits.checkReply(bytes);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.starling.node.client.server.InfoReport;
 import io.starling.node.lua.LuaEngine;
 import io.starling.node.lua.LuaSettings;
 import io.starling.node.script.Scripting;
+import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,11 +25,11 @@ final class ScriptEngines {
         new LuaSettings(
             InfoReport.REDIS_VERSION,
             bytesMax,
-            System::nanoTime,
+            ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime,
             (warning, line) ->
                 LOG.atLevel(warning ? Level.WARN : Level.INFO).log("Script: {}", line));
     // Loads the classes now, and not in an event loop that holds leases.
-    new LuaEngine(settings).compileScript(new byte[0]);
+    new LuaEngine(settings).compileScript(new byte[0], units -> {});
     return new Scripting(catalog, () -> new LuaEngine(settings), new SplittableRandom(seed));
   }
 }

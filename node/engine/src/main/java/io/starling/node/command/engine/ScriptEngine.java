@@ -9,9 +9,12 @@ public interface ScriptEngine {
   /** The start of the error for a script that does not compile. */
   String SYNTAX_ERROR = "Error compiling script (new function): ";
 
-  Script compileScript(byte[] source);
+  /**
+   * @param work is told of the work as it is done, as {@link ScriptMeter#charge} is
+   */
+  Script compileScript(byte[] source, LongConsumer work);
 
-  Library compileLibrary(byte[] source);
+  Library compileLibrary(byte[] source, LongConsumer work);
 
   /** The code of an EVAL. No run sees anything of an earlier one. */
   interface Script {
@@ -21,12 +24,8 @@ public interface ScriptEngine {
 
   /** Code that registers functions. */
   interface Library {
-    /**
-     * Lists the functions, or throws {@code RefusedException}.
-     *
-     * @param work see {@link ScriptHost#charge}
-     */
-    List<FunctionInfo> functions(LongConsumer work);
+    /** Lists the functions, or throws {@code RefusedException}. */
+    List<FunctionInfo> functions(ScriptMeter meter);
 
     /** Runs one of {@link #functions} like a script. */
     Reply call(Invocation invocation, ScriptHost host);

@@ -25,10 +25,18 @@ record ScriptEvaluator(NestedEvaluator nested, Lookup lookup, boolean readOnly)
   private static final int FIRST_KEY = 3;
   private static final int START_UNITS = 10;
 
+  /** The code of a longer source is not cached, and takes up to so many times its length. */
+  private static final int CACHED_SOURCE_BYTES_MAX = 1 << 20;
+
+  private static final long CODE_BYTES_PER_SOURCE_BYTE = 16;
+
   @Override
   public Reply evaluate(SegmentView view, List<byte[]> arguments) {
     view.charge(START_UNITS);
     int keysEnd = FIRST_KEY + keyCount(arguments);
+    if (lookup == Lookup.SOURCE && arguments.get(1).length > CACHED_SOURCE_BYTES_MAX) {
+      view.hold(CODE_BYTES_PER_SOURCE_BYTE * arguments.get(1).length);
+    }
     Programs programs = view.services().programs();
     Programs.Program program =
         switch (lookup) {

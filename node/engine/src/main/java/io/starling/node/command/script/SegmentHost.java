@@ -9,7 +9,7 @@ import io.starling.node.command.ForeignKey;
 import io.starling.node.command.NestedEvaluator;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.SegmentView;
-import io.starling.node.command.argument.Limits;
+import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.ScriptHost;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -101,10 +101,14 @@ final class SegmentHost implements ScriptHost {
     if (command.is(CommandFlag.NOSCRIPT) || !nested.supports(command)) {
       return "This Redis command is not allowed from script";
     }
-    for (byte[] argument : arguments) {
-      if (argument.length > Entry.VALUE_LENGTH_MAX) {
-        return ((Reply.Failure) Limits.argumentTooLong(argument.length)).text();
+    try {
+      for (byte[] argument : arguments) {
+        if (argument.length > Entry.VALUE_LENGTH_MAX) {
+          view.checkValue(argument.length);
+        }
       }
+    } catch (RefusedException tooLong) {
+      return tooLong.text();
     }
     String denial =
         view.services().scriptDenial(view.context().user(), command, arguments, view::charge);
@@ -143,12 +147,37 @@ final class SegmentHost implements ScriptHost {
   }
 
   @Override
+  public RuntimeException tooLarge(String message) {
+    return view.tooLarge(message);
+  }
+
+  @Override
+  public boolean isLarge() {
+    return view.isLarge();
+  }
+
+  @Override
+  public long liveBytesMax() {
+    return view.services().limits().scriptBytesMax();
+  }
+
+  @Override
+  public void hold(long bytes) {
+    view.hold(bytes);
+  }
+
+  @Override
+  public void checkReply(long bytes) {
+    view.checkReply(bytes);
+  }
+
+  @Override
   public long randomSeed() {
     return view.random().nextLong();
   }
 
   @Override
   public void log(Runnable write) {
-    statistics.log(write);
+    statistics.print(write);
   }
 }

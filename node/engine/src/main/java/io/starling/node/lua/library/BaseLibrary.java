@@ -82,13 +82,15 @@ final class BaseLibrary {
     if (base == 10) {
       return machine.toNumber(in.any(1));
     }
-    machine.budget().step(4L + in.string(1).length());
+    machine.budget().step(4L + in.string(1).length() / 8);
+    machine.budget().cover(2L * in.string(1).length());
     String text = Strings.text(in.string(1)).strip();
     in.check(base >= 2 && base <= 36, 2, "base out of range");
     int start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
     start += base == 16 && text.regionMatches(true, start, "0x", 0, 2) ? 2 : 0;
     long value = 0;
     for (int i = start; i < text.length(); i++) {
+      machine.budget().step(1);
       int digit = Character.digit(text.charAt(i), base);
       if (digit < 0) {
         return LuaValue.NIL;

@@ -1,6 +1,6 @@
 package io.starling.node.lua.library;
 
-import io.starling.node.command.argument.RefusedException;
+import io.starling.node.lua.vm.Budget;
 import io.starling.node.lua.vm.Machine;
 import io.starling.node.lua.vm.Output;
 import io.starling.node.lua.vm.SourceCompiler;
@@ -33,19 +33,23 @@ final class ChunkLoader {
     while (machine.operators().call(reader, LuaValue.NONE).arg1() instanceof LuaString piece
         && piece.length() > 0) {
       source.append(piece);
+      source.unpinOthers();
     }
     return source.finish();
   }
 
-  /** Pays for the compiler's worst case, and so needs no clock. */
+  /** Pays in advance for the compiler's worst case. */
   private Varargs compile(LuaString source, String name) {
     long length = source.length();
-    machine.budget().allocate(1024 + 32 * length);
-    machine.budget().step(2000 + 40 * length + length * length / 512);
+    long bytes = 1024 + 32 * length;
+    Budget budget = machine.budget();
+    budget.allocate(bytes);
+    budget.step(2000 + 36 * length + length * length / 512);
     try {
-      return machine.closure(SourceCompiler.compile(Strings.bytes(source), name, () -> 0), globals);
-    } catch (RefusedException invalid) {
-      return LuaValue.varargsOf(LuaValue.NIL, machine.string(invalid.text()));
+      return machine.closure(
+          SourceCompiler.compile(Strings.bytes(source), name, bytes, budget::charge), globals);
+    } catch (SourceCompiler.InvalidSourceException invalid) {
+      return LuaValue.varargsOf(LuaValue.NIL, machine.string(String.valueOf(invalid.getMessage())));
     }
   }
 

@@ -15,6 +15,7 @@ import io.starling.node.lua.vm.ScriptError;
 import io.starling.node.lua.vm.Strings;
 import io.starling.node.lua.vm.Table;
 import java.io.IOException;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import org.luaj.vm2.LuaString;
@@ -26,6 +27,10 @@ import org.luaj.vm2.LuaValue;
  */
 final class JsonDecoder {
   private static final int RAW_BYTES = 0xDC00;
+
+  /** Jackson collects a long token in pieces, and then joins them. */
+  private static final int BUFFERED_BYTES_PER_CHAR = 4;
+
   private static final JsonFactory STRICT = builder().build();
   private static final JsonFactory LENIENT =
       builder()
@@ -37,6 +42,9 @@ final class JsonDecoder {
 
   private final Machine machine;
   private final Map<JsonOption, Integer> options;
+
+  /** Read since the latest value began. */
+  private long bufferedChars;
 
   JsonDecoder(Machine machine, Map<JsonOption, Integer> options) {
     this.machine = machine;
@@ -53,24 +61,46 @@ final class JsonDecoder {
             StreamReadConstraints.builder()
                 .maxNestingDepth(Integer.MAX_VALUE)
                 .maxNameLength(Integer.MAX_VALUE)
+                .maxStringLength(Integer.MAX_VALUE)
+                .maxNumberLength(Integer.MAX_VALUE)
                 .build());
   }
 
   LuaValue decode(LuaString json) {
-    machine.budget().allocate(2L * json.length());
-    machine.budget().step(40 + json.length() / 2);
-    char[] text = new char[json.length()];
-    for (int i = 0; i < text.length; i++) {
-      int c = json.luaByte(i);
-      text[i] = (char) (c < 0x80 ? c : RAW_BYTES + c);
-    }
+    machine.budget().step(40);
     JsonFactory factory =
         JsonOption.DECODE_INVALID_NUMBERS.in(options) == JsonOption.ON ? LENIENT : STRICT;
-    try (JsonParser parser = factory.createParser(text)) {
-      return readDocument(parser, text.length);
+    try (JsonParser parser = factory.createParser(new Characters(json))) {
+      return readDocument(parser, json.length());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Pays for the text as it is read. */
+  private final class Characters extends Reader {
+    private final LuaString json;
+    private int at;
+
+    Characters(LuaString json) {
+      this.json = json;
+    }
+
+    @Override
+    public int read(char[] into, int offset, int length) {
+      int count = Math.min(length, json.length() - at);
+      machine.budget().step(count / 3);
+      bufferedChars += count;
+      machine.budget().cover(BUFFERED_BYTES_PER_CHAR * bufferedChars);
+      for (int i = 0; i < count; i++) {
+        int c = json.luaByte(at++);
+        into[offset + i] = (char) (c < 0x80 ? c : RAW_BYTES + c);
+      }
+      return count == 0 && length > 0 ? -1 : count;
+    }
+
+    @Override
+    public void close() {}
   }
 
   private LuaValue readDocument(JsonParser parser, int length) throws IOException {
@@ -91,6 +121,7 @@ final class JsonDecoder {
 
   private LuaValue read(JsonParser parser, int depth) throws IOException {
     machine.budget().step(3);
+    bufferedChars = 0;
     if (parser.currentToken().isScalarValue()) {
       return scalar(parser);
     }
@@ -126,6 +157,7 @@ final class JsonDecoder {
     Output out = new Output(machine.budget(), text.length());
     int at = 0;
     while (at < text.length()) {
+      machine.budget().visit(at);
       int c = text.codePointAt(at);
       at += Character.charCount(c);
       if (c < 0x80 || (c >= RAW_BYTES + 0x80 && c <= RAW_BYTES + 0xff)) {

@@ -113,9 +113,9 @@ final class JsonEncoder {
   }
 
   private void writeString(LuaString string) {
-    machine.budget().scan(2L * string.length());
     out.write('"');
     for (int i = 0; i < string.length(); i++) {
+      machine.budget().visit(i);
       int c = string.luaByte(i);
       if (c < ' ' || c == '"' || c == '\\' || c == '/' || c == 0x7f) {
         writeEscape(c);

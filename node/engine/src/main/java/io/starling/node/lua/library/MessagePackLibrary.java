@@ -51,10 +51,13 @@ final class MessagePackLibrary {
     in.check(in.count() > 0, 0, "MessagePack pack needs input.");
     machine.budget().step(SETUP_STEPS);
     Output out = new Output(machine.budget());
-    try (MessagePacker packer = PACKER.newPacker(out)) {
+    // Closing it after an exception would write again.
+    MessagePacker packer = PACKER.newPacker(out);
+    try {
       for (int i = 1; i <= in.count(); i++) {
         write(packer, in.get(i), 0);
       }
+      packer.flush();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -161,7 +164,8 @@ final class MessagePackLibrary {
         if (length > inputBytes - unpacker.getTotalReadBytes()) {
           throw machine.error(TRUNCATED);
         }
-        yield machine.string(unpacker.readPayload(length));
+        machine.budget().allocateString(length);
+        yield LuaString.valueUsing(unpacker.readPayload(length));
       }
       case ARRAY -> readTable(unpacker, inputBytes, false);
       case MAP -> readTable(unpacker, inputBytes, true);

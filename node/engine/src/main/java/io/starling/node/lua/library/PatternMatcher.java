@@ -205,10 +205,11 @@ final class PatternMatcher implements AutoCloseable {
     int depth = 1;
     int at = from + 1;
     while (depth > 0 && at < subject.length()) {
+      machine.budget().visit(at - from);
       int b = subject.luaByte(at++);
       depth += b == pair.closing() ? -1 : b == pair.opening() ? 1 : 0;
     }
-    machine.budget().scan(at - from);
+
     return depth == 0 ? at : FAILED;
   }
 

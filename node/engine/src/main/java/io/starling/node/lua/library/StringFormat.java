@@ -30,8 +30,8 @@ final class StringFormat {
   }
 
   LuaString format() {
-    machine.budget().scan(2L * format.length());
     while (at < format.length()) {
+      machine.budget().visit(at);
       int c = format.luaByte(at++);
       if (c != '%' || accept('%')) {
         out.write(c);
@@ -146,9 +146,9 @@ final class StringFormat {
   }
 
   private void quoted(LuaString string) {
-    machine.budget().step(string.length());
     out.write('"');
     for (int i = 0; i < string.length(); i++) {
+      machine.budget().step(1);
       int c = string.luaByte(i);
       switch (c) {
         case '"', '\\', '\n' -> {

@@ -88,7 +88,7 @@ final class StringLibrary {
     if (length == 0) {
       return LuaValue.EMPTYSTRING;
     }
-    machine.budget().allocate(Strings.OVERHEAD_BYTES + length);
+    machine.budget().allocateString(length);
     byte[] bytes = Arrays.copyOf(Strings.bytes(string), (int) length);
     for (int done = string.length(); done < bytes.length; done *= 2) {
       System.arraycopy(bytes, 0, bytes, done, Math.min(done, bytes.length - done));
@@ -112,9 +112,9 @@ final class StringLibrary {
   }
 
   private LuaValue generate(int length, IntUnaryOperator byteAt) {
-    machine.budget().scan(2L * length);
     Output out = new Output(machine.budget(), length);
     for (int i = 0; i < length; i++) {
+      machine.budget().visit(i);
       out.write(byteAt.applyAsInt(i));
     }
     return out.finish();

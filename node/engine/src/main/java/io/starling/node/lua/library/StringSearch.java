@@ -11,7 +11,6 @@ import org.luaj.vm2.Varargs;
 
 /** The functions find, match, gmatch and gsub. */
 final class StringSearch {
-  private static final int ITERATOR_BYTES = 384;
 
   private final Machine machine;
 
@@ -44,7 +43,7 @@ final class StringSearch {
   Varargs matches(Parameters in) {
     LuaString subject = in.string(1);
     LuaString pattern = in.string(2);
-    machine.budget().allocate(ITERATOR_BYTES);
+
     // The iterator may live long, so it keeps no parsed pattern.
     int[] resume = {0};
     return new Builtin(
@@ -55,7 +54,8 @@ final class StringSearch {
             resume[0] = matcher.resume();
             return found ? matcher.captures(1) : LuaValue.NONE;
           }
-        });
+        },
+        LuaValue.varargsOf(subject, pattern));
   }
 
   Varargs replace(Parameters in) {
@@ -83,15 +83,17 @@ final class StringSearch {
         out.append(lookUp(replacement, matcher));
       }
       copied = matcher.end();
+      out.unpinOthers();
     }
     out.append(subject, copied, subject.length());
     return LuaValue.varargsOf(out.finish(), LuaValue.valueOf(count));
   }
 
   private void expand(LuaString template, PatternMatcher matcher, Output out) {
-    machine.budget().step(1 + template.length() / 2);
+    machine.budget().step(1);
     int at = 0;
     while (at < template.length()) {
+      machine.budget().step(at & 1);
       int c = template.luaByte(at++);
       boolean escaped = c == '%';
       if (escaped) {
@@ -125,8 +127,8 @@ final class StringSearch {
   }
 
   private boolean isPlain(LuaString pattern) {
-    machine.budget().step(pattern.length());
     for (int i = 0; i < pattern.length() && pattern.luaByte(i) != 0; i++) {
+      machine.budget().step(1);
       if ("^$*+?.([%-".indexOf(pattern.luaByte(i)) >= 0) {
         return false;
       }

@@ -18,12 +18,12 @@ final class StructFormat {
   StructFormat(Parameters in) {
     this.in = in;
     text = in.string(1);
-    in.machine().budget().step(4L * text.length());
   }
 
   /** Goes to the next field, if there is one. */
   boolean next() {
     while (at < text.length() && text.luaByte(at) != 0) {
+      in.machine().budget().step(4);
       kind = (char) text.luaByte(at++);
       switch (kind) {
         case ' ' -> {}
@@ -87,6 +87,7 @@ final class StructFormat {
     int start = at;
     long number = 0;
     while (at < text.length() && Character.isDigit(text.luaByte(at))) {
+      in.machine().budget().step(1);
       number = number * 10 + text.luaByte(at++) - '0';
       if (number > Integer.MAX_VALUE) {
         throw in.machine().error("integral size overflow");

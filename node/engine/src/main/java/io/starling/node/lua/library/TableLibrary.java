@@ -80,6 +80,7 @@ final class TableLibrary {
             "invalid value (" + value.typename() + ") at index " + i + " in table for 'concat'");
       }
       out.append(machine.toText(value));
+      out.unpinOthers();
       if (i < last) {
         out.append(separator);
       }
@@ -94,8 +95,9 @@ final class TableLibrary {
     int count = table.length();
     machine.budget().allocate(8L * count);
     LuaValue[] runs = new LuaValue[count];
+    machine.keep(runs);
     for (int width = 1; width < count; width *= 2) {
-      machine.budget().step(2L * count);
+      machine.budget().step(count);
       Arrays.setAll(runs, i -> table.rawget(i + 1));
       for (int start = 0; start + width < count; start += 2 * width) {
         int left = start;
@@ -103,6 +105,7 @@ final class TableLibrary {
         int right = middle;
         int end = Math.min(count, middle + width);
         for (int key = start + 1; left < middle; key++) {
+          machine.budget().step(1);
           table.rawset(
               key,
               right < end && precedes(order, runs[right], runs[left])

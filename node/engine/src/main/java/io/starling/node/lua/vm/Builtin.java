@@ -12,21 +12,42 @@ public final class Builtin extends VarArgFunction {
   }
 
   private static final int BYTES = 128;
+  private static final int CAPTURED_BYTES = 192;
 
   private final Machine machine;
   private final Body body;
+  private final Varargs captured;
 
   public Builtin(Machine machine, Body body) {
+    this(machine, body, NONE);
+  }
+
+  /**
+   * @param captured the script's values that the body refers to
+   */
+  public Builtin(Machine machine, Body body, Varargs captured) {
     this.machine = machine;
     this.body = body;
-    machine.budget().allocate(BYTES);
+    this.captured = captured;
+    machine.budget().allocate(bytes());
+  }
+
+  private long bytes() {
+    return BYTES + (long) CAPTURED_BYTES * captured.narg();
+  }
+
+  void addContentTo(LiveMemory live) {
+    live.addBytes(bytes());
+    live.add(captured);
   }
 
   @Override
   public Varargs invoke(Varargs arguments) {
     machine.budget().step(2);
     machine.builtins++;
+    Machine.Kept kept = machine.kept;
     Varargs results = body.apply(new Parameters(machine, arguments));
+    machine.kept = kept;
     machine.builtins--;
     return results;
   }

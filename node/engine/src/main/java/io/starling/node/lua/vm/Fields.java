@@ -74,6 +74,12 @@ final class Fields {
     return LuaValue.NIL;
   }
 
+  void addContentTo(LiveMemory live) {
+    live.addBytes(OVERHEAD_BYTES + (long) ENTRY_BYTES * keys.length);
+    live.add(keys);
+    live.add(values);
+  }
+
   private void add(LuaValue key, LuaValue value) {
     int bucket = bucket(key);
     keys[end] = key;
@@ -89,7 +95,7 @@ final class Fields {
     }
     int capacity = Math.max(4, live > end / 2 ? end * 2 : end);
     budget.allocate((long) (capacity - end) * ENTRY_BYTES);
-    budget.step(3L * end);
+
     LuaValue[] oldKeys = keys;
     LuaValue[] oldValues = values;
     keys = new LuaValue[capacity];
@@ -98,6 +104,7 @@ final class Fields {
     links = new int[capacity];
     end = 0;
     for (int i = 0; i < oldKeys.length; i++) {
+      budget.step(3);
       if (!oldValues[i].isnil()) {
         add(oldKeys[i], oldValues[i]);
       }

@@ -1,5 +1,6 @@
 package io.starling.node.lua.vm;
 
+import java.util.Arrays;
 import org.luaj.vm2.Lua;
 import org.luaj.vm2.LuaClosure;
 import org.luaj.vm2.LuaNumber;
@@ -19,11 +20,9 @@ final class InstructionHook extends DebugLib {
   private static final int PROCEED = Lua.OP_JMP | (Lua.MAXARG_sBx << Lua.POS_Bx);
   private static final int SKIP_NEXT = Lua.OP_JMP | ((Lua.MAXARG_sBx + 1) << Lua.POS_Bx);
   private static final int CALL_LEVELS = 4;
-  private static final int CLOSURE_BYTES = 96;
-  private static final int UPVALUE_BYTES = 64;
 
-  /** Each tail call can add a link to LuaJ's argument list, which it walks recursively. */
-  private static final int TAIL_CALL_VALUES_MAX = 64;
+  /** The memory of a longer list of values is paid for, which only a worker does. */
+  private static final int UNPAID_VALUES_MAX = 2 * Machine.VALUES_MAX;
 
   private final Machine machine;
   private final Budget budget;
@@ -39,7 +38,7 @@ final class InstructionHook extends DebugLib {
   public void onCall(LuaClosure closure, Varargs varargs, LuaValue[] registers) {
     budget.step(2 + registers.length / 8);
     budget.descend(CALL_LEVELS);
-    machine.push(closure, registers);
+    machine.push(closure, varargs, registers);
   }
 
   @Override
@@ -57,19 +56,22 @@ final class InstructionHook extends DebugLib {
   public void onInstruction(int pc, Varargs results, int top) {
     Frame frame = machine.frame();
     frame.pc = pc;
+    frame.results = results;
+    budget.pinnedBytes = frame.pinnedBytes;
     budget.step(2);
-    frame.code.code[pc] = prepare(frame, frame.code.original[pc], results);
+    frame.code.code[pc] = prepare(frame, frame.code.original[pc], results, top);
   }
 
   /** Returns the instruction that LuaJ is to execute. */
-  private int prepare(Frame frame, int instruction, Varargs results) {
+  private int prepare(Frame frame, int instruction, Varargs results, int top) {
     return switch (Lua.GET_OPCODE(instruction)) {
       case Lua.OP_GETTABLE, Lua.OP_SELF, Lua.OP_GETTABUP -> read(frame, instruction);
       case Lua.OP_SETTABLE, Lua.OP_SETTABUP -> write(frame, instruction);
       case Lua.OP_ADD, Lua.OP_SUB, Lua.OP_MUL, Lua.OP_DIV, Lua.OP_MOD, Lua.OP_POW, Lua.OP_UNM ->
           arithmetic(frame, instruction);
       case Lua.OP_EQ, Lua.OP_LT, Lua.OP_LE -> comparison(frame, instruction);
-      case Lua.OP_CALL, Lua.OP_TAILCALL, Lua.OP_TFORCALL -> invocation(frame, instruction, results);
+      case Lua.OP_CALL, Lua.OP_TAILCALL, Lua.OP_TFORCALL ->
+          invocation(frame, instruction, results, top);
       case Lua.OP_NEWTABLE -> result(frame, instruction, machine.table(0));
       case Lua.OP_CONCAT ->
           result(
@@ -107,9 +109,9 @@ final class InstructionHook extends DebugLib {
         loopNumber(frame, a + 2, "step");
       }
       case Lua.OP_CLOSURE -> {
-        long upvalues = frame.code.p[Lua.GETARG_Bx(instruction)].upvalues.length;
-        budget.allocate(CLOSURE_BYTES + upvalues * UPVALUE_BYTES);
-        budget.scan(upvalues * frame.registers.length);
+        Code code = (Code) frame.code.p[Lua.GETARG_Bx(instruction)];
+        budget.allocate(code.closureBytes());
+        budget.scan((long) code.upvalues.length * frame.registers.length);
       }
       case Lua.OP_SETLIST -> fill(frame, instruction, results);
       case Lua.OP_RETURN -> pass(b == 0 ? results.narg() : 0);
@@ -131,8 +133,9 @@ final class InstructionHook extends DebugLib {
 
   /** Pays for a list of values, to which each running function may have added a link. */
   private void pass(int values) {
-    if (values > 2 * Machine.VALUES_MAX) {
-      throw Budget.stackOverflow();
+    if (values > UNPAID_VALUES_MAX) {
+      budget.requireLarge(Budget.STACK_OVERFLOW);
+      budget.allocate((long) values * Table.ELEMENT_BYTES);
     }
     budget.step((long) values * (1 + Math.min(values, budget.levels()) / 16));
   }
@@ -202,7 +205,7 @@ final class InstructionHook extends DebugLib {
     return holds == (Lua.GETARG_A(instruction) != 0) ? PROCEED : SKIP_NEXT;
   }
 
-  private int invocation(Frame frame, int instruction, Varargs results) {
+  private int invocation(Frame frame, int instruction, Varargs results, int top) {
     int opcode = Lua.GET_OPCODE(instruction);
     int a = Lua.GETARG_A(instruction);
     LuaValue callee = frame.registers[a];
@@ -212,11 +215,20 @@ final class InstructionHook extends DebugLib {
     }
     int values = opcode != Lua.OP_TFORCALL && Lua.GETARG_B(instruction) == 0 ? results.narg() : 0;
     pass(values + Lua.GETARG_C(instruction) / 4);
+    if (opcode != Lua.OP_TAILCALL) {
+      return instruction;
+    }
+    if (callee instanceof LuaClosure closure) {
+      int count = Lua.GETARG_B(instruction) == 0 ? top - a - 1 : Lua.GETARG_B(instruction) - 1;
+      LuaValue[] arguments = Arrays.copyOfRange(frame.registers, a + 1, a + 1 + count);
+      for (int i = 0; i < values; i++) {
+        arguments[count - values + i] = results.arg(i + 1);
+      }
+      frame.registers[a] = new TailCall(machine, closure, LuaValue.varargsOf(arguments));
+      return (instruction & Lua.MASK_NOT_B) | (1 << Lua.POS_B);
+    }
     // A builtin needs its caller's frame for the position of an error. A RETURN always follows.
-    boolean keepFrame = !(callee instanceof LuaClosure) || values > TAIL_CALL_VALUES_MAX;
-    return opcode == Lua.OP_TAILCALL && keepFrame
-        ? (instruction & Lua.MASK_NOT_OP & Lua.MASK_NOT_C) | Lua.OP_CALL
-        : instruction;
+    return (instruction & Lua.MASK_NOT_OP & Lua.MASK_NOT_C) | Lua.OP_CALL;
   }
 
   private static int result(Frame frame, int instruction, LuaValue value) {

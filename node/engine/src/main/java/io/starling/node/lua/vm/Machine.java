@@ -2,9 +2,11 @@ package io.starling.node.lua.vm;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.starling.node.command.engine.ScriptMeter;
+import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.Globals;
@@ -14,6 +16,7 @@ import org.luaj.vm2.LuaError;
 import org.luaj.vm2.LuaNumber;
 import org.luaj.vm2.LuaString;
 import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Varargs;
 import org.luaj.vm2.lib.MathLib;
 import org.luaj.vm2.lib.jse.JseMathLib;
 
@@ -32,13 +35,16 @@ public final class Machine {
     MathLib.MATHLIB = new JseMathLib();
   }
 
+  /** Values that running Java code refers to. */
+  record Kept(Consumer<LiveMemory> values, @Nullable Kept next) {}
+
   private final Globals hooked = new Globals();
   private final Budget budget;
   private final Numbers numbers;
   private final Operators operators;
   private final Table stringMetatable;
-  private @Nullable Frame frame;
   private int tables;
+  private int measurements;
 
   /** The level of the innermost {@link #protect}. */
   private int protectedLevels;
@@ -46,9 +52,15 @@ public final class Machine {
   /** The number of running builtins. */
   int builtins;
 
-  /** A machine on which a run may allocate so many bytes. */
+  @Nullable Frame frame;
+  @Nullable Kept kept;
+
+  /** Those of the {@link TailCall} whose frame comes next. */
+  Varargs tailArguments = LuaValue.NONE;
+
+  /** A machine on which a run in an event loop may allocate so many bytes. */
   public Machine(long bytesMax) {
-    budget = new Budget(bytesMax);
+    budget = new Budget(bytesMax, this::reachableBytes);
     numbers = new Numbers(budget);
     operators = new Operators(this);
     stringMetatable = new Table(this, 0).freeze();
@@ -71,9 +83,9 @@ public final class Machine {
     return stringMetatable;
   }
 
-  /** Runs Lua code on a new budget, which reports its units of work. */
-  public <T> T run(LongConsumer work, Supplier<T> body) {
-    budget.reset(work);
+  /** Runs Lua code on a new budget. */
+  public <T> T run(ScriptMeter meter, Supplier<T> body) {
+    budget.begin(meter);
     tables = 0;
     try {
       T result = body.get();
@@ -87,14 +99,38 @@ public final class Machine {
     } finally {
       frame = null;
       builtins = 0;
-      budget.reset(units -> {});
+      kept = null;
+      tailArguments = LuaValue.NONE;
+      budget.end();
     }
+  }
+
+  /** Counts values as live until the running builtin returns, or else until the run ends. */
+  public void keep(Varargs values) {
+    kept = new Kept(live -> live.add(values), kept);
+  }
+
+  /** The same for an array that may still change, and whose own memory is paid for. */
+  public void keep(LuaValue[] values) {
+    kept = new Kept(live -> live.add(values), kept);
+  }
+
+  private long reachableBytes() {
+    LiveMemory live = new LiveMemory(budget, ++measurements);
+    for (Frame at = frame; at != null; at = at.caller) {
+      at.addContentTo(live);
+    }
+    for (Kept at = kept; at != null; at = at.next()) {
+      at.values().accept(live);
+    }
+    return live.total();
   }
 
   /** Catches a Lua error, but not the end of the budget or an exception of the host. */
   public <T> T protect(Supplier<T> body, Function<ScriptError, T> handler) {
     int outerLevels = protectedLevels;
     int outerBuiltins = builtins;
+    Kept outerKept = kept;
     protectedLevels = budget.levels();
     try {
       budget.descend(2);
@@ -104,6 +140,7 @@ public final class Machine {
     } catch (ScriptError error) {
       budget.ascend(budget.levels() - protectedLevels);
       builtins = outerBuiltins;
+      kept = outerKept;
       return handler.apply(error);
     } finally {
       protectedLevels = outerLevels;
@@ -138,8 +175,13 @@ public final class Machine {
     return string(text.getBytes(ISO_8859_1));
   }
 
-  /** Shares the bytes of the whole, which are paid for. */
+  /** Shares the bytes of the whole, except where a small part would keep them alive on a worker. */
   public LuaString substring(LuaString whole, int from, int to) {
+    if (budget.isLarge() && to - from < whole.m_bytes.length / 2) {
+      budget.allocateString(to - from);
+      return LuaString.valueUsing(
+          Arrays.copyOfRange(whole.m_bytes, whole.m_offset + from, whole.m_offset + to));
+    }
     budget.allocate(Strings.OVERHEAD_BYTES);
     return LuaString.valueUsing(whole.m_bytes, whole.m_offset + from, to - from);
   }
@@ -199,6 +241,7 @@ public final class Machine {
         return at;
       }
       above++;
+      budget.visit(above);
     }
     return null;
   }
@@ -207,11 +250,18 @@ public final class Machine {
     return Objects.requireNonNull(frame);
   }
 
-  void push(LuaClosure closure, LuaValue[] registers) {
-    frame = new Frame(closure, registers, frame, builtins);
+  void push(LuaClosure closure, Varargs varargs, LuaValue[] registers) {
+    Frame called = new Frame(this, closure, varargs, registers);
+    if (budget.isDeep()) {
+      budget.allocate(called.bytes());
+    }
+    frame = called;
+    tailArguments = LuaValue.NONE;
   }
 
   void pop() {
-    frame = frame().caller;
+    Frame ended = frame();
+    budget.pinnedBytes = ended.pinnedBytes;
+    frame = ended.caller;
   }
 }

@@ -48,6 +48,7 @@ public final class Numbers {
 
   private LuaValue parseGeneral(LuaString string) {
     budget.step(30 + 2L * string.m_length);
+    budget.cover(2L * string.m_length);
     Matcher parts = NUMBER.matcher(Strings.text(string));
     if (!parts.matches()) {
       return LuaValue.NIL;

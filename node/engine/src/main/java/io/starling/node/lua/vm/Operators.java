@@ -38,11 +38,21 @@ public final class Operators {
 
   /** Calls a value from Java. */
   public Varargs call(LuaValue callee, Varargs arguments) {
+    return callFor(LuaValue.NIL, callee, arguments);
+  }
+
+  /**
+   * @param subject stays alive during the call, as the callee and the arguments do
+   */
+  private Varargs callFor(LuaValue subject, LuaValue callee, Varargs arguments) {
     if (!isCallable(callee)) {
       throw typeError("call", callee, null);
     }
     machine.budget().descend(CALLBACK_LEVELS);
+    Machine.Kept kept = machine.kept;
+    machine.keep(LuaValue.varargsOf(subject, callee, arguments));
     Varargs results = callee.invoke(arguments);
+    machine.kept = kept;
     machine.budget().ascend(CALLBACK_LEVELS);
     return results;
   }
@@ -64,7 +74,7 @@ public final class Operators {
         return value;
       }
       if (handler.isfunction()) {
-        return call(handler, object, key);
+        return callFor(start, handler, LuaValue.varargsOf(object, key)).arg1();
       }
       object = handler;
     }
@@ -84,7 +94,7 @@ public final class Operators {
         return;
       }
       if (handler.isfunction()) {
-        call(handler, LuaValue.varargsOf(table, key, value));
+        callFor(start, handler, LuaValue.varargsOf(table, key, value));
         return;
       }
       table = indexed(handler);

@@ -8,7 +8,11 @@ import org.luaj.vm2.LuaString;
 
 /** Builds a string, and pays for its memory as it grows. */
 public final class Output extends OutputStream {
+  /** From here on it grows by a quarter, so that less of the limit is unused. */
+  private static final int DOUBLED_BYTES_MAX = 4 << 20;
+
   private final Budget budget;
+  private final long pinnedBefore;
   private byte[] bytes;
   private int size;
 
@@ -18,7 +22,8 @@ public final class Output extends OutputStream {
 
   public Output(Budget budget, long capacity) {
     this.budget = budget;
-    budget.allocate(Strings.OVERHEAD_BYTES + capacity);
+    pinnedBefore = budget.pinnedBytes;
+    budget.allocateString(capacity);
     bytes = new byte[(int) capacity];
   }
 
@@ -55,11 +60,23 @@ public final class Output extends OutputStream {
     return LuaString.valueUsing(bytes, 0, size);
   }
 
+  /** Declares that all else which the builtin has allocated since it created this is garbage. */
+  public void unpinOthers() {
+    budget.pinnedBytes = pinnedBefore + Strings.OVERHEAD_BYTES + bytes.length;
+  }
+
   private void reserve(int more) {
-    if (size + more > bytes.length) {
-      int capacity = Math.max(size + more, bytes.length * 2);
-      budget.allocate(capacity - bytes.length);
-      bytes = Arrays.copyOf(bytes, capacity);
+    if (more > bytes.length - size) {
+      grow((long) size + more);
     }
+  }
+
+  private void grow(long needed) {
+    Budget.checkString(needed);
+    int old = bytes.length;
+    int capacity = (int) Math.max(needed, old + (old > DOUBLED_BYTES_MAX ? old / 4L : old));
+    budget.allocate(capacity - old);
+    budget.cover(old);
+    bytes = Arrays.copyOf(bytes, capacity);
   }
 }

@@ -16,7 +16,7 @@ public final class Table extends LuaValue {
   private static final int OVERHEAD_BYTES = 56;
 
   /** A reference and a boxed number. */
-  private static final int ELEMENT_BYTES = 24;
+  static final int ELEMENT_BYTES = 24;
 
   private final Machine machine;
   private final int serial;
@@ -28,6 +28,9 @@ public final class Table extends LuaValue {
   private @Nullable Table metatable;
   private boolean frozen;
 
+  /** The latest measurement that has counted it. */
+  private int mark;
+
   Table(Machine machine, int serial) {
     this.machine = machine;
     this.serial = serial;
@@ -37,6 +40,22 @@ public final class Table extends LuaValue {
   /** Stands in for an address. */
   public int serial() {
     return serial;
+  }
+
+  /** Whether it did not have this mark yet. */
+  boolean mark(int measurement) {
+    boolean first = mark != measurement;
+    mark = measurement;
+    return first;
+  }
+
+  void addContentTo(LiveMemory live) {
+    live.addBytes(OVERHEAD_BYTES + (long) ELEMENT_BYTES * elements.length);
+    live.add(elements);
+    live.add(metatable);
+    if (fields != null) {
+      fields.addContentTo(live);
+    }
   }
 
   @Override
@@ -151,6 +170,7 @@ public final class Table extends LuaValue {
     elements = Arrays.copyOf(elements, capacity);
     Arrays.fill(elements, old, capacity, NIL);
     for (int key = old + 1; fields != null && key <= capacity; key++) {
+      machine.budget().visit(key);
       elements[key - 1] = fields.get(valueOf(key));
       fields.put(valueOf(key), NIL);
     }

@@ -28,7 +28,7 @@ record ScriptSubcommands(Scripting scripting) {
   }
 
   private CompletableFuture<Reply> load(byte[] source) {
-    String digest = scripting.programs().fromSource(source, units -> {}).name();
+    String digest = scripting.programs().examineScript(source);
     return Subcommands.naming(digest, scripting.scripts().load(digest, source));
   }
 

@@ -32,6 +32,14 @@ public final class CommandCounters {
     }
   }
 
+  /** Counts the calls of scripts, which took {@code micros} together. */
+  void recordNested(long calls, long micros, long failed, long rejected) {
+    add(CALLS, calls);
+    add(MICROS, micros);
+    add(FAILED, failed);
+    add(REJECTED, rejected);
+  }
+
   void countError(boolean rejected) {
     add(rejected ? REJECTED : FAILED, 1);
   }
