@@ -33,7 +33,7 @@ final class LoadPipeline {
   /** The errors that are about one value, and that it would get at any time. */
   private static final Pattern UNSTORABLE =
       Pattern.compile(
-          "Bad data format|an element needs|batch exceeds|the command has|the request exceeds the work limit");
+          "Bad data format|an element needs|value is \\d+ bytes|batch exceeds|the command has|the request exceeds the work limit");
 
   /** A reply, and whether an earlier attempt may have been applied. */
   record Answer(Reply reply, boolean repeated) {}

@@ -1,32 +1,59 @@
 package io.starling.node.command;
 
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.Reply;
-import java.util.ArrayList;
-import java.util.Collections;
+import io.starling.node.command.reply.ReplyBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the items of a reply, and refuses to grow beyond the reply limit. */
+/** Collects the items of a reply, within the view's limits on its size and on memory. */
 public final class ReplyList {
-  /** What an item takes in memory besides its bytes. It also bounds the time to encode a reply. */
-  private static final int ITEM_BYTES = 64;
+  /** What an item counts besides its bytes. On an event loop this bounds the time to encode. */
+  private static final int LOOP_ITEM_BYTES = 64;
 
-  private final List<Reply> items = new ArrayList<>();
+  private static final int WORKER_ITEM_BYTES = 7;
+
+  private final SegmentView view;
+  private final ReplyBuffer items = new ReplyBuffer();
+  private final HeldBytes held;
+  private final int overheadBytes;
   private long bytes;
+  private boolean reversed;
+
+  public ReplyList(SegmentView view) {
+    this.view = view;
+    this.held = new HeldBytes(view);
+    this.overheadBytes = view.isLarge() ? WORKER_ITEM_BYTES : LOOP_ITEM_BYTES;
+  }
+
+  /** For at least so many items, so that a reply that is too large fails before any work. */
+  public ReplyList(SegmentView view, long count) {
+    this(view);
+    view.checkReply(count * overheadBytes);
+    view.expectWork(count);
+  }
 
   public void add(byte @Nullable [] bulkOrNil) {
     add(Reply.bulkOrNil(bulkOrNil), bulkOrNil == null ? 0 : bulkOrNil.length);
   }
 
   public void add(Reply item, long itemBytes) {
-    bytes += itemBytes + ITEM_BYTES;
-    Limits.checkReply(bytes);
+    bytes += itemBytes + overheadBytes;
+    view.checkReply(bytes);
     items.add(item);
+    if (bytes > HeldBytes.STEP) {
+      held.growTo(items.heapBytes());
+    }
   }
 
+  /** Adds an item for a caller that checks the size of the reply itself. */
+  public void addChecked(Reply item) {
+    items.add(item);
+    held.growTo(items.heapBytes());
+  }
+
+  /** Makes the reply show the last item first. */
   public void reverse() {
-    Collections.reverse(items);
+    reversed = true;
   }
 
   public int size() {
@@ -34,14 +61,18 @@ public final class ReplyList {
   }
 
   public Reply toArray() {
-    return new Reply.Array(items);
+    return new Reply.Array(toList());
   }
 
   public Reply toMap() {
-    return new Reply.Pairs(items);
+    return new Reply.Pairs(toList());
   }
 
   public Reply.Aggregate to(Reply.Aggregate.Kind kind) {
-    return new Reply.Aggregate(kind, items);
+    return new Reply.Aggregate(kind, toList());
+  }
+
+  private List<Reply> toList() {
+    return reversed ? items.toList().reversed() : items.toList();
   }
 }

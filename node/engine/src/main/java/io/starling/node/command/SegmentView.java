@@ -230,6 +230,9 @@ public interface SegmentView {
     return new LimitExceededException(message);
   }
 
+  /** Announces work that will be charged, so that a request that cannot do it ends at once. */
+  default void expectWork(long units) {}
+
   /** The work charged so far. */
   default long workUnits() {
     return 0;

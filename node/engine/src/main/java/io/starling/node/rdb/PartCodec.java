@@ -28,7 +28,6 @@ public final class PartCodec {
 
   static final long STRING_BYTES_MAX = 512L << 20;
 
-  /** Lets the work limit of a request bound the memory of its parts. */
   private static final int PART_UNITS = 4;
 
   private PartCodec() {}
@@ -61,17 +60,13 @@ public final class PartCodec {
     }
   }
 
-  /** Reads untrusted bytes to their end. */
-  public static List<ValuePart> readAll(RdbInput in) {
-    List<ValuePart> parts = new ArrayList<>();
-    while (in.remaining() > 0) {
-      in.charge(PART_UNITS);
-      parts.add(read(in));
-    }
-    return parts;
+  /** Reads the next part from untrusted bytes. */
+  public static ValuePart read(RdbInput in) {
+    in.charge(PART_UNITS);
+    return decode(in);
   }
 
-  private static ValuePart read(RdbInput in) {
+  private static ValuePart decode(RdbInput in) {
     return switch (in.unsignedByte()) {
       case '^' -> new Start(ValueType.ofFlags((int) in.number()), UNCOUNTED);
       case 'r' -> range(in.count(), in.string());

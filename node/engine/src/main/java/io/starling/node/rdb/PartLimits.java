@@ -11,8 +11,9 @@ import io.starling.storage.entry.ValueType;
 import java.util.function.Consumer;
 
 /**
- * Finds the parts that no node can store. It never refuses what a command can write, or a backup
- * would fail. Within a few bytes of a limit it may pass a part that the cluster then refuses.
+ * Finds the parts that no node can store below feature level 3. It never refuses what a command can
+ * write, or a backup would fail. Within a few bytes of a limit it may pass a part that the cluster
+ * then refuses.
  */
 final class PartLimits {
   /** The most that a write can add to a value, whatever else it does. */

@@ -66,7 +66,11 @@ public final class RdbFileReader {
             checked,
             Long.MAX_VALUE,
             units -> {},
-            new RdbInput.Origin(valkey, this::refuse, what -> loss = what));
+            new RdbInput.Origin(
+                valkey,
+                this::refuse,
+                what -> loss = what,
+                length -> length <= visitor.elementBytesMax()));
   }
 
   /**
@@ -141,7 +145,7 @@ public final class RdbFileReader {
 
   private void text(String what, Consumer<byte[]> receiver) {
     byte[] text = in.string();
-    if (refusal == null) {
+    if (refusal == null && text.length <= Entry.VALUE_LENGTH_MAX) {
       receiver.accept(text);
     } else {
       visitor.unsupportedData(what + " above " + Entry.VALUE_LENGTH_MAX + " bytes");
@@ -216,7 +220,9 @@ public final class RdbFileReader {
     if (part instanceof Start start) {
       type = start.type();
     }
-    PartLimits.check(type, part, this::refuse);
+    if (part instanceof Start || visitor.elementBytesMax() <= Entry.VALUE_LENGTH_MAX) {
+      PartLimits.check(type, part, this::refuse);
+    }
     if (refusal == null) {
       visitor.part(part);
     }

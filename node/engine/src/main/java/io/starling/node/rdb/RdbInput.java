@@ -5,9 +5,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /** Reads the numbers and strings of the RDB format from untrusted bytes. It never reads ahead. */
 public final class RdbInput {
@@ -29,8 +31,14 @@ public final class RdbInput {
    *
    * @param refusals if it returns, reading goes on, and an element that is too long reads as empty
    * @param losses hears of what is left out of a value that is still taken
+   * @param takesLong whether an element of this length, above that of an entry, is read; it may
+   *     throw
    */
-  record Origin(boolean valkey, Consumer<RdbException> refusals, Consumer<String> losses) {
+  record Origin(
+      boolean valkey,
+      Consumer<RdbException> refusals,
+      Consumer<String> losses,
+      LongPredicate takesLong) {
     /** A payload, which the first refusal ends. */
     static Origin ofPayload(boolean valkey) {
       return new Origin(
@@ -38,7 +46,8 @@ public final class RdbInput {
           refusal -> {
             throw refusal;
           },
-          loss -> {});
+          loss -> {},
+          length -> false);
     }
   }
 
@@ -56,6 +65,28 @@ public final class RdbInput {
     this.in = in;
     this.remaining = length;
     this.work = work;
+  }
+
+  /**
+   * The rest of this input, which also reads elements that are longer than an entry.
+   *
+   * @param check is told of the length of each before memory is taken, and may throw to refuse it
+   */
+  public RdbInput withLongElements(LongConsumer check) {
+    LongPredicate takesLong =
+        length -> {
+          check.accept(length);
+          return true;
+        };
+    return new RdbInput(
+        in,
+        remaining,
+        work,
+        new Origin(origin.valkey(), origin.refusals(), origin.losses(), takesLong));
+  }
+
+  boolean takesLong(long length) {
+    return origin.takesLong().test(length);
   }
 
   public long remaining() {
@@ -122,10 +153,14 @@ public final class RdbInput {
   }
 
   /**
-   * At most the bytes of one element. Memory is taken as they arrive, not as they are announced.
+   * At most the bytes of one element. Unless a long one was admitted, memory is taken as they
+   * arrive.
    */
   public byte[] bytes(long count) {
     if (count > Entry.VALUE_LENGTH_MAX && count <= remaining) {
+      if (takesLong(count)) {
+        return longElement(Math.toIntExact(count));
+      }
       refuse(RdbException.tooLong("an element", count, Entry.VALUE_LENGTH_MAX));
       skip(count);
       return new byte[0];
@@ -139,6 +174,14 @@ public final class RdbInput {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private byte[] longElement(int length) {
+    ByteBuffer element = ByteBuffer.allocate(length);
+    while (element.hasRemaining()) {
+      element.put(bytes(Math.min(element.remaining(), SKIP_BYTES)));
+    }
+    return element.array();
   }
 
   public byte[] string() {

@@ -1,5 +1,7 @@
 package io.starling.node.rdb;
 
+import io.starling.storage.entry.Entry;
+
 /** Receives the content of an RDB file, in the file's order and before its checksum is known. */
 public interface RdbVisitor {
   /** The warning for a stream with idempotent producers. */
@@ -26,4 +28,9 @@ public interface RdbVisitor {
 
   /** Starling cannot hold something that belongs to no key. */
   default void unsupportedData(String what) {}
+
+  /** The longest element that it takes. More than an entry needs a cluster at feature level 3. */
+  default int elementBytesMax() {
+    return Entry.VALUE_LENGTH_MAX;
+  }
 }

@@ -206,7 +206,7 @@ final class StreamReader {
     while (strings.size() < count) {
       strings.add(node.next());
       bytes += ValuePart.OVERHEAD_BYTES + strings.getLast().length;
-      if (bytes > FIELDS_BYTES_MAX) {
+      if (bytes > FIELDS_BYTES_MAX && !in.takesLong(bytes)) {
         oversized = true;
         in.refuse(RdbException.tooLong("a stream entry", bytes, FIELDS_BYTES_MAX));
         for (long left = count - strings.size(); left > 0; left--) {

@@ -1,5 +1,6 @@
 package io.starling.node.command;
 
+import io.starling.node.command.SegmentView.ScanStep;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.storage.entry.Entry;
@@ -7,6 +8,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
+import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,6 +34,9 @@ public final class FakeSegment implements SegmentView {
   private ClientContext context = ClientContext.DEFAULT;
   private CommandServices services = CommandServices.DEFAULT;
   private long work;
+  private boolean large;
+  private long held;
+  private long heldMax;
   private final FakePages pages = new FakePages(undo);
   private final RandomGenerator random = new SplittableRandom(1);
   private long nowMillis;
@@ -195,7 +200,49 @@ public final class FakeSegment implements SegmentView {
 
   @Override
   public int featureLevel() {
-    return 2;
+    return large ? FeatureLevel.ELASTIC : FeatureLevel.DATA_TYPES;
+  }
+
+  /** Makes this the view of a worker, with pages of the real size. */
+  public FakeSegment onWorker() {
+    large = true;
+    pages.setPageBytes(Pages.PAGE_BYTES);
+    return this;
+  }
+
+  @Override
+  public boolean isLarge() {
+    return large;
+  }
+
+  @Override
+  public void checkValue(long length) {
+    if (large) {
+      services.limits().checkValue(length);
+    } else {
+      SegmentView.super.checkValue(length);
+    }
+  }
+
+  @Override
+  public void checkReply(long bytes) {
+    if (!large) {
+      SegmentView.super.checkReply(bytes);
+    }
+  }
+
+  @Override
+  public void hold(long bytes) {
+    held += bytes;
+    heldMax = Math.max(heldMax, held);
+  }
+
+  /** The most that was held since the last call. */
+  public long takeHeldMax() {
+    long most = heldMax;
+    held = 0;
+    heldMax = 0;
+    return most;
   }
 
   @Override

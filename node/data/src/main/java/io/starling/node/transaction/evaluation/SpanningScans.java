@@ -71,7 +71,7 @@ record SpanningScans(
         place = step(segment, place, options, found);
       } while (place != 0);
     }
-    return toReply(found);
+    return toReply(view, found);
   }
 
   /** Cursors are those of a SCAN outside a transaction. */
@@ -89,7 +89,8 @@ record SpanningScans(
       cursor = new ScanCursor(cursor.segment() + (place == 0 ? 1 : 0), place);
     }
     return Reply.array(
-        Reply.Bulk.of(cursor.segment() < segments() ? cursor.toString() : "0"), toReply(found));
+        Reply.Bulk.of(cursor.segment() < segments() ? cursor.toString() : "0"),
+        toReply(view, found));
   }
 
   /** Visits the first segment twice, since it starts in the middle of it. */
@@ -166,8 +167,8 @@ record SpanningScans(
     return text.getBytes(US_ASCII);
   }
 
-  private static Reply toReply(List<Key> keys) {
-    ReplyList list = new ReplyList();
+  private static Reply toReply(SegmentView view, List<Key> keys) {
+    ReplyList list = new ReplyList(view);
     keys.forEach(key -> list.add(key.bytes()));
     return list.toArray();
   }

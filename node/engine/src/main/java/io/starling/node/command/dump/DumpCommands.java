@@ -19,19 +19,21 @@ import io.starling.node.command.CommandGroup;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.rdb.DumpPayload;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbInput;
+import io.starling.node.rdb.RdbOutput;
 import io.starling.node.rdb.ValuePart;
 import io.starling.node.rdb.ValueReader;
 import io.starling.node.rdb.ValueWriter;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -53,6 +55,9 @@ public final class DumpCommands {
   /** To copy bytes into the payload and checksum them. */
   private static final int BYTES_PER_UNIT = 24;
 
+  /** What one array holds. */
+  private static final int PAYLOAD_BYTES_MAX = Integer.MAX_VALUE - 8;
+
   private DumpCommands() {}
 
   private static Reply dump(SegmentView view, List<byte[]> arguments) {
@@ -62,16 +67,33 @@ public final class DumpCommands {
     if (head == null) {
       return Reply.NIL;
     }
-    // The work limit stops a payload soon after it has passed the reply limit.
+    view.expectWork(
+        head.header().isPaged() && head.header().type() != ValueType.STRING
+            ? PagedValue.of(view, key, head).size()
+            : 0);
+    // On an event loop, the work limit stops a payload soon after it has passed the reply limit.
     Consumer<ValuePart> charge = part -> view.charge(1 + part.weight() / BYTES_PER_UNIT);
-    byte[] payload =
-        DumpPayload.write(
-            out -> {
-              out.unsignedByte(ValueWriter.typeCode(head.header().type()));
-              StoredValues.visit(view, key, head, charge.andThen(new ValueWriter(out)));
-            });
-    Limits.checkReply(payload.length);
-    return Reply.bulkOrNil(payload);
+    Consumer<RdbOutput> body =
+        out -> {
+          out.unsignedByte(ValueWriter.typeCode(head.header().type()));
+          StoredValues.visit(view, key, head, charge.andThen(new ValueWriter(out)));
+        };
+    if (view.isLarge()) {
+      return new Reply.Bulk(
+          DumpPayload.writeLarge(body, length -> reserve(view, length), view::charge));
+    }
+    byte[] payload = DumpPayload.write(body);
+    view.checkReply(payload.length);
+    return new Reply.Bulk(payload);
+  }
+
+  private static void reserve(SegmentView view, long length) {
+    view.checkReply(length);
+    if (length > PAYLOAD_BYTES_MAX) {
+      throw new RefusedException(
+          "the payload would be %d bytes; the limit is %d".formatted(length, PAYLOAD_BYTES_MAX));
+    }
+    view.hold(length);
   }
 
   private static Reply restore(SegmentView view, List<byte[]> arguments) {
@@ -84,10 +106,7 @@ public final class DumpCommands {
     long deadline = options.expireAtMillis(arguments.get(2), view.nowMillis());
     if (deadline != EntryHeader.NEVER && deadline <= view.nowMillis()) {
       // A bad payload must not delete the old value, and only loading finds every fault.
-      int savepoint = view.savepoint();
-      load(view, key, arguments.get(3), EntryHeader.NEVER);
-      view.rollBackTo(savepoint);
-      view.release(savepoint);
+      validate(view, key, arguments.get(3));
       if (existed) {
         view.delete(key);
         view.notify(EventClass.GENERIC, "del", key);
@@ -99,9 +118,23 @@ public final class DumpCommands {
     return Reply.OK;
   }
 
+  /** Loads a payload that has expired. The key must be deleted afterwards if it existed. */
+  private static void validate(SegmentView view, Key key, byte[] payload) {
+    if (view.isLarge()) {
+      // A worker cannot roll back any number of pages.
+      load(view, key, payload, EntryHeader.NEVER);
+      view.delete(key);
+      return;
+    }
+    int savepoint = view.savepoint();
+    load(view, key, payload, EntryHeader.NEVER);
+    view.rollBackTo(savepoint);
+    view.release(savepoint);
+  }
+
   private static void load(SegmentView view, Key key, byte[] payload, long deadline) {
     try {
-      RdbInput in = DumpPayload.open(payload, view::charge);
+      RdbInput in = ValueLoader.admitLongElements(view, DumpPayload.open(payload, view::charge));
       ValueLoader loader = new ValueLoader(view, key);
       ValueReader.read(in.unsignedByte(), in, loader);
       in.requireEnd();

@@ -27,6 +27,7 @@ import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.dump.LoadProgress.Outcome;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.string.StringValue;
 import io.starling.node.rdb.PartCodec;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbInput;
@@ -35,7 +36,8 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -84,7 +86,11 @@ public final class LoadCommands {
     List<Outcome> outcomes = new ArrayList<>();
     for (int i = 2; i < arguments.size(); i += 2) {
       outcomes.add(
-          loadKey(view, Key.of(arguments.get(i)), open(view, arguments.get(i + 1)), replace));
+          loadKey(
+              view,
+              Key.of(arguments.get(i)),
+              open(view, arguments.subList(i + 1, i + 2)),
+              replace));
     }
     return counts(outcomes);
   }
@@ -95,27 +101,36 @@ public final class LoadCommands {
     if (skipped != null) {
       return skipped;
     }
-    store(view, key, PartCodec.readAll(payload), deadline);
+    store(view, key, payload, deadline);
     view.notify(EventClass.GENERIC, "restore", key);
     return Outcome.LOADED;
   }
 
   /** A short string is the most common value, and needs none of a loader's lookups. */
-  private static void store(SegmentView view, Key key, List<ValuePart> parts, long deadline) {
-    if (parts.size() == 2
-        && parts.getFirst() instanceof ValuePart.Start start
+  private static void store(SegmentView view, Key key, RdbInput payload, long deadline) {
+    ValuePart first = nextPart(payload);
+    ValuePart second = nextPart(payload);
+    if (payload.remaining() == 0
+        && first instanceof ValuePart.Start start
         && start.type() == ValueType.STRING
-        && parts.getLast() instanceof ValuePart.StringRange range
+        && second instanceof ValuePart.StringRange range
         && range.offset() == 0) {
-      Limits.check(key, range.bytes().length);
-      view.set(key, range.bytes(), deadline);
+      StringValue.check(view, key, range.bytes());
+      StringValue.set(view, key, range.bytes(), deadline);
       return;
     }
     ValueLoader loader = new ValueLoader(view, key);
     LoadProgress progress = new LoadProgress();
-    progress.apply(0, parts, loader);
+    progress.apply(0, first, loader);
+    progress.apply(1, second, loader);
+    progress.apply(2, payload, loader);
     progress.requireComplete();
     loader.save(deadline);
+  }
+
+  private static ValuePart nextPart(RdbInput payload) {
+    RdbException.require(payload.remaining() > 0, "a value is empty");
+    return PartCodec.read(payload);
   }
 
   /**
@@ -128,9 +143,7 @@ public final class LoadCommands {
     boolean replace = choice(arguments.get(3), "replace", "keep");
     long position = Integers.parseCount(arguments.get(4));
     boolean last = choice(arguments.get(5), "last", "more");
-    ByteArrayOutputStream joined = new ByteArrayOutputStream();
-    arguments.subList(6, arguments.size()).forEach(joined::writeBytes);
-    RdbInput payload = open(view, joined.toByteArray());
+    RdbInput payload = open(view, arguments.subList(6, arguments.size()));
     long deadline = payload.count();
 
     StagedValue staged = new StagedValue(view, arguments.get(2));
@@ -174,8 +187,18 @@ public final class LoadCommands {
             .toList());
   }
 
-  private static RdbInput open(SegmentView view, byte[] payload) {
-    return new RdbInput(new ByteArrayInputStream(payload), payload.length, view::charge);
+  /** The concatenation of some arguments. */
+  private static RdbInput open(SegmentView view, List<byte[]> payload) {
+    InputStream in =
+        payload.size() == 1
+            ? new ByteArrayInputStream(payload.getFirst())
+            : new SequenceInputStream(
+                Collections.enumeration(payload.stream().map(ByteArrayInputStream::new).toList()));
+    long length = 0;
+    for (byte[] part : payload) {
+      length += part.length;
+    }
+    return ValueLoader.admitLongElements(view, new RdbInput(in, length, view::charge));
   }
 
   private static boolean choice(byte[] word, String yes, String no) {

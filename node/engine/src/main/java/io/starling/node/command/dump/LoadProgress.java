@@ -2,13 +2,14 @@ package io.starling.node.command.dump;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.node.rdb.PartCodec;
 import io.starling.node.rdb.RdbException;
+import io.starling.node.rdb.RdbInput;
 import io.starling.node.rdb.ValuePart;
 import io.starling.node.rdb.ValuePart.Delivery;
 import io.starling.node.rdb.ValuePart.Ownership;
 import io.starling.node.rdb.ValuePart.Start;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /**
  * How far a value has been loaded. It also checks what {@link ValueLoader} cannot see within one
@@ -60,15 +61,20 @@ final class LoadProgress {
   /**
    * Loads those parts of a piece that are new. The piece starts with part number {@code position}.
    */
-  void apply(long position, List<ValuePart> piece, ValueLoader loader) {
-    long at = position;
-    for (ValuePart part : piece) {
-      RdbException.require((at == 0) == (part instanceof Start), "a value must start exactly once");
-      if (at++ == parts) {
-        loader.accept(part);
-        parts++;
-        ownerless += part instanceof Delivery ? 1 : part instanceof Ownership ? -1 : 0;
-      }
+  void apply(long position, RdbInput piece, ValueLoader loader) {
+    for (long at = position; piece.remaining() > 0; at++) {
+      apply(at, PartCodec.read(piece), loader);
+    }
+  }
+
+  /** Loads the part with this number, if it is the next one. */
+  void apply(long position, ValuePart part, ValueLoader loader) {
+    RdbException.require(
+        (position == 0) == (part instanceof Start), "a value must start exactly once");
+    if (position == parts) {
+      loader.accept(part);
+      parts++;
+      ownerless += part instanceof Delivery ? 1 : part instanceof Ownership ? -1 : 0;
     }
   }
 

@@ -3,7 +3,6 @@ package io.starling.node.command.dump;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.dump.LoadProgress.Outcome;
-import io.starling.node.rdb.PartCodec;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbInput;
 import io.starling.storage.entry.Entry;
@@ -56,7 +55,7 @@ final class StagedValue {
                 "earlier pieces of the value are missing; they may have been evicted or flushed, or have expired");
           }
           ValueLoader loader = new ValueLoader(view, valueKey);
-          progress.apply(position, PartCodec.readAll(piece), loader);
+          progress.apply(position, piece, loader);
           RdbException.require(loader.save(deadline()), "a value is empty");
           view.set(progressKey, progress.encode(), deadline());
         });

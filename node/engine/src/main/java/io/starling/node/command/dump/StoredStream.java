@@ -19,6 +19,7 @@ import io.starling.node.rdb.ValuePart.StreamNode;
 import io.starling.node.rdb.ValuePart.StreamState;
 import io.starling.storage.entry.ValueType;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -26,27 +27,29 @@ import org.jspecify.annotations.Nullable;
 final class StoredStream {
   private static final int PENDING_STEP = 256;
 
-  private final Walk<StreamValue> walk;
+  private final StreamValue stream;
+  private final Consumer<ValuePart> visitor;
 
-  StoredStream(Walk<StreamValue> walk) {
-    this.walk = walk;
+  StoredStream(StreamValue stream, Consumer<ValuePart> visitor) {
+    this.stream = stream;
+    this.visitor = visitor;
   }
 
   void visit() {
-    int runs = walk.value().entries().runCount();
-    walk.emit(new Start(ValueType.STREAM, runs));
+    int runs = stream.entries().runCount();
+    visitor.accept(new Start(ValueType.STREAM, runs));
     for (int run = 0; run < runs; run++) {
-      walk.emit(new StreamNode());
-      EntryLog entries = walk.value().entries();
+      visitor.accept(new StreamNode());
+      EntryLog entries = stream.entries();
       entries.forEach(
           entries.idsOfRun(run),
           false,
           Long.MAX_VALUE,
-          entry -> walk.emit(new StreamItem(id(entry.id()), entry.fields())));
+          entry -> visitor.accept(new StreamItem(id(entry.id()), entry.fields())));
     }
-    StreamValue stream = walk.value();
+
     int groups = stream.groupCount();
-    walk.emit(
+    visitor.accept(
         new StreamState(
             id(stream.lastGeneratedId()),
             id(stream.maxDeletedId()),
@@ -58,10 +61,10 @@ final class StoredStream {
   }
 
   private void group(int rank) {
-    ConsumerGroup group = walk.value().groupAt(rank);
+    ConsumerGroup group = stream.groupAt(rank);
     byte[] name = group.name();
     int consumers = group.consumerCount();
-    walk.emit(
+    visitor.accept(
         new Group(
             name,
             id(group.position().lastDelivered()),
@@ -73,9 +76,8 @@ final class StoredStream {
         null,
         entry -> new Delivery(name, id(entry.id()), entry.deliveredAtMillis(), entry.deliveries()));
     for (int i = 0; i < consumers; i++) {
-      group = walk.value().groupAt(rank);
       GroupConsumer consumer = group.consumerAt(i);
-      walk.emit(
+      visitor.accept(
           new GroupMember(
               name, consumer.name(), consumer.seenAtMillis(), group.pending().countOf(consumer)));
       pending(rank, consumer, entry -> new Ownership(name, consumer.name(), id(entry.id())));
@@ -86,9 +88,8 @@ final class StoredStream {
       int groupRank, @Nullable GroupConsumer owner, Function<PendingEntry, ValuePart> toPart) {
     IdRange rest = IdRange.ALL;
     while (true) {
-      List<PendingEntry> step =
-          walk.value().groupAt(groupRank).pending().list(owner, rest, PENDING_STEP);
-      step.forEach(entry -> walk.emit(toPart.apply(entry)));
+      List<PendingEntry> step = stream.groupAt(groupRank).pending().list(owner, rest, PENDING_STEP);
+      step.forEach(entry -> visitor.accept(toPart.apply(entry)));
       if (step.size() < PENDING_STEP || step.getLast().id().equals(StreamId.MAX)) {
         return;
       }

@@ -1,5 +1,6 @@
 package io.starling.node.command.dump;
 
+import io.starling.node.command.HeldBytes;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
@@ -11,6 +12,7 @@ import io.starling.node.command.stream.value.StreamValue;
 import io.starling.node.command.string.StringValue;
 import io.starling.node.command.zset.SortedSetValue;
 import io.starling.node.rdb.RdbException;
+import io.starling.node.rdb.RdbInput;
 import io.starling.node.rdb.ValuePart;
 import io.starling.node.rdb.ValuePart.Delivery;
 import io.starling.node.rdb.ValuePart.Element;
@@ -24,9 +26,11 @@ import io.starling.node.rdb.ValuePart.StreamItem;
 import io.starling.node.rdb.ValuePart.StreamNode;
 import io.starling.node.rdb.ValuePart.StreamState;
 import io.starling.node.rdb.ValuePart.StringRange;
+import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -52,6 +56,7 @@ public final class ValueLoader implements Consumer<ValuePart> {
   private @Nullable PagedValue collection;
   private @Nullable SortedSetValue sortedSet;
   private @Nullable StreamLoader stream;
+  private @Nullable StringValue string;
 
   /** Continues the key's value, unless the first part is a {@link Start}, which deletes it. */
   public ValueLoader(SegmentView view, Key key) {
@@ -60,6 +65,16 @@ public final class ValueLoader implements Consumer<ValuePart> {
     this.key = key;
     EntryHeader header = view.header(key);
     this.type = header == null ? null : header.type();
+  }
+
+  /** Lets an input have elements longer than an entry, as far as the view allows them. */
+  static RdbInput admitLongElements(SegmentView view, RdbInput in) {
+    return in.withLongElements(
+        length -> {
+          view.checkValue(length);
+          // The element, and its copy as a key.
+          HeldBytes.checkRoom(view, 2 * length);
+        });
   }
 
   @Override
@@ -98,6 +113,8 @@ public final class ValueLoader implements Consumer<ValuePart> {
       collection.save();
     } else if (stream != null) {
       stream.save();
+    } else if (string != null) {
+      string.save();
     }
     EntryHeader header = view.header(key);
     if (header != null && header.expireAtMillis() != expireAtMillis) {
@@ -108,27 +125,35 @@ public final class ValueLoader implements Consumer<ValuePart> {
   }
 
   private void start(Start start) {
-    RdbException.require(collection == null && stream == null, "a value starts twice");
+    RdbException.require(
+        collection == null && stream == null && string == null, "a value starts twice");
     if (start.type() == ValueType.STRING && start.size() > StringValue.LENGTH_MAX) {
       throw new RefusedException(
           "a string needs " + start.size() + " bytes; the limit is " + StringValue.LENGTH_MAX);
     }
     view.delete(key);
     type = start.type();
+    if (type == ValueType.STRING
+        && start.size() > Entry.VALUE_LENGTH_MAX
+        && view.featureLevel() >= FeatureLevel.ELASTIC) {
+      view.checkValue(start.size());
+      string = StringValue.replacingWithLong(view, key);
+    }
   }
 
   private void write(StringRange range) {
     expect(ValueType.STRING);
-    if (range.offset() == 0) {
-      Limits.check(key, range.bytes().length);
-      view.set(key, range.bytes(), EntryHeader.NEVER);
+    if (string == null && range.offset() == 0) {
+      StringValue.check(view, key, range.bytes());
+      StringValue.set(view, key, range.bytes(), EntryHeader.NEVER);
       return;
     }
-    StringValue string = StringValue.open(view, key);
+    if (string == null) {
+      string = StringValue.open(view, key);
+    }
     RdbException.require(
         range.offset() == string.length(), "the ranges of a string are out of order");
     string.write(range.offset(), range.bytes());
-    string.save();
   }
 
   private void add(byte[] element) {

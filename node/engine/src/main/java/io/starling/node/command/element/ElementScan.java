@@ -24,13 +24,14 @@ public final class ElementScan {
   private static final int COUNT_MAX = 10_000;
   private static final int STEP_BYTES_MAX = 4 << 20;
 
-  private final ReplyList found = new ReplyList();
+  private final ReplyList found;
   private long count = COUNT_DEFAULT;
   private @Nullable Predicate<byte[]> pattern;
   private long bytes;
 
   /** Reads the options. As in Redis, that comes after the cursor and the key are checked. */
   public ElementScan(SegmentView view, List<byte[]> arguments) {
+    found = new ReplyList(view);
     for (int i = 3; i < arguments.size(); i += 2) {
       boolean hasValue = i + 1 < arguments.size();
       if (hasValue && Ascii.spells(arguments.get(i), "count")) {

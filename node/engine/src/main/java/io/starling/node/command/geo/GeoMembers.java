@@ -1,5 +1,6 @@
 package io.starling.node.command.geo;
 
+import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Integers;
@@ -70,12 +71,12 @@ final class GeoMembers {
   private static Reply describe(
       SegmentView view, List<byte[]> arguments, Function<GeoPoint, Reply> shown, Reply missing) {
     SortedSetValue set = SortedSetValue.read(view, Key.of(arguments.get(1)));
-    List<Reply> items = new ArrayList<>();
+    ReplyList items = new ReplyList(view);
     for (byte[] member : arguments.subList(2, arguments.size())) {
       view.charge(GeoText.FORMAT_UNITS);
       GeoPoint point = GeoPoint.of(set, member);
-      items.add(point == null ? missing : shown.apply(point));
+      items.addChecked(point == null ? missing : shown.apply(point));
     }
-    return new Reply.Array(items);
+    return items.toArray();
   }
 }

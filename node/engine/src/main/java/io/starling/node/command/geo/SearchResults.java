@@ -107,7 +107,7 @@ final class SearchResults {
   }
 
   Reply toReply() {
-    ReplyList items = new ReplyList();
+    ReplyList items = new ReplyList(view);
     for (Match match : matches) {
       if (hasDetails()) {
         items.add(details(match), match.member().length + DETAIL_BYTES);

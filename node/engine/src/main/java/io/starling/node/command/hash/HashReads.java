@@ -23,7 +23,7 @@ final class HashReads {
 
   static Reply hmget(SegmentView view, List<byte[]> arguments) {
     Dictionary hash = read(view, arguments);
-    ReplyList values = new ReplyList();
+    ReplyList values = new ReplyList(view);
     arguments.subList(2, arguments.size()).forEach(field -> values.add(hash.get(field)));
     return values.toArray();
   }
@@ -42,14 +42,16 @@ final class HashReads {
   }
 
   static Reply hkeys(SegmentView view, List<byte[]> arguments) {
-    ReplyList fields = new ReplyList();
-    read(view, arguments).forEachKey(fields::add);
+    Dictionary hash = read(view, arguments);
+    ReplyList fields = new ReplyList(view, hash.size());
+    hash.forEachKey(fields::add);
     return fields.toArray();
   }
 
   static Reply hvals(SegmentView view, List<byte[]> arguments) {
-    ReplyList values = new ReplyList();
-    for (Cursor field = read(view, arguments).at(0); field.isValid(); field.next()) {
+    Dictionary hash = read(view, arguments);
+    ReplyList values = new ReplyList(view, hash.size());
+    for (Cursor field = hash.at(0); field.isValid(); field.next()) {
       values.add(field.value());
     }
     return values.toArray();
@@ -57,7 +59,7 @@ final class HashReads {
 
   static Reply hgetall(SegmentView view, List<byte[]> arguments) {
     Dictionary hash = read(view, arguments);
-    ReplyList pairs = new ReplyList();
+    ReplyList pairs = new ReplyList(view, 2L * hash.size());
     for (Cursor field = hash.at(0); field.isValid(); field.next()) {
       pairs.add(hash.keyAt(field));
       pairs.add(field.value());
@@ -71,7 +73,7 @@ final class HashReads {
     }
     RandomRanks ranks = RandomRanks.parse(arguments, "withvalues");
     Dictionary hash = read(view, arguments);
-    ReplyList items = new ReplyList();
+    ReplyList items = new ReplyList(view);
     ranks.forEach(
         view,
         hash.size(),

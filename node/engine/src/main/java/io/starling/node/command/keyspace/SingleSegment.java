@@ -15,7 +15,7 @@ final class SingleSegment {
 
   static Reply keys(SegmentView view, List<byte[]> arguments) {
     ScanOptions options = new ScanOptions(WholeSegment.STEP_KEYS_MAX, arguments.get(1), null);
-    ReplyList found = new ReplyList();
+    ReplyList found = new ReplyList(view);
     long cursor = 0;
     do {
       SegmentView.ScanStep step =

@@ -55,7 +55,7 @@ enum ListEnd {
     if (list.size() == 0) {
       return counted ? Reply.NIL_ARRAY : Reply.NIL;
     }
-    return counted ? popMany(list, count) : popOne(list);
+    return counted ? popMany(view, list, count) : popOne(list);
   }
 
   Reply popOne(ListValue list) {
@@ -64,13 +64,13 @@ enum ListEnd {
     return new Reply.Bulk(element);
   }
 
-  Reply popMany(ListValue list, long wanted) {
+  Reply popMany(SegmentView view, ListValue list, long wanted) {
     int count = (int) Math.min(wanted, list.size());
     if (count == 0) {
       return Reply.EMPTY_ARRAY;
     }
     int first = this == LEFT ? 0 : list.size() - count;
-    ReplyList popped = new ReplyList();
+    ReplyList popped = new ReplyList(view, count);
     list.forEach(new RankRange(first, count), popped::add);
     if (this == RIGHT) {
       popped.reverse();

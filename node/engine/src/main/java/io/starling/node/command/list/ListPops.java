@@ -42,7 +42,7 @@ final class ListPops {
 
   private static Reply popFirst(SegmentView view, MultiPop pop) {
     ListEnd end = pop.low() ? ListEnd.LEFT : ListEnd.RIGHT;
-    return popFirst(view, pop.keys(), list -> end.popMany(list, pop.count()));
+    return popFirst(view, pop.keys(), list -> end.popMany(view, list, pop.count()));
   }
 
   private static Reply popFirst(SegmentView view, List<Key> keys, Function<ListValue, Reply> pop) {

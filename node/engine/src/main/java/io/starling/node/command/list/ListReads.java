@@ -33,8 +33,9 @@ final class ListReads {
     long start = Integers.parse(arguments.get(2));
     long stop = Integers.parse(arguments.get(3));
     ListValue list = read(view, arguments);
-    ReplyList elements = new ReplyList();
-    list.forEach(RankRange.of(start, stop, list.size()), elements::add);
+    RankRange range = RankRange.of(start, stop, list.size());
+    ReplyList elements = new ReplyList(view, range.count());
+    list.forEach(range, elements::add);
     return elements.toArray();
   }
 

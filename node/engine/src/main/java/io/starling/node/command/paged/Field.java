@@ -1,8 +1,8 @@
 package io.starling.node.command.paged;
 
-import io.starling.node.command.argument.RefusedException;
 import io.starling.storage.entry.Entry;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /**
  * A key or value as a cell stores it. A long one overflows into a page of its own; the cell then
@@ -27,20 +27,30 @@ record Field(byte[] bytes, boolean overflows) {
   }
 
   private static Field overflow(byte[] content, int prefixBytes, PageFile file) {
-    if (content.length > Entry.VALUE_LENGTH_MAX) {
-      throw new RefusedException(
-          "an element needs " + content.length + " bytes; the limit is " + Entry.VALUE_LENGTH_MAX);
-    }
+
     ByteBuffer reference =
         ByteBuffer.allocate(REFERENCE_BYTES + prefixBytes)
-            .putInt(file.add(content))
+            .putInt(
+                content.length > Entry.VALUE_LENGTH_MAX
+                    ? LongField.store(content, file)
+                    : file.add(content))
             .putInt(content.length)
             .put(content, 0, prefixBytes);
     return new Field(reference.array(), true);
   }
 
   byte[] read(PageFile file) {
-    return overflows ? file.read(ByteBuffer.wrap(bytes).getInt()) : bytes;
+    if (!overflows) {
+      return bytes;
+    }
+    return isLong() ? new LongField(file, page(), length()).read() : file.read(page());
+  }
+
+  /** Compares it with a key as unsigned bytes. */
+  int compareWith(byte[] key, PageFile file) {
+    return isLong()
+        ? new LongField(file, page(), length()).compareWith(key)
+        : Arrays.compareUnsigned(read(file), key);
   }
 
   int length() {
@@ -48,8 +58,18 @@ record Field(byte[] bytes, boolean overflows) {
   }
 
   void free(PageFile file) {
-    if (overflows) {
-      file.free(ByteBuffer.wrap(bytes).getInt(), length());
+    if (overflows && isLong()) {
+      new LongField(file, page(), length()).free();
+    } else if (overflows) {
+      file.free(page(), length());
     }
+  }
+
+  private boolean isLong() {
+    return length() > Entry.VALUE_LENGTH_MAX;
+  }
+
+  private int page() {
+    return ByteBuffer.wrap(bytes).getInt();
   }
 }

@@ -1,6 +1,8 @@
 package io.starling.node.command.paged;
 
+import io.starling.node.command.HeldBytes;
 import io.starling.node.command.Pages;
+import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.paged.PageSlots.Slot;
 import java.nio.ByteBuffer;
@@ -12,14 +14,24 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Freed numbers are reused, so the highest number follows the value's peak size. The latest are
  * listed in the head. When that list is full it moves into a page, and these pages form a stack.
+ *
+ * <p>The buffer is bounded. When it is full, the changed pages go to the view and all are
+ * forgotten.
  */
 final class PageFile {
   private static final int FREE_MAX = 32;
   private static final int ABSENT = -1;
   private static final byte[] NONE = new byte[0];
 
+  private static final int BUFFERED_PAGES_MAX = 2_048;
+  private static final int SLOT_BYTES = 64;
+
+  private final SegmentView view;
   private final Pages pages;
-  private final PageSlots slots = new PageSlots();
+  private PageSlots slots = new PageSlots();
+  private long bufferedBytes;
+  private long heldBytes;
+  private boolean awaitsHead;
   private long file;
   private int lastPage;
   private int pageCount;
@@ -29,8 +41,18 @@ final class PageFile {
   /** Four bytes for each page, as stored: most commands only copy them. */
   private byte[] free = NONE;
 
-  PageFile(Pages pages) {
-    this.pages = pages;
+  PageFile(SegmentView view) {
+    this.view = view;
+    this.pages = view.pages();
+  }
+
+  SegmentView view() {
+    return view;
+  }
+
+  /** Whether the view has changed pages that the stored head does not count. */
+  boolean awaitsHead() {
+    return awaitsHead;
   }
 
   void readState(ByteBuffer head) {
@@ -77,14 +99,21 @@ final class PageFile {
       throw new RefusedException("the value is damaged: page " + page + " is missing");
     }
     if (slot == null) {
-      slots.add(page, content.length).bytes = content;
+      addSlot(page, content.length, content.length).bytes = content;
     }
     return content;
   }
 
-  /** Replaces a page that this command has read or added. */
+  /** Replaces a page that exists. */
   void write(int page, byte[] content) {
-    change(page, ABSENT, content);
+    Slot slot = slots.find(page);
+    if (slot == null) {
+      // Its stored length was forgotten.
+      read(page);
+      change(page, ABSENT, content);
+    } else {
+      change(slot, content);
+    }
   }
 
   /** Stores a new page and returns its number. */
@@ -124,14 +153,48 @@ final class PageFile {
   }
 
   private void change(int page, int storedLength, byte @Nullable [] content) {
-    Slot held = slots.find(page);
-    Slot slot = held == null ? slots.add(page, storedLength) : held;
+    Slot slot = slots.find(page);
+    change(
+        slot == null ? addSlot(page, storedLength, content == null ? 0 : content.length) : slot,
+        content);
+  }
+
+  private void change(Slot slot, byte @Nullable [] content) {
+    if (content != null && content.length > slot.countedLength) {
+      bufferedBytes += content.length - slot.countedLength;
+      slot.countedLength = content.length;
+    }
     slot.bytes = content;
     slots.markDirty(slot);
   }
 
-  /** Passes the changed pages on to the segment. */
+  private Slot addSlot(int page, int storedLength, int length) {
+    if (bufferedBytes > heldBytes + HeldBytes.STEP) {
+      makeRoom();
+    }
+    bufferedBytes += SLOT_BYTES + length;
+    Slot slot = slots.add(page, storedLength);
+    slot.countedLength = length;
+    return slot;
+  }
+
+  private void makeRoom() {
+    if (bufferedBytes <= (long) BUFFERED_PAGES_MAX * pageBytes()) {
+      view.hold(bufferedBytes - heldBytes);
+      heldBytes = bufferedBytes;
+      return;
+    }
+    if (slots.hasDirty()) {
+      flush();
+      awaitsHead = true;
+    }
+    slots = new PageSlots();
+    bufferedBytes = 0;
+  }
+
+  /** Passes the changed pages on to the view. The head must follow. */
   void flush() {
+    awaitsHead = false;
     if (file == 0 && exists()) {
       file = pages.newFile();
     }

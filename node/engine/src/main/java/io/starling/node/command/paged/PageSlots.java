@@ -10,6 +10,7 @@ final class PageSlots {
   static final class Slot {
     final int page;
     int storedLength;
+    int countedLength;
     byte @Nullable [] bytes;
     private boolean dirty;
     private @Nullable Slot nextInBucket;
@@ -55,6 +56,10 @@ final class PageSlots {
       lastDirty.nextDirty = slot;
     }
     lastDirty = slot;
+  }
+
+  boolean hasDirty() {
+    return firstDirty != null;
   }
 
   /** The slot that was marked first, which is clean from now on; null if none is dirty. */

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  * The value of one key, opened for one command: a few numbers and {@link Tree}s, whose meaning is
  * up to its type. The head holds the numbers and the roots, so a small value is a single entry.
  *
- * <p>Nothing changes before {@link #save}. A command must not open a key twice to change it.
+ * <p>A change must end with {@link #save}, {@link #saveOrDelete}, {@link #successor} or an
+ * exception, because a large one passes pages to the view early. A command must not open a key
+ * twice to change it.
  */
 public final class PagedValue {
   private static final byte ENCODING = 1;
@@ -36,7 +38,7 @@ public final class PagedValue {
     this.view = view;
     this.key = key;
     this.type = type;
-    this.file = new PageFile(view.pages());
+    this.file = new PageFile(view);
   }
 
   /** The value of a key; null if it has none. Refuses another type with WRONGTYPE. */
@@ -97,10 +99,15 @@ public final class PagedValue {
    * pages are then freed in the background.
    */
   public PagedValue successor() {
+    saveIfPagesChanged();
     PagedValue next = replacing(view, key, type);
     next.numbers = numbers.clone();
     next.expireAtMillis = expireAtMillis;
     return next;
+  }
+
+  public SegmentView view() {
+    return view;
   }
 
   /** See {@link SegmentView#charge}. */
@@ -174,12 +181,20 @@ public final class PagedValue {
     if (size() > 0) {
       save();
       view.notify(eventClass, event, key);
-    } else if (view.header(key) != null) {
+    } else if (view.header(key) != null || file.awaitsHead()) {
       if (!replaces) {
         view.notify(eventClass, event, key);
       }
+      saveIfPagesChanged();
       view.delete(key);
       view.notify(EventClass.GENERIC, "del", key);
+    }
+  }
+
+  /** A value is freed by what its stored head says. */
+  private void saveIfPagesChanged() {
+    if (file.awaitsHead()) {
+      save();
     }
   }
 

@@ -167,7 +167,7 @@ final class TreeNode {
             key,
             0,
             Math.min(key.length, Field.PREFIX_BYTES));
-    return byPrefix != 0 ? byPrefix : Arrays.compareUnsigned(key(cell).read(file), key);
+    return byPrefix != 0 ? byPrefix : key(cell).compareWith(key, file);
   }
 
   /** In a leaf, the first cell that is not below a key. In an inner node, the key's child. */

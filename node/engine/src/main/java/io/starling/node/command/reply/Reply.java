@@ -105,6 +105,9 @@ public sealed interface Reply {
 
     /** An array of two-element arrays. */
     public Array nested() {
+      if (items instanceof SizedReplies sized) {
+        return new Array(sized.inPairs());
+      }
       List<Reply> pairs = new ArrayList<>(items.size() / 2);
       for (int i = 0; i + 1 < items.size(); i += 2) {
         pairs.add(array(items.get(i), items.get(i + 1)));

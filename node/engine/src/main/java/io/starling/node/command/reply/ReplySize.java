@@ -9,7 +9,7 @@ public final class ReplySize {
 
   private ReplySize() {}
 
-  /** In bytes; at most a few too many for each element. */
+  /** In bytes; at most a few too many for each element. O(1) for packed items. */
   public static long of(Reply reply) {
     return switch (reply) {
       case Reply.Bulk bulk -> bulk.bytes().length + LENGTH_LINE_MAX;
@@ -25,6 +25,9 @@ public final class ReplySize {
   }
 
   private static long of(List<Reply> items) {
+    if (items instanceof SizedReplies sized) {
+      return LENGTH_LINE_MAX + sized.wireBytes();
+    }
     long size = LENGTH_LINE_MAX;
     for (int i = 0; i < items.size(); i++) {
       Reply item = items.get(i);

@@ -70,7 +70,7 @@ final class SetMembers {
     boolean counted = hasCount(arguments);
     long count = counted ? Integers.parseCount(arguments.get(2)) : 1;
     Dictionary set = open(view, arguments.get(1));
-    ReplyList popped = new ReplyList();
+    ReplyList popped = new ReplyList(view);
     byte[] last = null;
     while (popped.size() < count && set.size() > 0) {
       Cursor member = set.at(view.random().nextInt(set.size()));
@@ -94,8 +94,11 @@ final class SetMembers {
 
   static Reply smismember(SegmentView view, List<byte[]> arguments) {
     Dictionary set = read(view, arguments.get(1));
-    return new Reply.Array(
-        arguments.stream().skip(2).map(member -> Reply.flag(set.contains(member))).toList());
+    ReplyList flags = new ReplyList(view);
+    for (byte[] member : arguments.subList(2, arguments.size())) {
+      flags.addChecked(Reply.flag(set.contains(member)));
+    }
+    return flags.toArray();
   }
 
   static Reply srandmember(SegmentView view, List<byte[]> arguments) {
@@ -104,7 +107,7 @@ final class SetMembers {
     }
     RandomRanks ranks = new RandomRanks(Integers.parseNegatable(arguments.get(2)), false);
     Dictionary set = read(view, arguments.get(1));
-    ReplyList members = new ReplyList();
+    ReplyList members = new ReplyList(view);
     ranks.forEach(view, set.size(), rank -> members.add(set.keyAt(set.at(rank))));
     return members.toArray();
   }

@@ -40,7 +40,7 @@ enum SetOperation {
     if (members.size() <= view.services().encoding(EncodingParameter.SET_MAX_INTSET_ENTRIES)) {
       members = sortedIfIntegers(members);
     }
-    ReplyList reply = new ReplyList();
+    ReplyList reply = new ReplyList(view);
     members.forEach(reply::add);
     return reply.to(Reply.Aggregate.Kind.SET);
   }

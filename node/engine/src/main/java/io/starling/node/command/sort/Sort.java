@@ -65,7 +65,7 @@ final class Sort {
     List<byte[]> elements = head == null ? List.of() : select(key, head);
     byte[] store = options.store();
     if (store == null) {
-      ReplyList reply = new ReplyList();
+      ReplyList reply = new ReplyList(view);
       output(elements, reply::add);
       return reply.toArray();
     }

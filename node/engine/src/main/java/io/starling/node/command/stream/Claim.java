@@ -1,5 +1,6 @@
 package io.starling.node.command.stream;
 
+import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Integers;
@@ -27,9 +28,9 @@ final class Claim {
   private final boolean clockHeld;
   private final byte[] consumerName;
   private final long idleMillisMin;
-  private final StreamReplies replies = new StreamReplies();
-  private final List<Reply> claimed = new ArrayList<>();
-  private final List<Reply> dropped = new ArrayList<>();
+  private final StreamReplies replies;
+  private final ReplyList claimed;
+  private final ReplyList dropped;
   private long deliveredAtMillis;
   private long retryCount = -1;
   private boolean force;
@@ -41,6 +42,9 @@ final class Claim {
 
   private Claim(SegmentView view, List<byte[]> arguments, String command) {
     view.charge(PARSE_UNITS * arguments.size());
+    replies = new StreamReplies(view);
+    claimed = new ReplyList(view);
+    dropped = new ReplyList(view);
     nowMillis = view.nowMillis();
     clockHeld = view.services().isClockHeld();
     deliveredAtMillis = nowMillis;
@@ -88,7 +92,7 @@ final class Claim {
     if (advances || changes() > 0) {
       group.stream().save();
     }
-    return new Reply.Array(claimed);
+    return claimed.toArray();
   }
 
   private Reply claimRange(ConsumerGroup group, IdRange range, long count) {
@@ -103,13 +107,13 @@ final class Claim {
       group.stream().save();
     }
     StreamId cursor = candidates.hasNext() ? candidates.next().id() : StreamId.MIN;
-    return Reply.array(cursor.toReply(), new Reply.Array(claimed), new Reply.Array(dropped));
+    return Reply.array(cursor.toReply(), claimed.toArray(), dropped.toArray());
   }
 
   private void examine(ConsumerGroup group, StreamId id, @Nullable PendingEntry old) {
     if (!group.stream().entries().contains(id)) {
       if (group.pending().remove(id)) {
-        dropped.add(replies.id(id));
+        dropped.addChecked(replies.id(id));
       }
     } else if (old == null ? force : old.idleMillis(nowMillis) >= idleMillisMin) {
       transfer(group, id, old == null ? 1 : old.deliveries());
@@ -122,7 +126,7 @@ final class Claim {
     }
     long deliveries = retryCount >= 0 ? retryCount : deliveriesBefore + (justId ? 0 : 1);
     group.pending().put(new PendingEntry(id, consumer.number(), deliveredAtMillis, deliveries));
-    claimed.add(justId ? replies.id(id) : replies.entry(group.stream().entries().get(id)));
+    claimed.addChecked(justId ? replies.id(id) : replies.entry(group.stream().entries().get(id)));
   }
 
   private int changes() {

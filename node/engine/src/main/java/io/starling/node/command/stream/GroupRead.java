@@ -1,5 +1,6 @@
 package io.starling.node.command.stream;
 
+import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RefusedException;
@@ -24,11 +25,12 @@ final class GroupRead {
 
   private final SegmentView view;
   private final ReadOptions options;
-  private final StreamReplies replies = new StreamReplies();
+  private final StreamReplies replies;
   private final List<Reply> found = new ArrayList<>();
 
   private GroupRead(SegmentView view, ReadOptions options) {
     this.view = view;
+    this.replies = new StreamReplies(view);
     this.options = options;
   }
 
@@ -63,7 +65,7 @@ final class GroupRead {
   private Reply deliver(ConsumerGroup group, GroupConsumer consumer) {
     GroupPosition position = group.position();
     List<StreamId> ids = new ArrayList<>();
-    List<Reply> entries = new ArrayList<>();
+    ReplyList entries = new ReplyList(view);
     group.stream()
         .entries()
         .forEach(
@@ -72,7 +74,7 @@ final class GroupRead {
             options.limit(),
             entry -> {
               ids.add(entry.id());
-              entries.add(replies.entry(entry));
+              entries.addChecked(replies.entry(entry));
             });
     PendingEntries pending = group.pending();
     for (StreamId id : ids) {
@@ -82,23 +84,23 @@ final class GroupRead {
       }
     }
     group.moveTo(position);
-    return new Reply.Array(entries);
+    return entries.toArray();
   }
 
   private Reply redeliver(ConsumerGroup group, GroupConsumer consumer, StreamId after) {
-    List<Reply> entries = new ArrayList<>();
+    ReplyList entries = new ReplyList(view);
     PendingEntries pending = group.pending();
     for (PendingEntry old : pending.list(consumer, IdRange.after(after), options.limit())) {
       StreamEntry entry = group.stream().entries().get(old.id());
       if (entry == null) {
-        entries.add(Reply.array(replies.id(old.id()), Reply.NIL_ARRAY));
+        entries.addChecked(Reply.array(replies.id(old.id()), Reply.NIL_ARRAY));
       } else {
-        entries.add(replies.entry(entry));
+        entries.addChecked(replies.entry(entry));
         pending.put(
             new PendingEntry(old.id(), old.consumer(), view.nowMillis(), old.deliveries() + 1));
       }
     }
-    return new Reply.Array(entries);
+    return entries.toArray();
   }
 
   private static StreamId parse(byte[] id) {

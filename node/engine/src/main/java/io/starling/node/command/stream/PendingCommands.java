@@ -44,17 +44,17 @@ final class PendingCommands {
 
   static Reply xpending(SegmentView view, List<byte[]> arguments) {
     return arguments.size() == 3
-        ? summary(StreamLookups.group(view, arguments))
+        ? summary(view, StreamLookups.group(view, arguments))
         : details(view, arguments);
   }
 
-  private static Reply summary(ConsumerGroup group) {
+  private static Reply summary(SegmentView view, ConsumerGroup group) {
     PendingEntries pending = group.pending();
     int size = pending.size();
     if (size == 0) {
       return Reply.array(Reply.number(0), Reply.NIL, Reply.NIL, Reply.NIL_ARRAY);
     }
-    StreamReplies replies = new StreamReplies();
+    StreamReplies replies = new StreamReplies(view);
     List<Reply> owners = new ArrayList<>();
     for (GroupConsumer consumer : group.consumers()) {
       int count = pending.countOf(consumer);
@@ -92,8 +92,8 @@ final class PendingCommands {
       }
     }
     long now = view.nowMillis();
-    StreamReplies replies = new StreamReplies();
-    return StreamReplies.each(
+    StreamReplies replies = new StreamReplies(view);
+    return replies.each(
         group.pending().list(owner, range, limit, entry -> entry.idleMillis(now) >= idleMin),
         entry ->
             Reply.array(

@@ -20,10 +20,11 @@ import java.util.OptionalLong;
 final class StreamInfo {
   private static final long FULL_COUNT_DEFAULT = 10;
 
-  private final StreamReplies replies = new StreamReplies();
+  private final StreamReplies replies;
   private final StreamValue stream;
 
   private StreamInfo(SegmentView view, List<byte[]> arguments) {
+    replies = new StreamReplies(view);
     stream = StreamLookups.existing(StreamValue.read(view, Key.of(arguments.get(2))));
   }
 
@@ -34,13 +35,13 @@ final class StreamInfo {
 
   static Reply groups(SegmentView view, List<byte[]> arguments) {
     StreamInfo info = new StreamInfo(view, arguments);
-    return StreamReplies.each(info.stream.groups(), info::groupSummary);
+    return info.replies.each(info.stream.groups(), info::groupSummary);
   }
 
   static Reply consumers(SegmentView view, List<byte[]> arguments) {
     StreamInfo info = new StreamInfo(view, arguments);
     ConsumerGroup group = StreamLookups.groupOfSubcommand(info.stream, arguments);
-    return StreamReplies.each(
+    return info.replies.each(
         group.consumers(),
         consumer ->
             info.named(consumer.name())
@@ -85,7 +86,7 @@ final class StreamInfo {
   private Reply full(long limit) {
     return counters()
         .add("entries", replies.range(stream, IdRange.ALL, false, limit))
-        .add("groups", StreamReplies.each(stream.groups(), group -> fullGroup(group, limit)))
+        .add("groups", replies.each(stream.groups(), group -> fullGroup(group, limit)))
         .toReply();
   }
 
@@ -99,7 +100,7 @@ final class StreamInfo {
 
   private Reply fullGroup(ConsumerGroup group, long limit) {
     Reply pending =
-        StreamReplies.each(
+        replies.each(
             group.pending().list(null, IdRange.ALL, limit),
             entry ->
                 Reply.array(
@@ -112,13 +113,13 @@ final class StreamInfo {
         .add("pending", pending)
         .add(
             "consumers",
-            StreamReplies.each(group.consumers(), consumer -> fullConsumer(group, consumer, limit)))
+            replies.each(group.consumers(), consumer -> fullConsumer(group, consumer, limit)))
         .toReply();
   }
 
   private Reply fullConsumer(ConsumerGroup group, GroupConsumer consumer, long limit) {
     Reply pending =
-        StreamReplies.each(
+        replies.each(
             group.pending().list(consumer, IdRange.ALL, limit),
             entry ->
                 Reply.array(

@@ -45,12 +45,14 @@ final class StreamReads {
     if (stream == null) {
       return Reply.EMPTY_ARRAY;
     }
-    return limit <= 0 ? Reply.NIL_ARRAY : new StreamReplies().range(stream, range, reverse, limit);
+    return limit <= 0
+        ? Reply.NIL_ARRAY
+        : new StreamReplies(view).range(stream, range, reverse, limit);
   }
 
   static Reply xread(SegmentView view, List<byte[]> arguments) {
     ReadOptions options = new ReadOptions(arguments, false, view.nowMillis());
-    StreamReplies replies = new StreamReplies();
+    StreamReplies replies = new StreamReplies(view);
     List<Reply> found = new ArrayList<>();
     List<byte[]> resolvedIds = new ArrayList<>();
     for (int i = 0; i < options.keys().size(); i++) {

@@ -2,7 +2,6 @@ package io.starling.node.command.string;
 
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.SegmentView;
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.EntryHeader;
@@ -14,13 +13,13 @@ final class Batches {
   private Batches() {}
 
   static Reply mset(SegmentView view, List<byte[]> arguments) {
-    check("mset", arguments);
+    check(view, "mset", arguments);
     setAll(view, arguments);
     return Reply.OK;
   }
 
   static Reply msetnx(SegmentView view, List<byte[]> arguments) {
-    check("msetnx", arguments);
+    check(view, "msetnx", arguments);
     for (int i = 1; i < arguments.size(); i += 2) {
       if (view.header(Key.of(arguments.get(i))) != null) {
         return Reply.number(0);
@@ -30,12 +29,12 @@ final class Batches {
     return Reply.number(1);
   }
 
-  private static void check(String command, List<byte[]> arguments) {
+  private static void check(SegmentView view, String command, List<byte[]> arguments) {
     if (arguments.size() % 2 == 0) {
       throw new RefusedException(CommandErrors.wrongArgumentCountText(command));
     }
     for (int i = 1; i < arguments.size(); i += 2) {
-      Limits.check(Key.of(arguments.get(i)), arguments.get(i + 1).length);
+      StringValue.check(view, Key.of(arguments.get(i)), arguments.get(i + 1));
     }
   }
 

@@ -17,7 +17,13 @@ import java.util.Arrays;
 final class Chunks {
   private static final int LENGTH = 0;
   private static final int CHUNK_BYTES = 1;
-  private static final int PAGES_PER_CHUNK = 2;
+  static final int WRITTEN_BYTES_PER_UNIT = 16;
+
+  /** The chunks of a string that is edited: a change rewrites a whole one. */
+  static final int SMALL_PAGES = 2;
+
+  /** The chunks of a string that is set whole, and mostly read whole. */
+  static final int LARGE_PAGES = 32;
 
   private final PagedValue value;
   private final Tree tree;
@@ -30,9 +36,9 @@ final class Chunks {
   }
 
   /** An empty string that replaces the key's value when it is saved. */
-  static Chunks replacing(SegmentView view, Key key) {
+  static Chunks replacing(SegmentView view, Key key, int pagesPerChunk) {
     PagedValue value = PagedValue.replacing(view, key, ValueType.STRING);
-    int chunkBytes = PAGES_PER_CHUNK * view.pages().pageBytes();
+    int chunkBytes = pagesPerChunk * view.pages().pageBytes();
     value.setNumber(CHUNK_BYTES, chunkBytes);
     value.tree(0).put(keyOf(0), new byte[chunkBytes]);
     return new Chunks(value);
@@ -54,7 +60,7 @@ final class Chunks {
         chunk.next()) {
       int start = startOf(chunk);
       int from = Math.max(start, offset);
-      int to = Math.min(start + chunk.valueLength(), end);
+      int to = start + Math.min(chunk.valueLength(), end - start);
       if (from < to) {
         System.arraycopy(chunk.value(), from - start, target, from - offset, to - from);
       }
@@ -71,6 +77,7 @@ final class Chunks {
       int number = (offset + done) / chunkBytes;
       int within = (offset + done) % chunkBytes;
       int count = Math.min(chunkBytes - within, bytes.length - done);
+      value.charge(count / WRITTEN_BYTES_PER_UNIT);
       byte[] old = count == chunkBytes ? null : tree.get(keyOf(number));
       byte[] chunk =
           old == null

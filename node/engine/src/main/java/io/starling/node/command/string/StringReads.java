@@ -1,13 +1,12 @@
 package io.starling.node.command.string;
 
+import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Commands that read whole values. */
@@ -19,7 +18,7 @@ final class StringReads {
   }
 
   static Reply mget(SegmentView view, List<byte[]> arguments) {
-    List<Reply> values = new ArrayList<>(arguments.size() - 1);
+    ReplyList values = new ReplyList(view);
     long bytes = 0;
     for (byte[] name : arguments.subList(1, arguments.size())) {
       Key key = Key.of(name);
@@ -29,10 +28,10 @@ final class StringReads {
               ? StringValue.bytesOf(view, key, entry)
               : null;
       bytes += value == null ? 0 : value.length;
-      Limits.checkReply(bytes);
-      values.add(Reply.bulkOrNil(value));
+      view.checkReply(bytes);
+      values.addChecked(Reply.bulkOrNil(value));
     }
-    return new Reply.Array(values);
+    return values.toArray();
   }
 
   static Reply strlen(SegmentView view, List<byte[]> arguments) {

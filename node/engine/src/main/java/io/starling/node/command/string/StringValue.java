@@ -1,6 +1,7 @@
 package io.starling.node.command.string;
 
 import io.starling.node.command.EventClass;
+import io.starling.node.command.HeldBytes;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
@@ -18,17 +19,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The string of one key, opened for one command. A missing key is an empty string.
  *
- * <p>A string that is set whole is one entry. The first edit that leaves it longer than a few pages
- * converts it to {@link Chunks}; from then on an access costs what it reads or changes. Nothing
- * changes before {@link #save}.
+ * <p>A string that is set whole is one entry, if it fits. The first edit that leaves it longer than
+ * a few pages converts it to {@link Chunks}; from then on an access costs what it reads or changes.
+ * An edit must end with {@link #save} or an exception.
  */
 public final class StringValue {
-  /** The length that edits may grow a string to. */
+  /** The highest {@code proto-max-bulk-len}. */
   public static final int LENGTH_MAX = 512 << 20;
 
   private static final int FLAT_PAGES_MAX = 4;
   private static final int READ_BYTES_PER_UNIT = 128;
-  private static final int WRITTEN_BYTES_PER_UNIT = 16;
 
   /** The store verifies about this much to read any range of an entry. */
   private static final int RANGE_OVERHEAD_BYTES = 32 << 10;
@@ -96,6 +96,35 @@ public final class StringValue {
     return new StringValue(view, key, null);
   }
 
+  /** Refuses a key or a value that is too long for {@link #set}. */
+  public static void check(SegmentView view, Key key, byte[] value) {
+    if (value.length > Entry.VALUE_LENGTH_MAX) {
+      Limits.check(key, 0);
+      view.checkValue(value.length);
+    } else {
+      Limits.check(key, value.length);
+    }
+  }
+
+  /** Sets a key to a string that has passed {@link #check}. Emits no event. */
+  public static void set(SegmentView view, Key key, byte[] value, long expireAtMillis) {
+    if (value.length <= Entry.VALUE_LENGTH_MAX) {
+      view.set(key, value, expireAtMillis);
+      return;
+    }
+    Chunks chunks = Chunks.replacing(view, key, Chunks.LARGE_PAGES);
+    chunks.write(0, value);
+    chunks.setLength(value.length);
+    chunks.save(expireAtMillis);
+  }
+
+  /** Like {@link #replacing}, for a string longer than an entry that is written in large ranges. */
+  public static StringValue replacingWithLong(SegmentView view, Key key) {
+    StringValue value = replacing(view, key);
+    value.chunks = Chunks.replacing(view, key, Chunks.LARGE_PAGES);
+    return value;
+  }
+
   /** Like {@link #bytes}, for a string entry that the view has returned for this key. */
   public static byte[] bytesOf(SegmentView view, Key key, Entry entry) {
     return entry.header().isPaged() ? new StringValue(view, key, entry).bytes() : entry.value();
@@ -118,7 +147,10 @@ public final class StringValue {
 
   /** A copy of a range, with zeros beyond the end. Refused beyond the reply limit. */
   public byte[] read(int offset, int count) {
-    Limits.checkReply(count);
+    if (count > HeldBytes.STEP) {
+      view.checkReply(count);
+      HeldBytes.checkRoom(view, count);
+    }
     view.charge(1 + count / READ_BYTES_PER_UNIT);
     rangeCostBytes += RANGE_OVERHEAD_BYTES + count;
     // Many ranges cost more than the whole.
@@ -159,15 +191,20 @@ public final class StringValue {
   /** Overwrites a range, and pads the string with zeros up to it. */
   public void write(long offset, byte[] bytes) {
     load();
-    Limits.check(key, bytes.length);
+    check(view, key, bytes);
     int length = checkedLength(Math.min(offset, Long.MAX_VALUE - bytes.length) + bytes.length);
-    view.charge(1 + bytes.length / WRITTEN_BYTES_PER_UNIT);
+    view.charge(1);
     if (chunks == null && mayHavePages() && length > FLAT_PAGES_MAX * view.pages().pageBytes()) {
-      chunks = Chunks.replacing(view, key);
+      chunks =
+          Chunks.replacing(
+              view,
+              key,
+              bytes.length > Entry.VALUE_LENGTH_MAX ? Chunks.LARGE_PAGES : Chunks.SMALL_PAGES);
       chunks.write(0, flat);
       flat = Tree.EMPTY;
     }
     if (chunks == null) {
+      view.charge(bytes.length / Chunks.WRITTEN_BYTES_PER_UNIT);
       flat = Arrays.copyOf(flat, length);
       System.arraycopy(bytes, 0, flat, (int) offset, bytes.length);
     } else {
@@ -209,7 +246,7 @@ public final class StringValue {
   private int checkedLength(long end) {
     if (!mayHavePages()) {
       Limits.check(key, end);
-    } else if (end > LENGTH_MAX) {
+    } else if (end > view.services().limits().valueBytesMax()) {
       throw new RefusedException("string exceeds maximum allowed size (proto-max-bulk-len)");
     }
     return Math.max(length(), (int) end);

@@ -3,7 +3,6 @@ package io.starling.node.command.string;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Deadlines;
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.ValueOptions;
 import io.starling.node.command.argument.ValueOptions.Option;
 import io.starling.node.command.reply.Reply;
@@ -21,7 +20,7 @@ final class StringWrites {
   static Reply set(SegmentView view, List<byte[]> arguments) {
     Key key = Key.of(arguments.get(1));
     byte[] value = arguments.get(2);
-    Limits.check(key, value.length);
+    StringValue.check(view, key, value);
     if (arguments.size() == 3) {
       store(view, key, value, EntryHeader.NEVER);
       return Reply.OK;
@@ -37,7 +36,7 @@ final class StringWrites {
     boolean exists = header != null;
     boolean wanted = !(options.has(Option.NX) && exists) && !(options.has(Option.XX) && !exists);
     if (wanted && header != null && options.has(Option.KEEPTTL)) {
-      view.set(key, value, header.expireAtMillis());
+      StringValue.set(view, key, value, header.expireAtMillis());
       view.notify(EventClass.STRING, "set", key);
     } else if (wanted) {
       store(view, key, value, deadline);
@@ -48,7 +47,7 @@ final class StringWrites {
   static Reply setnx(SegmentView view, List<byte[]> arguments) {
     Key key = Key.of(arguments.get(1));
     byte[] value = arguments.get(2);
-    Limits.check(key, value.length);
+    StringValue.check(view, key, value);
     if (view.header(key) != null) {
       return Reply.number(0);
     }
@@ -68,7 +67,7 @@ final class StringWrites {
       Deadlines.Form form, String command, SegmentView view, List<byte[]> arguments) {
     Key key = Key.of(arguments.get(1));
     byte[] value = arguments.get(3);
-    Limits.check(key, value.length);
+    StringValue.check(view, key, value);
     store(view, key, value, Deadlines.positive(form, arguments.get(2), view.nowMillis(), command));
     return Reply.OK;
   }
@@ -76,7 +75,7 @@ final class StringWrites {
   static Reply getset(SegmentView view, List<byte[]> arguments) {
     Key key = Key.of(arguments.get(1));
     byte[] value = arguments.get(2);
-    Limits.check(key, value.length);
+    StringValue.check(view, key, value);
     Reply old = StringReads.bulkOrNil(view, key);
     store(view, key, value, EntryHeader.NEVER);
     return old;
@@ -118,7 +117,7 @@ final class StringWrites {
     if (expired) {
       view.delete(key);
     } else {
-      view.set(key, value, deadline);
+      StringValue.set(view, key, value, deadline);
     }
     view.notify(EventClass.STRING, "set", key);
     if (deadline != EntryHeader.NEVER) {

@@ -26,7 +26,6 @@ import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.ExecutionScope;
-import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.NestedEvaluator;
 import io.starling.node.command.Row;
 import io.starling.node.command.SegmentCommand;
@@ -36,6 +35,7 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.reply.ReplyBuffer;
 import io.starling.node.command.reply.ReplySize;
 import io.starling.node.command.spec.KeySpec;
 import io.starling.node.command.spec.Keys;
@@ -128,21 +128,25 @@ public final class TransactionCommands {
   }
 
   private Reply evaluateAll(SegmentView view, List<List<byte[]>> commands) {
-    List<Reply> replies = new ArrayList<>(commands.size());
+    view.expectWork((long) COMMAND_WORK_UNITS * commands.size());
+    // The view counts the reply of each command as held.
+    ReplyBuffer replies = new ReplyBuffer();
     long bytes = 0;
     for (List<byte[]> command : commands) {
       view.charge(COMMAND_WORK_UNITS);
       Reply reply = evaluate(view, command);
       long size = ReplySize.of(reply);
       bytes += size;
-      if (size > ITEM_BYTES_MAX || bytes > Limits.REPLY_BYTES_MAX) {
-        throw new LimitExceededException(
+      if (view.isLarge()) {
+        view.checkReply(bytes);
+      } else if (size > ITEM_BYTES_MAX || bytes > Limits.REPLY_BYTES_MAX) {
+        throw view.tooLarge(
             "the replies of a transaction are limited to %d bytes each and %d in all"
                 .formatted(ITEM_BYTES_MAX, Limits.REPLY_BYTES_MAX));
       }
       replies.add(reply);
     }
-    return new Reply.Array(replies);
+    return new Reply.Array(replies.toList());
   }
 
   private Reply evaluate(SegmentView view, List<byte[]> arguments) {
@@ -152,6 +156,7 @@ public final class TransactionCommands {
     }
     if (command.scope() instanceof ExecutionScope.ByEverySegment
         && command.is(CommandFlag.WRITE)
+        && !view.isLarge()
         && view.services().layout().segmentCount() == 1) {
       // A key that this transaction created and now flushes leaves no trace in its write.
       view.primary().watches().closeUnlessIntact(key -> view.typeOf(key) != null);

@@ -5,9 +5,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.starling.node.command.Access;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.RandomAccess;
 
 /** The arguments of the internal commands of transactions. All must be sent to the primary. */
 public final class TransactionRequests {
@@ -55,20 +59,51 @@ public final class TransactionRequests {
     return List.of(access.nameOf(STEP).getBytes(US_ASCII), message);
   }
 
-  /** The commands of an {@link #exec} request; empty if it is malformed. */
+  /**
+   * The commands of an {@link #exec} request; empty if it is malformed. The list takes four bytes
+   * for each, and makes a command when it is read.
+   */
   public static Optional<List<List<byte[]>>> commandsOf(List<byte[]> request) {
-    List<List<byte[]>> commands = new ArrayList<>();
+    int[] starts = new int[16];
+    int commands = 0;
+    starts[0] = 3;
     try {
       for (int start = 3; start <= request.size(); ) {
-        int count =
-            (int) Integers.parse(request.get(start - 1), 1, request.size() - start, "bad count");
-        commands.add(request.subList(start, start + count));
-        start += count + 1;
+        start +=
+            1
+                + (int)
+                    Integers.parse(request.get(start - 1), 1, request.size() - start, "bad count");
+        if (++commands == starts.length) {
+          starts = Arrays.copyOf(starts, 2 * commands);
+        }
+        starts[commands] = start;
       }
     } catch (RefusedException malformed) {
       return Optional.empty();
     }
-    return Optional.of(commands);
+    return Optional.of(new Commands(request, starts, commands));
+  }
+
+  private static final class Commands extends AbstractList<List<byte[]>> implements RandomAccess {
+    private final List<byte[]> request;
+    private final int[] starts;
+    private final int size;
+
+    Commands(List<byte[]> request, int[] starts, int size) {
+      this.request = request;
+      this.starts = starts;
+      this.size = size;
+    }
+
+    @Override
+    public List<byte[]> get(int index) {
+      return request.subList(starts[Objects.checkIndex(index, size)], starts[index + 1] - 1);
+    }
+
+    @Override
+    public int size() {
+      return size;
+    }
   }
 
   static String tokenOf(List<byte[]> request) {

@@ -1,5 +1,6 @@
 package io.starling.node.command.zset;
 
+import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.RankRange;
 import io.starling.node.command.element.ElementScan;
@@ -22,11 +23,11 @@ final class MemberCommands {
 
   static Reply zmscore(SegmentView view, List<byte[]> arguments) {
     SortedSetValue set = read(view, arguments);
-    return new Reply.Array(
-        arguments.stream()
-            .skip(2)
-            .map(member -> ScoredReply.scoreOrNil(view, set.score(member)))
-            .toList());
+    ReplyList scores = new ReplyList(view);
+    for (byte[] member : arguments.subList(2, arguments.size())) {
+      scores.addChecked(ScoredReply.scoreOrNil(view, set.score(member)));
+    }
+    return scores.toArray();
   }
 
   static Reply zrank(SegmentView view, List<byte[]> arguments) {
@@ -65,7 +66,7 @@ final class MemberCommands {
     }
     RandomRanks ranks = RandomRanks.parse(arguments, "withscores");
     SortedSetValue set = read(view, arguments);
-    ScoredReply reply = new ScoredReply(view, ranks.withValues());
+    ScoredReply reply = new ScoredReply(view, ranks.withValues(), 0);
     ranks.forEach(view, set.size(), rank -> set.forEach(new RankRange(rank, 1), false, reply::add));
     return reply.toReply();
   }

@@ -65,7 +65,7 @@ final class RangeQuery {
       target.save(view, "zrangestore");
       return Reply.number(ranks.count());
     }
-    ScoredReply reply = new ScoredReply(view, withScores);
+    ScoredReply reply = new ScoredReply(view, withScores, ranks.count());
     set.forEach(ranks, reverse, reply::add);
     return reply.toReply();
   }

@@ -76,7 +76,7 @@ enum ScoreEnd {
     SortedSetValue set = SortedSetValue.open(view, key);
     int count = (int) Math.min(wanted, set.size());
     RankRange ranks = new RankRange(this == MIN ? 0 : set.size() - count, count);
-    ScoredReply reply = new ScoredReply(view, true);
+    ScoredReply reply = new ScoredReply(view, true, count);
     set.forEach(ranks, this == MAX, reply::add);
     set.removeAndSave(view, ranks, event);
     return reply.toTuples();

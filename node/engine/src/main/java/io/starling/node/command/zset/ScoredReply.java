@@ -7,11 +7,15 @@ import io.starling.node.command.reply.Reply;
 
 /** Collects members for a reply, with or without their scores. */
 final class ScoredReply {
-  private final ReplyList items = new ReplyList();
+  private final ReplyList items;
   private final SegmentView view;
   private final boolean withScores;
 
-  ScoredReply(SegmentView view, boolean withScores) {
+  /**
+   * @param count of the members that will be added at least
+   */
+  ScoredReply(SegmentView view, boolean withScores, long count) {
+    this.items = new ReplyList(view, withScores ? 2 * count : count);
     this.view = view;
     this.withScores = withScores;
   }

@@ -42,7 +42,7 @@ enum SortedSetOperation {
         readOption(reader, operands);
       }
     }
-    ScoredReply reply = new ScoredReply(view, withScores);
+    ScoredReply reply = new ScoredReply(view, withScores, 0);
     forEachResult(view, operands, reply::add);
     return reply.toReply();
   }

@@ -73,7 +73,7 @@ class RestoreTest {
     "00 0161 00, after the end",
     "01 817fffffffffffffff, ends early",
     "00 807fffffff, ends early",
-    "01 01 c3 01 8000800001 00, an element needs 8388609 bytes",
+    "01 01 c3 01 8000800001 00, value is 8388609 bytes",
     "00 c3 01 807fffffff 00, a string needs",
     "00 c3 02 03 2000, before its start",
     "0f 00 00 0500 01 0167 0500 01 00000000000000010000000000000000 0000000000000000 01 00, do not match"
