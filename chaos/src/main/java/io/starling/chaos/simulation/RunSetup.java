@@ -13,6 +13,7 @@ import java.util.function.Supplier;
  * @param sabotage how the nodes are broken on purpose; a new one for each run
  * @param leftOut what would be done to the cluster, and is not
  * @param gossips whether ScaleCube's own code tells nodes who is there, and not a model of it
+ * @param large whether its limits are so small that most requests are large
  * @param detail how much of what happened is told if it fails
  */
 public record RunSetup(
@@ -20,7 +21,10 @@ public record RunSetup(
     Supplier<Sabotage> sabotage,
     SortedSet<Incident> leftOut,
     boolean gossips,
+    boolean large,
     Detail detail) {
+  private static final int LARGE_ONE_IN = 16;
+
   /** A run of nodes as they are. */
   public static RunSetup of(long seed) {
     return of(seed, () -> Sabotage.NONE);
@@ -28,21 +32,32 @@ public record RunSetup(
 
   /** A run of nodes that are broken on purpose. */
   public static RunSetup of(long seed, Supplier<Sabotage> sabotage) {
-    return new RunSetup(seed, sabotage, Incidents.NONE, /* gossips= */ false, Detail.NOTHING);
+    return new RunSetup(
+        seed,
+        sabotage,
+        Incidents.NONE,
+        /* gossips= */ false,
+        Math.floorMod(seed + 1, LARGE_ONE_IN) == 0,
+        Detail.NOTHING);
   }
 
   /** The same run, without some of what is done to the cluster. */
   public RunSetup without(SortedSet<Incident> omitted) {
-    return new RunSetup(seed, sabotage, omitted, gossips, detail);
+    return new RunSetup(seed, sabotage, omitted, gossips, large, detail);
   }
 
   /** The same run, with so much told of it at its end. */
   public RunSetup traced(Detail told) {
-    return new RunSetup(seed, sabotage, leftOut, gossips, told);
+    return new RunSetup(seed, sabotage, leftOut, gossips, large, told);
   }
 
   /** The same run with the membership of real nodes. */
   public RunSetup gossiping(boolean wanted) {
-    return new RunSetup(seed, sabotage, leftOut, wanted, detail);
+    return new RunSetup(seed, sabotage, leftOut, wanted, large, detail);
+  }
+
+  /** The same run with tiny limits, if they are wanted. */
+  public RunSetup forcingLarge(boolean wanted) {
+    return new RunSetup(seed, sabotage, leftOut, gossips, large || wanted, detail);
   }
 }

@@ -16,6 +16,7 @@ import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Health;
 import io.starling.chaos.simulation.cluster.Health.Complaint;
 import io.starling.chaos.simulation.cluster.Incidents;
+import io.starling.chaos.simulation.cluster.LargeCharacter;
 import io.starling.chaos.simulation.cluster.RunCharacter;
 import io.starling.chaos.simulation.cluster.StepView;
 import io.starling.chaos.simulation.cluster.Upgrade;
@@ -78,9 +79,11 @@ public final class Simulation {
     this.setup = setup;
     this.trace = new Trace(setup.detail());
     SplittableRandom random = new SplittableRandom(setup.seed());
+    SplittableRandom casting = random.split();
+    RunCharacter drawn = RunCharacter.draw(casting);
     this.cluster =
         new Cluster(
-            RunCharacter.draw(random.split()),
+            setup.large() ? drawn.with(LargeCharacter.drawTiny(casting)) : drawn,
             queue,
             Witness.of(trace),
             random.split(),
@@ -134,6 +137,8 @@ public final class Simulation {
       concerned = violated.segment();
     } catch (RuntimeException broken) {
       failure = new Failure(Invariant.CODE, describe(broken));
+    } finally {
+      cluster.close();
     }
     return report(failure, trace.last(concerned));
   }

@@ -14,6 +14,9 @@ public final class DatabaseMap {
    */
   public static final long STAGING_SPACE = (1L << 56) - 1;
 
+  /** The deadline of the heads that large requests put there. It has passed by every clock. */
+  public static final long STAGED_FILE_DEADLINE = 1;
+
   /** Database n has space n. */
   public static final DatabaseMap INITIAL =
       new DatabaseMap(LongStream.range(0, DATABASES).toArray());

@@ -15,6 +15,7 @@ import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ public final class Cluster implements Post {
     this.incidents = incidents;
     SimulationContext shared =
         new SimulationContext(
-            queue, character, this, witness, wishes, stepFaults, sabotage, gossips);
+            queue, character, this, witness, wishes, stepFaults, sabotage, gossips, level);
     for (int i = 0; i < character.machines(); i++) {
       machines.add(new Machine(i, shared, random.split()));
     }
@@ -256,6 +257,11 @@ public final class Cluster implements Post {
 
   public PeerQueues peerQueues() {
     return peerQueues;
+  }
+
+  /** The run is over: frees the threads of suspended large requests. */
+  public void close() {
+    machines.stream().map(Machine::process).filter(Objects::nonNull).forEach(NodeProcess::end);
   }
 
   public StepFaults stepFaults() {

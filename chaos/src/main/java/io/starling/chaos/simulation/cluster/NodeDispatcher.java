@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.cluster;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.gossip.agreement.AgreementMessage.Decided;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.metrics.LoopCounter;
@@ -16,8 +17,10 @@ import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +133,21 @@ final class NodeDispatcher implements DispatcherHost {
   @Override
   public NodeId self() {
     return machine.id();
+  }
+
+  @Override
+  public long nanos() {
+    return machine.now().monotonicNanos();
+  }
+
+  @Override
+  public Duration lockTimeout() {
+    return context.large().limits().lockTimeout();
+  }
+
+  @Override
+  public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+    process.transactions().runLarge(request, reply);
   }
 
   @Override

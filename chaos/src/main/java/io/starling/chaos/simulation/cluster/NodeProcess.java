@@ -80,7 +80,12 @@ public final class NodeProcess {
             : new HeardPeers(machine.id(), context.post());
     this.leases = new LeaseWatch(machine.id(), context, this::counts);
     this.services =
-        new SimulatedServices(machine.index(), context.character().layout(), this::wake);
+        new SimulatedServices(
+            machine.index(),
+            context.character().layout(),
+            context.large().turn(),
+            context.large().limits(),
+            this::wake);
     this.dispatcher = new NodeDispatcher(machine, context, this, incarnation);
     NodeOutput output = new NodeOutput(machine, context, this);
     Sabotage sabotage = context.sabotage();
@@ -385,6 +390,10 @@ public final class NodeProcess {
     return services;
   }
 
+  NodeTransactions transactions() {
+    return transactions;
+  }
+
   /** Where clients ask that ask any node. */
   NodeDispatcher dispatcher() {
     return dispatcher;
@@ -430,6 +439,7 @@ public final class NodeProcess {
   /** The process dies; nothing comes in or out any more. */
   void end() {
     alive = false;
+    transactions.end();
   }
 
   /** Whether it has not died. */

@@ -12,6 +12,7 @@ import io.starling.node.transaction.proto.TransactionProto.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * Runs the real driver and recovery of transactions on a simulated node. Steps are queued, as in an
@@ -21,6 +22,7 @@ final class NodeTransactions {
   private final Machine machine;
   private final SimulationContext context;
   private final NodeProcess process;
+  private final NodeWorkers workers;
   private final TransactionDriver driver;
   private final TransactionRecovery recovery;
   private final Deque<Runnable> unadmitted = new ArrayDeque<>();
@@ -32,10 +34,14 @@ final class NodeTransactions {
     this.process = process;
     SplittableRandom random = new SplittableRandom(machine.now().monotonicNanos() + incarnation);
 
+    this.workers =
+        new NodeWorkers(
+            process, context, new SplittableRandom(machine.now().wallMillis() + incarnation));
     this.driver =
         new TransactionDriver(
             this::route,
             process.services(),
+            workers,
             () -> machine.now().monotonicNanos(),
             () -> machine.now().wallMillis(),
             random);
@@ -48,6 +54,14 @@ final class NodeTransactions {
     return driver;
   }
 
+  void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+    driver.runLarge(request, reply);
+  }
+
+  void end() {
+    workers.end();
+  }
+
   void tick() {
     recovery.tick(machine.now().monotonicNanos());
     driver.tick();
@@ -55,6 +69,10 @@ final class NodeTransactions {
   }
 
   private void route(SegmentRequest request, ReplyReceiver sender) {
+    if (!request.isTransactionStep()) {
+      context.queue().after(0, () -> process.ask(request, sender));
+      return;
+    }
     Step step = Steps.parse(Step.parser(), request.arguments().get(1));
     ReplyReceiver receiver =
         reply -> {

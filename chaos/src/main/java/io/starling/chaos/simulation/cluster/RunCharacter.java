@@ -68,7 +68,8 @@ public record RunCharacter(
     int percentFollowerReads,
     Duration wallOffMax,
     boolean mailWaits,
-    Duration turn) {
+    Duration turn,
+    LargeCharacter large) {
   /** By how often each number of replicas is drawn. */
   private static final int[] REPLICAS = {
     3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 5, 5, 5, 7, 1
@@ -113,7 +114,8 @@ public record RunCharacter(
         random.nextBoolean() ? 0 : random.nextInt(80),
         random.nextBoolean() ? CLOCKS_KEPT_RIGHT : CLOCKS_LEFT_ALONE,
         random.nextBoolean(),
-        random.nextBoolean() ? millis(random, 1, 20) : SHORT_TURN);
+        random.nextBoolean() ? millis(random, 1, 20) : SHORT_TURN,
+        LargeCharacter.USUAL);
   }
 
   /**
@@ -150,7 +152,35 @@ public record RunCharacter(
         percentFollowerReads,
         wallOffMax,
         mailWaits,
-        turn);
+        turn,
+        large);
+  }
+
+  /** The same with other limits for large requests. */
+  public RunCharacter with(LargeCharacter other) {
+    return new RunCharacter(
+        replicas,
+        zones,
+        machines,
+        startsWith,
+        restless,
+        load,
+        layout,
+        syncsEachWrite,
+        replica,
+        migration,
+        tick,
+        control,
+        gossip,
+        grace,
+        diskLatencyMax,
+        disksFill,
+        memory,
+        percentFollowerReads,
+        wallOffMax,
+        mailWaits,
+        turn,
+        other);
   }
 
   /**
@@ -159,7 +189,8 @@ public record RunCharacter(
    */
   public boolean asksAnyNode(int client) {
     int distance = (int) (control.toMillis() % DISTANCES);
-    return distance > 0 && client % distance == 0;
+    // Only a dispatcher runs an outgrown request again.
+    return large.isTiny() || (distance > 0 && client % distance == 0);
   }
 
   /**

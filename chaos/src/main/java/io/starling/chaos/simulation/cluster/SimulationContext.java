@@ -1,6 +1,7 @@
 package io.starling.chaos.simulation.cluster;
 
 import io.starling.chaos.simulation.world.EventQueue;
+import io.starling.node.level.NodeLevel;
 
 /**
  * The state shared by all machines of a simulated cluster.
@@ -18,4 +19,9 @@ record SimulationContext(
     ScriptedMoves scriptedMoves,
     StepFaults stepFaults,
     Sabotage sabotage,
-    boolean gossips) {}
+    boolean gossips,
+    NodeLevel level) {
+  LargeCharacter large() {
+    return character.large();
+  }
+}

@@ -25,6 +25,10 @@ public final class StepFaults {
     trigger = null;
   }
 
+  boolean areOver() {
+    return trigger == null;
+  }
+
   long delayNanos(Machine sender, int segment, Step step) {
     return trigger == null ? 0 : trigger.delayNanos(sender, segment, step);
   }

@@ -38,8 +38,10 @@ public final class Upgrade {
   public Upgrade(Cluster cluster, RandomGenerator random) {
     this.cluster = cluster;
     this.random = random;
-    this.foundingLevel = FOUNDING_LEVELS.get(random.nextInt(FOUNDING_LEVELS.size()));
-    boolean stays = foundingLevel == FeatureLevel.DATA_TYPES && random.nextBoolean();
+    int drawn = FOUNDING_LEVELS.get(random.nextInt(FOUNDING_LEVELS.size()));
+    boolean large = cluster.character().large().isTiny();
+    this.foundingLevel = large && drawn == FeatureLevel.STRINGS ? FeatureLevel.LATEST : drawn;
+    boolean stays = foundingLevel == FeatureLevel.DATA_TYPES && random.nextBoolean() && !large;
     this.finalLevel = stays ? foundingLevel : FeatureLevel.LATEST;
   }
 

@@ -112,6 +112,12 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
   @Option(names = "--scalecube", description = "Run ScaleCube membership instead of a model.")
   private boolean scaleCube;
 
+  @Option(
+      names = "--large",
+      description =
+          "Set limits so small that most requests run as large ones, as in one seed of 16.")
+  private boolean large;
+
   @Option(names = "--list", description = "List the scenarios.")
   private boolean list;
 
@@ -180,7 +186,8 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
   private int runSeeds() throws InterruptedException, IOException {
     PlantedBug given = bug;
     Supplier<Sabotage> sabotage = given == null ? () -> Sabotage.NONE : given::sabotage;
-    LongFunction<RunSetup> setups = seed -> RunSetup.of(seed, sabotage).gossiping(scaleCube);
+    LongFunction<RunSetup> setups =
+        seed -> RunSetup.of(seed, sabotage).gossiping(scaleCube).forcingLarge(large);
     long begunNanos = System.nanoTime();
     SeedTotals totals = new SeedRange(first, count).run(setups, timeLimit(), this::seedFinished);
     double seconds = (System.nanoTime() - begunNanos) / NANOS_A_SECOND;
@@ -246,9 +253,12 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
       out.println(
           "seed " + run.seed() + " violates " + failure.invariant() + ": " + failure.what());
       out.println(
-          "  reproduce: starling simulate-faults --seed %d%s%s --minimise --trace"
+          "  reproduce: starling simulate-faults --seed %d%s%s%s --minimise --trace"
               .formatted(
-                  run.seed(), scaleCube ? " --scalecube" : "", bug == null ? "" : " --bug " + bug));
+                  run.seed(),
+                  scaleCube ? " --scalecube" : "",
+                  large ? " --large" : "",
+                  bug == null ? "" : " --bug " + bug));
     }
     if (done % Math.max(1, count / PROGRESS_LINES) == 0) {
       out.println(String.format(Locale.ROOT, "%,d of %,d seeds", done, count));

@@ -3,7 +3,9 @@ package io.starling.chaos.simulation.services;
 import io.starling.node.catalog.MemoryCatalog;
 import io.starling.node.client.server.InfoReport;
 import io.starling.node.command.CommandServices;
+import io.starling.node.command.LargeLimits;
 import io.starling.node.command.SegmentCut;
+import io.starling.node.command.TurnLimits;
 import io.starling.node.command.engine.Programs;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.Reply;
@@ -25,7 +27,10 @@ public final class SimulatedServices implements CommandServices {
       new LuaSettings(
           InfoReport.REDIS_VERSION, LuaSettings.BYTES_MAX, () -> 0, (warning, line) -> {});
 
+  private final int machine;
   private final SegmentLayout layout;
+  private final TurnLimits turnLimits;
+  private final LargeLimits limits;
   private final Consumer<WaiterId> wakeUps;
   private final Waiters waiters = new Waiters();
   private final SnapshotParts snapshots;
@@ -37,7 +42,15 @@ public final class SimulatedServices implements CommandServices {
    * @param machine the index of the process' machine
    * @param wakeUps takes a wake-up to the waiter's node
    */
-  public SimulatedServices(int machine, SegmentLayout layout, Consumer<WaiterId> wakeUps) {
+  public SimulatedServices(
+      int machine,
+      SegmentLayout layout,
+      TurnLimits turnLimits,
+      LargeLimits limits,
+      Consumer<WaiterId> wakeUps) {
+    this.turnLimits = turnLimits;
+    this.limits = limits;
+    this.machine = machine;
     this.layout = layout;
     this.wakeUps = wakeUps;
     this.snapshots = new SnapshotParts(machine);
@@ -62,6 +75,16 @@ public final class SimulatedServices implements CommandServices {
   }
 
   @Override
+  public TurnLimits turnLimits() {
+    return turnLimits;
+  }
+
+  @Override
+  public LargeLimits limits() {
+    return limits;
+  }
+
+  @Override
   public void wake(WaiterId waiter) {
     wakeUps.accept(waiter);
   }
@@ -69,11 +92,19 @@ public final class SimulatedServices implements CommandServices {
   @Override
   public Programs programs() {
     if (programs == null) {
-      programs =
-          new Scripting(new MemoryCatalog(), () -> new LuaEngine(LUA), new SplittableRandom(0))
-              .programs();
+      programs = newPrograms();
     }
     return programs;
+  }
+
+  private static Programs newPrograms() {
+    return new Scripting(new MemoryCatalog(), () -> new LuaEngine(LUA), new SplittableRandom(0))
+        .programs();
+  }
+
+  /** Those of a worker. It has an engine of its own, since its script may be suspended. */
+  public SimulatedServices forWorker() {
+    return new SimulatedServices(machine, layout, turnLimits, limits, wakeUps);
   }
 
   @Override

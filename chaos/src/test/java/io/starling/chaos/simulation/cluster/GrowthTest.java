@@ -114,6 +114,7 @@ class GrowthTest {
         /* percentFollowerReads= */ 0,
         /* wallOffMax= */ Duration.ofMillis(3),
         /* mailWaits= */ false,
-        /* turn= */ Duration.ofMillis(1));
+        /* turn= */ Duration.ofMillis(1),
+        LargeCharacter.USUAL);
   }
 }

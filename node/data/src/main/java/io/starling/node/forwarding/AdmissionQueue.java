@@ -170,17 +170,39 @@ public final class AdmissionQueue {
     }
     spend(request, cost);
     inFlightBytes += cost.workBytes();
-    loop.serve(
-        request,
-        reply -> {
-          inFlightBytes -= cost.workBytes();
-          if (!(reply instanceof Reply.Failure)) {
-            loop.largeRequestAnswered();
-          }
-          receiver.receive(reply);
-        },
-        now);
+    loop.serve(request, new InFlight(receiver, cost.workBytes()), now);
     return true;
+  }
+
+  /** Counts a large request as in flight until it is answered or steps aside. */
+  private final class InFlight implements ReplyReceiver {
+    private final ReplyReceiver receiver;
+    private long bytes;
+
+    InFlight(ReplyReceiver receiver, long bytes) {
+      this.receiver = receiver;
+      this.bytes = bytes;
+    }
+
+    @Override
+    public void receive(Reply reply) {
+      leave();
+      if (!(reply instanceof Reply.Failure)) {
+        loop.largeRequestAnswered();
+      }
+      receiver.receive(reply);
+    }
+
+    @Override
+    public boolean stepAside() {
+      leave();
+      return receiver.stepAside();
+    }
+
+    private void leave() {
+      inFlightBytes -= bytes;
+      bytes = 0;
+    }
   }
 
   private boolean tryServe(NodeId from, Forward forward, Now now) {

@@ -1,7 +1,10 @@
 package io.starling.node.forwarding;
 
+import io.starling.node.command.Command;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.PipelineOrder.Line;
+import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -16,13 +19,19 @@ final class Attempt implements ReplyReceiver {
   private SegmentRequest request;
   private final ReplyReceiver receiver;
   private long deadlineNanos;
-  private final long firstDeadlineNanos;
+  private long firstDeadlineNanos;
   private final long turn;
   private boolean answered;
   private boolean resumes;
   private List<Reply> gathered = List.of();
   private @Nullable Line line;
   private @Nullable Consumer<Attempt> handBack;
+
+  /** The answer with which the primary has handed it back, until that is taken. */
+  private @Nullable Reply deferral;
+
+  private boolean metLargeLock;
+  private long metLargeLockNanos;
 
   /**
    * @param turn which request of the loop it is
@@ -99,6 +108,21 @@ final class Attempt implements ReplyReceiver {
     }
   }
 
+  /** It waits for a large request: its timeout begins again, and may be extended anew. */
+  void restart(long untilNanos) {
+    deadlineNanos = untilNanos;
+    firstDeadlineNanos = untilNanos;
+  }
+
+  /** The time since the first call. */
+  long lockedNanos(long nowNanos) {
+    if (!metLargeLock) {
+      metLargeLock = true;
+      metLargeLockNanos = nowNanos;
+    }
+    return nowNanos - metLargeLockNanos;
+  }
+
   /** By how much its deadline was postponed in all. */
   long postponedNanos() {
     return deadlineNanos - firstDeadlineNanos;
@@ -133,10 +157,41 @@ final class Attempt implements ReplyReceiver {
   /** The reply; a second one, of an attempt that was given up for unknown, is dropped. */
   @Override
   public void receive(Reply reply) {
-    if (!answered) {
+    if (answered) {
+      return;
+    }
+    if (reply instanceof Reply.Failure && isDeferredBy(reply)) {
+      deferral = reply;
+      if (handBack != null) {
+        notServed();
+      }
+    } else {
       answered = true;
       receiver.receive(reply);
     }
+  }
+
+  /** Whether a reply means that the request is to wait for a large one, or to run as one. */
+  boolean isDeferredBy(Reply reply) {
+    Command command = request.command();
+    return Outgrown.is(reply)
+        ? command != null && command.runsAgainAsItIs()
+        : LargeLock.is(reply) && !request.isTransactionStep();
+  }
+
+  boolean isDeferred() {
+    return deferral != null;
+  }
+
+  @Nullable Reply takeDeferral() {
+    Reply taken = deferral;
+    deferral = null;
+    return taken;
+  }
+
+  @Override
+  public boolean stepAside() {
+    return receiver.stepAside();
   }
 
   /** Says what becomes of it if the primary that has taken it gives it back. */
@@ -147,7 +202,9 @@ final class Attempt implements ReplyReceiver {
   @Override
   public void notServed() {
     if (!answered) {
-      Objects.requireNonNull(handBack).accept(this);
+      Consumer<Attempt> action = Objects.requireNonNull(handBack);
+      handBack = null;
+      action.accept(this);
     }
   }
 }

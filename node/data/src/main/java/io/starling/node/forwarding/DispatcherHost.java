@@ -1,5 +1,6 @@
 package io.starling.node.forwarding;
 
+import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReadReceiver;
@@ -9,6 +10,8 @@ import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The rest of the event loop, as the {@link RequestDispatcher} needs it. */
@@ -36,6 +39,15 @@ public interface DispatcherHost {
   }
 
   NodeId self();
+
+  /** The monotonic time. */
+  long nanos();
+
+  /** How long a request may wait for the locks of large ones. */
+  Duration lockTimeout();
+
+  /** Runs an outgrown request on a worker. The reply comes in this loop. */
+  void runLarge(SegmentRequest request, Consumer<Reply> reply);
 
   /** The primary of a segment, as far as this node knows; null if it knows nothing of it. */
   @Nullable NodeId primaryOf(int segment);

@@ -33,6 +33,7 @@ final class PipelineOrder {
     private long doubtedSinceNanos;
     private int waiting;
     private int inDoubt;
+    private int large;
     private long stuckIn;
     private long begunIn;
 
@@ -43,6 +44,11 @@ final class PipelineOrder {
     /** Whether requests have waited for one in doubt for as long as this. */
     boolean waitsInVain(long nowNanos, long longestNanos) {
       return waiting > 0 && nowNanos - doubtedSinceNanos >= longestNanos;
+    }
+
+    /** Whether one of its requests runs as a large one. */
+    boolean isHeld() {
+      return large > 0;
     }
 
     /** Whether its next request may go on, in this round of trying. */
@@ -65,6 +71,8 @@ final class PipelineOrder {
 
   private final Map<Name, Line> lines = new LinkedHashMap<>();
 
+  private final Map<Long, Integer> linesByConnection = new LinkedHashMap<>();
+
   /** By turn. */
   private final SortedMap<Long, Attempt> waiting = new TreeMap<>();
 
@@ -76,9 +84,27 @@ final class PipelineOrder {
     return !lines.isEmpty() && lines.containsKey(name(request));
   }
 
-  /** Whether it would hold no request. */
-  boolean isEmpty() {
-    return lines.isEmpty();
+  /** Whether it would hold no request of a connection. */
+  boolean holdsNothingOf(long connection) {
+    return lines.isEmpty() || !linesByConnection.containsKey(connection);
+  }
+
+  /** An outgrown request keeps its line waiting until {@link #releaseLine}. */
+  void holdLine(Attempt attempt, long nowNanos) {
+    doubt(attempt, nowNanos);
+    Line line = attempt.line();
+    if (line != null) {
+      line.large++;
+    }
+  }
+
+  /** Returns whether others waited for just that. */
+  boolean releaseLine(Attempt attempt) {
+    Line line = attempt.line();
+    if (line != null) {
+      line.large--;
+    }
+    return settle(attempt);
   }
 
   /** Whether any request is in doubt. */
@@ -188,12 +214,19 @@ final class PipelineOrder {
   private @Nullable Line line(SegmentRequest request) {
     return request.connection() == SegmentRequest.UNORDERED
         ? null
-        : lines.computeIfAbsent(name(request), Line::new);
+        : lines.computeIfAbsent(name(request), this::newLine);
+  }
+
+  private Line newLine(Name name) {
+    linesByConnection.merge(name.connection(), 1, Integer::sum);
+    return new Line(name);
   }
 
   private void forgetIfEmpty(Line line) {
     if (line.waiting == 0 && line.inDoubt == 0) {
       lines.remove(line.name);
+      linesByConnection.computeIfPresent(
+          line.name.connection(), (same, count) -> count == 1 ? null : count - 1);
     }
   }
 

@@ -3,8 +3,8 @@ package io.starling.node.forwarding;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.Map;
 
 /**
  * Preserves pipeline order after a forwarded request is rejected. Later requests from the same
@@ -12,14 +12,17 @@ import java.util.LinkedHashMap;
  * resumes. Entries expire after the request timeout, when no such request is still awaited.
  */
 final class RejectedPipelines {
-  private record Line(NodeId from, long connection, int segment) {
+  private record Source(NodeId from, long connection) {}
+
+  private record Line(Source source, int segment) {
     static Line of(NodeId from, SegmentRequest request) {
-      return new Line(from, request.connection(), request.segment());
+      return new Line(new Source(from, request.connection()), request.segment());
     }
   }
 
   private final long keptNanos;
   private final LinkedHashMap<Line, Long> refusedAtNanos = new LinkedHashMap<>();
+  private final Map<Source, Integer> linesBySource = new LinkedHashMap<>();
 
   /**
    * @param keptNanos how long after a refusal an earlier request may arrive
@@ -35,29 +38,36 @@ final class RejectedPipelines {
     }
     Line line = Line.of(from, message.request());
     if (message.resumes()) {
-      refusedAtNanos.remove(line);
+      remove(line);
     }
     return refusedAtNanos.containsKey(line);
   }
 
-  boolean isEmpty() {
-    return refusedAtNanos.isEmpty();
+  boolean includeNothingOf(NodeId from, long connection) {
+    return refusedAtNanos.isEmpty() || !linesBySource.containsKey(new Source(from, connection));
   }
 
   /** A request was refused. */
   void add(NodeId from, SegmentRequest request, long nowNanos) {
     if (request.connection() != SegmentRequest.UNORDERED) {
       Line line = Line.of(from, request);
-      refusedAtNanos.remove(line);
+      remove(line);
       refusedAtNanos.put(line, nowNanos);
+      linesBySource.merge(line.source(), 1, Integer::sum);
     }
   }
 
   /** Forgets what is old. */
   void expire(long nowNanos) {
-    Iterator<Long> oldest = refusedAtNanos.values().iterator();
-    while (oldest.hasNext() && nowNanos - oldest.next() >= keptNanos) {
-      oldest.remove();
+    while (!refusedAtNanos.isEmpty()
+        && nowNanos - refusedAtNanos.firstEntry().getValue() >= keptNanos) {
+      remove(refusedAtNanos.firstEntry().getKey());
+    }
+  }
+
+  private void remove(Line line) {
+    if (refusedAtNanos.remove(line) != null) {
+      linesBySource.computeIfPresent(line.source(), (same, count) -> count == 1 ? null : count - 1);
     }
   }
 }

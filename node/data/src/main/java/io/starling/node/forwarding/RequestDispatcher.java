@@ -1,5 +1,6 @@
 package io.starling.node.forwarding;
 
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LoopCounter;
@@ -15,6 +16,7 @@ import io.starling.node.routing.ForwardMessage.AnswerPart;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.ForwardMessage.ReadElsewhere;
+import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -64,7 +66,8 @@ public final class RequestDispatcher {
   private final Deque<Attempt> returned = new ArrayDeque<>();
 
   private final PipelineOrder order = new PipelineOrder();
-  private final Consumer<Attempt> awaitAgain = order::await;
+  private final Deferrals deferrals;
+  private final Consumer<Attempt> handedBack;
   private final Forwards forwarded;
   private final RejectedPipelines rejectedPipelines;
   private final AnswerSender answers;
@@ -90,6 +93,8 @@ public final class RequestDispatcher {
     this.rejectedPipelines = new RejectedPipelines(settings.longestWait().toNanos());
     this.answers = new AnswerSender(context::send, settings.partBytes());
     this.forwarded = new Forwards(firstId, idStep, order, settings, context::tryAgainSoon);
+    this.deferrals = new Deferrals(context, order, timeoutNanos);
+    this.handedBack = deferrals::handedBack;
     this.timeouts = new OverloadTimeouts(context, settings, forwarded, order, underWay);
   }
 
@@ -143,12 +148,12 @@ public final class RequestDispatcher {
     return context;
   }
 
-  boolean holdsNothingOfClients() {
-    return order.isEmpty();
+  boolean holdsNothingOf(long connection) {
+    return order.holdsNothingOf(connection);
   }
 
-  boolean refusesNothingOf(NodeId peer) {
-    return rejectedPipelines.isEmpty() && !answers.isCrowded(peer);
+  boolean refusesNothingOf(NodeId peer, long connection) {
+    return rejectedPipelines.includeNothingOf(peer, connection) && !answers.isCrowded(peer);
   }
 
   AnswerSender answers() {
@@ -166,7 +171,7 @@ public final class RequestDispatcher {
 
   private void attempt(Attempt attempt, Now now) {
     switch (context.submit(attempt.request(), attempt, now)) {
-      case Taken taken -> underWay.add(attempt, awaitAgain);
+      case Taken taken -> underWay.add(attempt, handedBack);
       case NotServed notServed -> takeElsewhere(attempt, notServed, now);
     }
   }
@@ -264,7 +269,7 @@ public final class RequestDispatcher {
   private void await(Attempt attempt, Now now) {
     if (attempt.isLate(timeouts.lastTickOr(now.monotonicNanos()))) {
       refuse(attempt);
-    } else if (order.waiting().size() >= settings.waitingMax()) {
+    } else if (order.waiting().size() - deferrals.held() >= settings.waitingMax()) {
       turnAway(
           attempt, Reply.failure(ErrorCode.BUSY, "too many requests are waiting for a primary"));
     } else {
@@ -293,9 +298,18 @@ public final class RequestDispatcher {
       return;
     }
     switch (context.submit(message.request(), attempt, now)) {
-      case Taken taken ->
-          underWay.add(attempt, it -> refuseForwarded(from, message.id(), it.request(), now));
+      case Taken taken -> underWay.add(attempt, it -> handBack(from, message.id(), it, now));
       case NotServed notServed -> sendBack(from, message.id(), notServed, attempt, now);
+    }
+  }
+
+  private void handBack(NodeId from, long id, Attempt attempt, Now now) {
+    Reply deferral = attempt.takeDeferral();
+    if (deferral == null) {
+      refuseForwarded(from, id, attempt.request(), now);
+    } else {
+      rejectedPipelines.add(from, attempt.request(), context.nanos());
+      answers.answer(from, id, deferral, /* mayHaveWritten= */ false);
     }
   }
 
@@ -342,6 +356,9 @@ public final class RequestDispatcher {
     if (message instanceof NotServedHere refusal) {
       timeouts.refused(refusal, now.monotonicNanos());
       doubtWhatFollows(message.id(), now);
+    } else if (message instanceof Answer(long id, Reply.Failure failure)
+        && (Outgrown.is(failure) || LargeLock.is(failure))) {
+      doubtWhatFollows(id, now);
     }
     Forwarded found = forwarded.remove(message.id());
     if (found == null) {
@@ -355,6 +372,9 @@ public final class RequestDispatcher {
           context.answeredElsewhere(found.attempt().request().segment());
         }
         found.attempt().receive(answer.reply());
+        if (found.attempt().isDeferred()) {
+          deferrals.handedBack(found.attempt());
+        }
       }
       case NotServedHere refused -> refused(found.attempt(), found.to(), now);
       case ReadElsewhere elsewhere -> startFollowerRead(found.attempt(), elsewhere.node(), now);
@@ -437,6 +457,7 @@ public final class RequestDispatcher {
     endOldDoubts(now);
     rejectedPipelines.expire(now.monotonicNanos());
     answers.tick();
+    deferrals.tick(now.monotonicNanos());
     tryAgain(now);
     underWay.expire(now.monotonicNanos());
     expireForwarded(now);
@@ -481,7 +502,7 @@ public final class RequestDispatcher {
 
   /** Whether further requests of local clients would soon be answered BUSY. */
   public boolean isCrowded() {
-    return order.waiting().size() + forwarded.count() >= settings.waitingMax();
+    return order.waiting().size() - deferrals.held() + forwarded.count() >= settings.waitingMax();
   }
 
   /** Requests that have no reply yet. */
@@ -490,6 +511,7 @@ public final class RequestDispatcher {
         + underWay.count()
         + forwarded.count()
         + returned.size()
+        + deferrals.count()
         + awaitingWord;
   }
 }

@@ -81,7 +81,10 @@ public final class RunDispatcher {
    * of these.
    */
   public void answered(ForwardMessage message, Now now) {
-    Sent sent = message instanceof Answer answer ? dispatcher.forwarded().collect(answer) : null;
+    Sent sent =
+        message instanceof Answer answer && !(answer.reply() instanceof Reply.Failure)
+            ? dispatcher.forwarded().collect(answer)
+            : null;
     if (sent == null) {
       endAnswers();
       dispatcher.answered(message, now);
@@ -200,7 +203,8 @@ public final class RunDispatcher {
 
     @Override
     boolean isClear() {
-      return dispatcher.holdsNothingOfClients() && loop.admitsAtOnce(null, connection);
+      return dispatcher.holdsNothingOf(run.origin().connection())
+          && loop.admitsAtOnce(null, connection);
     }
 
     @Override
@@ -279,7 +283,7 @@ public final class RunDispatcher {
 
     @Override
     boolean isClear() {
-      return dispatcher.refusesNothingOf(from)
+      return dispatcher.refusesNothingOf(from, run.origin().connection())
           && loop.admitsAtOnce(from, run.origin().connection());
     }
 

@@ -15,9 +15,13 @@ final class TakenRequests {
   private final Deque<Attempt> attempts = new ArrayDeque<>();
   private final List<WaitingRun> runs = new ArrayList<>();
 
-  /** Keeps it, unless it was answered at once. One that waits for a lock may be handed back. */
+  /**
+   * Keeps it, unless it was answered at once. It is handed back if it meets a lock, or is outgrown.
+   */
   void add(Attempt attempt, Consumer<Attempt> handBack) {
-    if (!attempt.isAnswered()) {
+    if (attempt.isDeferred()) {
+      handBack.accept(attempt);
+    } else if (!attempt.isAnswered()) {
       attempts.addLast(attempt);
       attempt.whenNotServed(
           returned -> {

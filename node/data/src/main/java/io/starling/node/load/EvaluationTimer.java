@@ -67,7 +67,11 @@ public final class EvaluationTimer {
 
   /** Books a coordinator's evaluation to its segments in equal parts. */
   public void endCoordination(List<Integer> segments, long units, long began) {
-    long nanos = coordination.book(Math.max(UNITS_MIN, units), began);
+    bookCoordination(segments, coordination.book(Math.max(UNITS_MIN, units), began));
+  }
+
+  /** The same for a time that was measured elsewhere. */
+  public void bookCoordination(List<Integer> segments, long nanos) {
     for (Integer segment : segments) {
       coordinatedNanos.merge(segment, nanos / segments.size(), Long::sum);
     }

@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.node.command.CommandFlag;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.observe.WakeChain;
 import io.starling.node.command.reply.ErrorCode;
@@ -134,6 +135,11 @@ final class CommandExecution {
 
     if (wait != null && wait.isStopped()) {
       locks.queue().add(wait);
+      return Outcome.TAKEN;
+    }
+    if (Outgrown.is(reply)) {
+      receiver.receive(reply);
+      locks.queue().handBackFollowers();
       return Outcome.TAKEN;
     }
     ServedCommands.count(replica.demand(), request, reply, mayWrite);

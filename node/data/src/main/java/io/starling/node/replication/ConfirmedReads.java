@@ -206,9 +206,9 @@ final class ConfirmedReads {
     }
     CommandView view = replica.view(List.of(), wallMillis, /* mayRemove= */ () -> false);
     view.confirmQuiet(answer.quietNanos());
-    Reply reply = request.evaluate(view);
+    Reply reply = replica.evaluateAside(request, view);
     boolean sawMore = view.sawWhole() || !keys.containsAll(view.touched());
-    if (sawMore) {
+    if (reply == null || sawMore) {
       return null;
     }
     context.keyspace().countLookups(view);

@@ -43,6 +43,7 @@ final class Handover {
   private final PendingWrites pending;
   private final LeaderSync sync;
   private final FollowerReadValidator confirmations;
+  private final SealDelay sealDelay;
   private final Configuration configuration;
   private final ReplicaReadinessCheck readinessCheck;
   private final HandoverLatencyProbe latencyProbe;
@@ -67,7 +68,9 @@ final class Handover {
       ProgressTracker followers,
       PendingWrites pending,
       LeaderSync sync,
-      FollowerReadValidator confirmations) {
+      FollowerReadValidator confirmations,
+      SealDelay sealDelay) {
+    this.sealDelay = sealDelay;
     this.replica = replica;
     this.context = context;
     this.followers = followers;
@@ -129,6 +132,7 @@ final class Handover {
             && desired.members().equals(configuration.members());
     if (isThere || !desired.equals(target)) {
       end();
+      sealDelay.reset();
       spoilt = null;
       readsBefore = replica.demand().count().reads();
     }
@@ -324,6 +328,11 @@ final class Handover {
       return true;
     }
     int segment = configuration.segment();
+    if (sealDelay.isDue()) {
+      latencyProbe.forget();
+      context.handovers().giveBack(segment);
+      return false;
+    }
     boolean idle = replica.heat().isUnused(context.nanos());
     if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, idle, context.nanos())) {
       return false;

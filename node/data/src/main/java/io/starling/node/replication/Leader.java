@@ -82,7 +82,9 @@ final class Leader implements Role, FollowerMessages.Listener {
     this.lagging = new LaggingReplicas(configuration, context, followers, pending, sync);
     FollowerReadValidator confirmations =
         new FollowerReadValidator(state, context, pending, locks, () -> refusalToServe() == null);
-    this.handover = new Handover(state, context, followers, pending, sync, confirmations);
+    this.handover =
+        new Handover(
+            state, context, followers, pending, sync, confirmations, new SealDelay(context, locks));
     this.levelSwitch =
         new LevelSwitch(state, context, followers, pending, stream, replica::isServing);
     this.cleanup =

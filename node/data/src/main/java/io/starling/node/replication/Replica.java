@@ -243,7 +243,7 @@ public final class Replica implements SegmentLocks.RequestServer {
       return false;
     }
     CommandView view = state.view(List.of(), context.now().wallMillis(), () -> false);
-    Reply reply = damage.tryRead(SegmentRequest::evaluate, request, view);
+    Reply reply = damage.tryRead(state::evaluateAside, request, view);
     if (reply == null) {
       return false;
     }

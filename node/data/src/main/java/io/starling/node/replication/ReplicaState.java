@@ -4,6 +4,8 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.sync.SyncMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.agreement.ConfigurationChain;
+import io.starling.node.command.Outgrown;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.keyspace.ViewSource;
@@ -11,6 +13,8 @@ import io.starling.node.load.DemandMeter;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.throttle.Heat;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.participant.Staging;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +138,15 @@ final class ReplicaState {
             context.output().commandServices(),
             context.random());
     return new CommandView(source, wallMillis, mayRemove);
+  }
+
+  /** Evaluates a read without the primary's locks; null if only the primary can answer it. */
+  @Nullable Reply evaluateAside(SegmentRequest read, CommandView view) {
+    if (Staging.hasLogUnderIntent(ownCopy())) {
+      return null;
+    }
+    Reply reply = read.evaluate(view);
+    return Outgrown.is(reply) ? null : reply;
   }
 
   /** How much the segment was used recently, as far as this node knows. */

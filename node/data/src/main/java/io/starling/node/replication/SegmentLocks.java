@@ -115,9 +115,15 @@ final class SegmentLocks implements LockQueue.Server {
                     .isPresent());
   }
 
-  private static boolean ignoresLocks(SegmentRequest request) {
+  boolean hasLargeGrant() {
+    return table.hasLargeGrant();
+  }
+
+  private boolean ignoresLocks(SegmentRequest request) {
     return request.isStatistics()
-        || (request.levels().read() == Levels.ReadLevel.ONE && !request.mayWrite());
+        || (request.levels().read() == Levels.ReadLevel.ONE
+            && !request.mayWrite()
+            && !table.hasLog());
   }
 
   /** Prepares a view for a request; null if the request never waits for a lock. */

@@ -31,6 +31,11 @@ public final class Steps {
   /** Primaries whose wall clocks are further apart do not share a transaction's time. */
   public static final long CLOCK_SKEW_MILLIS_MAX = 10_000;
 
+  /**
+   * The first byte of a page of a log, if its part continues in the next page. Otherwise it is 0.
+   */
+  public static final byte LOG_PART_GOES_ON = 1;
+
   /** Above the numbers of client connections. */
   private static final long CONNECTION_BIT = 1L << 62;
 
@@ -40,17 +45,21 @@ public final class Steps {
     return Step.newBuilder().setId(encode(id));
   }
 
-  /** Each attempt counts as a connection: its steps keep their order, and delay no others. */
+  /**
+   * Each attempt counts as a connection: its steps keep their order, and delay no others. Its
+   * renewals count as another, since they must not wait behind its writes.
+   */
   public static SegmentRequest request(int segment, Step step, Access access, WriteLevel level) {
     KeyName key = firstKey(step);
+    boolean renews = step.hasFetch() && step.getFetch().getPagesCount() == 0;
+    long attempt = step.getId().getDriver() + step.getId().getAttempt();
     return new SegmentRequest(
         segment,
         key == null
             ? TransactionRequests.step(access, step.toByteArray())
             : TransactionRequests.step(access, step.toByteArray(), key.getKey().toByteArray()),
         new Levels(level, Levels.ReadLevel.PRIMARY, Levels.FollowerRead.OVER),
-        CONNECTION_BIT
-            | ((step.getId().getDriver() + step.getId().getAttempt()) & (CONNECTION_BIT - 1)));
+        CONNECTION_BIT | ((renews ? ~attempt : attempt) & (CONNECTION_BIT - 1)));
   }
 
   private static @Nullable KeyName firstKey(Step step) {

@@ -2,6 +2,7 @@ package io.starling.node.forwarding;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Evaluation.NotServed;
 import io.starling.node.replication.protocol.Evaluation.Reason;
@@ -15,8 +16,10 @@ import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The rest of the loop, as a test wants it. */
@@ -40,6 +43,8 @@ final class FakeDispatcherContext implements DispatcherHost {
   int submitted;
   int turnedAway;
   int againSoon;
+  long nanos;
+  final List<Consumer<Reply>> large = new ArrayList<>();
 
   /** Commands that nobody serves just now. */
   String refused = "";
@@ -124,6 +129,21 @@ final class FakeDispatcherContext implements DispatcherHost {
   @Override
   public void tryAgainSoon() {
     againSoon++;
+  }
+
+  @Override
+  public long nanos() {
+    return nanos;
+  }
+
+  @Override
+  public Duration lockTimeout() {
+    return Duration.ofSeconds(10);
+  }
+
+  @Override
+  public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+    large.add(reply);
   }
 
   Forward forward(int index) {

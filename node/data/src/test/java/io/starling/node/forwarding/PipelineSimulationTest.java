@@ -33,6 +33,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -292,6 +293,21 @@ class PipelineSimulationTest {
     @Override
     public NodeId self() {
       return node(index);
+    }
+
+    @Override
+    public long nanos() {
+      return 0;
+    }
+
+    @Override
+    public Duration lockTimeout() {
+      return Duration.ofMinutes(1);
+    }
+
+    @Override
+    public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+      throw new AssertionError("no request is outgrown");
     }
 
     @Override

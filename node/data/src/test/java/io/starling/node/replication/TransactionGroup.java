@@ -124,6 +124,7 @@ public final class TransactionGroup implements CommandServices {
         new TransactionDriver(
             lossy,
             this,
+            new NoWorkers(),
             () -> group.nanos,
             () -> group.now().wallMillis() + driverAheadMillis,
             new SplittableRandom(1));

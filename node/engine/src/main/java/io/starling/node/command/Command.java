@@ -83,6 +83,19 @@ public record Command(
     return has(Trait.LARGE_WRITE) ? Limits.REQUEST_BYTES_MAX : Limits.WRITE_BYTES_MAX;
   }
 
+  /** Whether a segment may answer it {@link Outgrown}. */
+  public boolean mayOutgrow() {
+    return runsAgainAsItIs() || has(Trait.BOUNDED_BY_SIZE) || has(Trait.CARRIES_BLOCKING_COMMAND);
+  }
+
+  /**
+   * Whether the same request then runs on a worker. Otherwise it is a part of a client's command,
+   * and its sender gets the reply.
+   */
+  public boolean runsAgainAsItIs() {
+    return id >= 0 ? !has(Trait.STAYS_AT_PRIMARY) : has(Trait.CARRIES_TRANSACTION);
+  }
+
   /** Whether it runs a script that may write. As in Redis, such a row lacks the flag WRITE. */
   public boolean isWritingScript() {
     return is(CommandFlag.NO_MANDATORY_KEYS) && !is(CommandFlag.READONLY);

@@ -112,8 +112,18 @@ public interface CommandServices {
   /** Like {@link #evaluated}, with the result of {@link #coordinating}. */
   default void coordinated(List<Integer> segments, long units, long began) {}
 
+  default TurnLimits turnLimits() {
+    return TurnLimits.DEFAULT;
+  }
+
+  /** Whether a request that can become large has held this loop for long enough. */
+  default boolean isTurnOver() {
+    return false;
+  }
+
   /**
-   * Throws {@link LimitExceededException} if a long request puts the leases of this loop at risk.
+   * For a request below feature level 3: throws {@link LimitExceededException} if it puts the
+   * leases of this loop at risk.
    */
   default void checkDeadline() {}
 

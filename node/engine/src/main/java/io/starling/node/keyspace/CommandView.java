@@ -7,6 +7,7 @@ import io.starling.node.command.CommandServices;
 import io.starling.node.command.Effect;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.KeyActivity;
+import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.Pages;
 import io.starling.node.command.PrimaryState;
 import io.starling.node.command.SegmentView;
@@ -68,7 +69,10 @@ public final class CommandView implements SegmentView {
   public CommandView(ViewSource source, long wallMillis, BooleanSupplier mayRemove) {
     this.source = source;
     this.entries =
-        new Overlay(source.copy(), source.queued(), new RequestBudget(source.services()));
+        new Overlay(
+            source.copy(),
+            source.queued(),
+            new RequestBudget(source.services(), source.featureLevel()));
     this.heads = new Heads(entries, source, wallMillis, mayRemove);
   }
 
@@ -257,6 +261,26 @@ public final class CommandView implements SegmentView {
   @Override
   public void charge(long units) {
     entries.budget().charge(units);
+  }
+
+  @Override
+  public void checkValue(long length) {
+    entries.budget().checkValue(length);
+  }
+
+  @Override
+  public void checkReply(long bytes) {
+    entries.budget().checkReply(bytes);
+  }
+
+  @Override
+  public void hold(long bytes) {
+    entries.budget().hold(bytes);
+  }
+
+  @Override
+  public LimitExceededException tooLarge(String message) {
+    return entries.budget().tooLarge(message);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.starling.node.keyspace;
 
 import io.starling.node.command.paged.PageExtent;
 import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.keyspace.StoredKeys;
@@ -14,11 +15,16 @@ public final class Footprint {
 
   /** The bytes of a head and all its pages; 0 if there is no value. */
   public static long of(Key key, @Nullable Entry head) {
-    if (head == null || head.isTombstone() || head.header().type() == ValueType.SYSTEM) {
+    return head == null ? 0 : of(key, head.header(), head.value());
+  }
+
+  /** The same by its header. The value matters only if that is paged. */
+  public static long of(Key key, EntryHeader header, byte[] value) {
+    if (header.isTombstone() || header.type() == ValueType.SYSTEM) {
       return 0;
     }
-    long pages = head.header().isPaged() ? PageExtent.ofHead(head.value()).memoryBytes() : 0;
-    return EntrySize.of(key, head.header()) + pages;
+    return EntrySize.of(key, header)
+        + (header.isPaged() ? PageExtent.ofHead(value).memoryBytes() : 0);
   }
 
   /** The bytes that changes add; negative if they free more. */

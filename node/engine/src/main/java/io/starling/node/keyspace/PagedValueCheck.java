@@ -9,6 +9,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.Garbage;
 import io.starling.storage.keyspace.StoredKeys;
 import java.nio.ByteBuffer;
@@ -36,6 +37,7 @@ public final class PagedValueCheck {
     Version newestPage = Version.ZERO;
     Version newestHead = Version.ZERO;
     @Nullable PageExtent expected;
+    boolean staged;
 
     /** Each write of a page also writes its head. */
     boolean isIntact() {
@@ -77,6 +79,7 @@ public final class PagedValueCheck {
       } else if (!counted && !files.isEmpty()) {
         counted = true;
         rank = 0;
+        distrustStagedFiles();
       } else {
         repairSystemEntries();
         return true;
@@ -110,7 +113,15 @@ public final class PagedValueCheck {
       if (header.version().isAfter(file.newestHead)) {
         file.newestHead = header.version();
         file.expected = extent;
+        file.staged = header.expireAtMillis() == DatabaseMap.STAGED_FILE_DEADLINE;
       }
+    }
+  }
+
+  /** The rest of a log must not be applied to values that are dropped. */
+  private void distrustStagedFiles() {
+    if (!files.values().stream().allMatch(PageFile::isIntact)) {
+      files.values().stream().filter(file -> file.staged).forEach(file -> file.expected = null);
     }
   }
 

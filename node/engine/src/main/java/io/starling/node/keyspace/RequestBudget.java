@@ -4,11 +4,19 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.LimitExceededException;
+import io.starling.node.command.Outgrown;
+import io.starling.node.command.TurnLimits;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.spec.Trait;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.id.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
-/** Limits the work of one request and the size of its write. A unit of work is about 100 ns. */
+/**
+ * Limits the work of one request on an event loop, and the size of its write. A unit of work is
+ * about 100 ns. A request that can become large has the {@link TurnLimits}; any other has the fixed
+ * {@link Limits}.
+ */
 final class RequestBudget {
   /** More than an entry takes in a message besides its key and value. */
   private static final int ENTRY_OVERHEAD_BYTES = 32;
@@ -21,42 +29,63 @@ final class RequestBudget {
 
   private static final int APPLIED_BYTES_PER_UNIT = 32;
 
-  /** A request with less work has no deadline, so a pause of the JVM cannot fail it. */
+  /** A request with less work has no deadline, so a pause of the JVM cannot end it. */
   private static final long UNTIMED_UNITS = Limits.WORK_UNITS_MAX / 50;
 
   private static final long UNITS_BETWEEN_CHECKS = 1_000;
 
   private final CommandServices services;
+  private final int featureLevel;
   private @Nullable Command outermost;
   private long nextCheckUnits = UNTIMED_UNITS;
+  private long uncheckedWriteBytes = Limits.WRITE_BYTES_MAX;
   private long units;
+  private long heldBytes;
   private boolean exceeded;
 
-  RequestBudget(CommandServices services) {
+  RequestBudget(CommandServices services, int featureLevel) {
     this.services = services;
+    this.featureLevel = featureLevel;
   }
 
   /** A view that evaluates no command has no limit: maintenance bounds its own batches. */
   void begin(Command command) {
     if (outermost == null) {
       outermost = command;
+      TurnLimits turn = services.turnLimits();
+      nextCheckUnits = Math.min(nextCheckUnits, turn.workUnits());
+      uncheckedWriteBytes = turn.writeBytes();
     }
   }
 
   void charge(long more) {
     units += Math.min(more, Limits.WORK_UNITS_MAX + 1);
-    if (units > Limits.WORK_UNITS_MAX && isLimited()) {
-      throw exceed("the request exceeds the work limit; use smaller ranges or several commands");
-    }
     if (units > nextCheckUnits) {
+      checkWork();
+    }
+  }
+
+  private void checkWork() {
+    long unitsMax = Long.MAX_VALUE;
+    if (mayOutgrow()) {
+      unitsMax = services.turnLimits().workUnits();
+      if (units > unitsMax || services.isTurnOver()) {
+        throw outgrown();
+      }
+    } else if (isLimited()) {
+      unitsMax = Limits.WORK_UNITS_MAX;
+      if (units > unitsMax) {
+        throw exceed("the request exceeds the work limit; use smaller ranges or several commands");
+      }
       checkDeadline();
     }
+    nextCheckUnits = Math.min(unitsMax, units + UNITS_BETWEEN_CHECKS);
   }
 
   /** String commands have none: release 8ebb6821 accepts them however slow the node is. */
   private void checkDeadline() {
-    if (outermost != null
-        && isLimited()
+    if (featureLevel < FeatureLevel.ELASTIC
+        && outermost != null
         && outermost.description().group() != CommandGroup.STRING) {
       try {
         services.checkDeadline();
@@ -65,7 +94,6 @@ final class RequestBudget {
         throw late;
       }
     }
-    nextCheckUnits = units + UNITS_BETWEEN_CHECKS;
   }
 
   /** Charges for reading or replacing one entry in memory. */
@@ -76,14 +104,42 @@ final class RequestBudget {
   /** Charges for the growth of the write, and checks its size. */
   void chargeGrowth(ChangeSet write, boolean newEntry, long grownBytes) {
     long bytes = write.bytes() + (long) ENTRY_OVERHEAD_BYTES * write.size();
-    if (bytes > Limits.WRITE_BYTES_MAX && bytes > writeBytesMax()) {
-      throw exceed("batch exceeds the limit of " + Limits.WRITE_BYTES_MAX + " bytes");
+    if (bytes > uncheckedWriteBytes && (mayOutgrow() || bytes > writeBytesMax())) {
+      throw tooLarge("batch exceeds the limit of " + Limits.WRITE_BYTES_MAX + " bytes");
     }
     charge((newEntry ? APPLY_UNITS : 0) + grownBytes / APPLIED_BYTES_PER_UNIT);
   }
 
   private long writeBytesMax() {
     return outermost != null && isLimited() ? outermost.writeBytesMax() : Limits.REQUEST_BYTES_MAX;
+  }
+
+  /** See {@link SegmentView#checkValue}. */
+  void checkValue(long length) {
+    if (featureLevel >= FeatureLevel.ELASTIC) {
+      services.limits().checkValue(length);
+    }
+    if (length > Entry.VALUE_LENGTH_MAX && mayOutgrow()) {
+      throw outgrown();
+    }
+    Limits.checkValue(length);
+  }
+
+  void checkReply(long bytes) {
+    checkHeld(bytes);
+    Limits.checkReply(bytes);
+  }
+
+  /** What a command holds counts until the request ends, which is soon. */
+  void hold(long bytes) {
+    heldBytes += bytes;
+    checkHeld(heldBytes);
+  }
+
+  private void checkHeld(long bytes) {
+    if (bytes > services.turnLimits().heldBytes() && mayOutgrow()) {
+      throw outgrown();
+    }
   }
 
   /** Repeats work that has passed the limits once, where no exception may be thrown. */
@@ -102,11 +158,24 @@ final class RequestBudget {
     return exceeded;
   }
 
+  private boolean mayOutgrow() {
+    return featureLevel >= FeatureLevel.ELASTIC && outermost != null && outermost.mayOutgrow();
+  }
+
   /** A transaction's driver has checked its steps, and a committed one must not fail. */
   private boolean isLimited() {
     return outermost != null
         && !outermost.has(Trait.TRANSACTION_STEP)
         && !outermost.has(Trait.BOUNDED_BY_SIZE);
+  }
+
+  LimitExceededException tooLarge(String message) {
+    return mayOutgrow() ? outgrown() : exceed(message);
+  }
+
+  private LimitExceededException outgrown() {
+    exceeded = true;
+    return Outgrown.exception();
   }
 
   private LimitExceededException exceed(String message) {

@@ -1,6 +1,7 @@
 package io.starling.node.loop;
 
 import io.starling.gossip.agreement.AgreementMessage;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.replication.Replica;
@@ -15,6 +16,8 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.ShardOutput;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ record DispatcherContext(
     PeerSender peers,
     ShardOutput output,
     SealMeter seals,
+    LoopTransactions transactions,
     NodeClock clock,
     IntPredicate hot,
     Runnable retry)
@@ -100,6 +104,21 @@ record DispatcherContext(
   @Override
   public void tryAgainSoon() {
     retry.run();
+  }
+
+  @Override
+  public long nanos() {
+    return clock.monotonicNanos();
+  }
+
+  @Override
+  public Duration lockTimeout() {
+    return output.commandServices().limits().lockTimeout();
+  }
+
+  @Override
+  public void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+    transactions.runLarge(request, reply);
   }
 
   /** Demand for the primary, if it is here: a backup would not be spared it by another place. */

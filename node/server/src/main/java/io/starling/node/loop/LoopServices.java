@@ -1,12 +1,9 @@
 package io.starling.node.loop;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.CommandServices;
 import io.starling.node.command.Effect;
-import io.starling.node.command.EncodingParameter;
-import io.starling.node.command.EventClass;
-import io.starling.node.command.LargeLimits;
 import io.starling.node.command.LimitExceededException;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.SegmentCut;
 import io.starling.node.command.engine.Programs;
@@ -15,18 +12,17 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.AdmissionQueue;
 import io.starling.node.load.EvaluationTimer;
-import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.FeatureLevel;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What one event loop provides to the commands that it evaluates. */
-final class LoopServices implements CommandServices {
+final class LoopServices extends NodeCommandServices {
   /** Cheaper requests are limited by their number. */
   private static final long REPORTED_UNITS_MIN = 1_000;
 
-  private final NodeServices node;
   private final Executor loop;
   private final NodeClock clock;
   private final Runnable beforeOutput;
@@ -45,10 +41,11 @@ final class LoopServices implements CommandServices {
       RequestDeadline deadline,
       NodeClock clock,
       Runnable beforeOutput) {
+    super(node);
     this.beforeOutput = beforeOutput;
     this.clock = clock;
     this.deadline = deadline;
-    this.node = node;
+
     this.loop = loop;
     this.timer = new EvaluationTimer(node.layout().segmentCount(), LoopMeter::processorNanos);
     this.scriptStatistics = node.scriptStatistics().apply(loop);
@@ -61,26 +58,12 @@ final class LoopServices implements CommandServices {
   }
 
   @Override
-  public long encoding(EncodingParameter parameter) {
-    Long changed = node.encodings().get(parameter);
-    return changed == null ? parameter.defaultValue() : changed;
-  }
-
-  @Override
-  public SegmentLayout layout() {
-    return node.layout();
-  }
-
-  @Override
-  public LargeLimits limits() {
-    return node.limits().get();
-  }
-
-  @Override
   public Programs programs() {
     if (admission != null && admission.isOverrun()) {
-      throw new LimitExceededException(
-          ErrorCode.BUSY, "the node is busy with other long requests; nothing was changed");
+      throw node.level().current() >= FeatureLevel.ELASTIC
+          ? Outgrown.exception()
+          : new LimitExceededException(
+              ErrorCode.BUSY, "the node is busy with other long requests; nothing was changed");
     }
     return node.scripting().programs();
   }
@@ -91,16 +74,6 @@ final class LoopServices implements CommandServices {
     return node.access().scriptDenial(user, command, arguments, work, scriptLog);
   }
 
-  @Override
-  public boolean mayReadAllKeys(String user, List<byte[]> arguments, LongConsumer work) {
-    return node.access().users().mayReadAllKeys(user, arguments, work);
-  }
-
-  @Override
-  public boolean permits(String user, Command command, List<byte[]> arguments, LongConsumer work) {
-    return node.access().users().check(user, command, arguments, work) == null;
-  }
-
   /** The queue is created after the shard, which needs these services. */
   void reportWorkTo(AdmissionQueue queue) {
     admission = queue;
@@ -109,6 +82,11 @@ final class LoopServices implements CommandServices {
   @Override
   public void checkDeadline() {
     deadline.check();
+  }
+
+  @Override
+  public boolean isTurnOver() {
+    return deadline.isTurnOver();
   }
 
   EvaluationTimer timer() {
@@ -145,21 +123,6 @@ final class LoopServices implements CommandServices {
     if (units >= REPORTED_UNITS_MIN && admission != null) {
       admission.charge(units);
     }
-  }
-
-  @Override
-  public boolean notifies(EventClass eventClass) {
-    return node.publisher().notifies(eventClass);
-  }
-
-  @Override
-  public boolean notifiesAny() {
-    return node.publisher().notifiesAny();
-  }
-
-  @Override
-  public long subscriberEstimate(byte[] channel, boolean sharded, LongConsumer work) {
-    return node.publisher().localReceivers(channel, sharded, work);
   }
 
   @Override

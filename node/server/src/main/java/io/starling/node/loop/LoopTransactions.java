@@ -1,15 +1,19 @@
 package io.starling.node.loop;
 
 import io.starling.node.command.CommandServices;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.shard.Shard;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.Workers;
 import io.starling.node.transaction.driver.TransactionCounters;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.driver.TransactionRecovery;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,13 +28,19 @@ public final class LoopTransactions {
   private volatile List<TransactionRecovery.Stored> inDoubt = List.of();
 
   LoopTransactions(
-      Shard shard, CommandServices services, NodeClock clock, long seed, Runnable wake) {
+      Shard shard,
+      CommandServices services,
+      Workers workers,
+      NodeClock clock,
+      long seed,
+      Runnable wake) {
     SegmentRouter toAllLoops =
         (request, reply) -> Objects.requireNonNull(router).submit(request, reply);
     this.driver =
         new TransactionDriver(
             toAllLoops,
             services,
+            workers,
             clock::monotonicNanos,
             () -> clock.now().wallMillis(),
             new SplittableRandom(seed));
@@ -47,6 +57,10 @@ public final class LoopTransactions {
 
   TransactionRunner runner() {
     return driver;
+  }
+
+  void runLarge(SegmentRequest request, Consumer<Reply> reply) {
+    driver.runLarge(request, reply);
   }
 
   void tick(long nowNanos) {

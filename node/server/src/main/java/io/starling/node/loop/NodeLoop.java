@@ -126,6 +126,15 @@ public final class NodeLoop {
             context.quota().ofLoop(place.loop()),
             context.clock().now());
     this.seals = new SealMeter(context.metrics().of(eventLoop).seals());
+    this.bugs = new BugGuard(place.loop());
+    this.transactions =
+        new LoopTransactions(
+            shard,
+            services,
+            new LoopWorkers(eventLoop, services, bugs),
+            context.clock(),
+            random.nextLong(),
+            ticker::wake);
     this.dispatcher =
         new RequestDispatcher(
             new DispatcherContext(
@@ -134,6 +143,7 @@ public final class NodeLoop {
                 peers,
                 output,
                 seals,
+                transactions,
                 context.clock(),
                 segment -> hotSegments.all().contains(segment),
                 this::tryAgainSoon),
@@ -142,9 +152,7 @@ public final class NodeLoop {
             place.loop() + place.loopCount() * (random.nextLong() >>> FIRST_ID_SHIFT),
             place.loopCount(),
             context.metrics().of(eventLoop).forwards());
-    this.transactions =
-        new LoopTransactions(shard, services, context.clock(), random.nextLong(), ticker::wake);
-    this.bugs = new BugGuard(place.loop());
+
     this.admission =
         new AdmissionQueue(new LoopAdmission(shard, dispatcher, eventLoop, this::admitDelayed));
     services.reportWorkTo(admission);

@@ -6,15 +6,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Stops a request that is within its budget but too slow for the loop's leases, because the JVM has
- * not compiled its code yet or the processor is overloaded. Belongs to its loop.
+ * Times a request that is within its work limit but slow, because the JVM has not compiled its code
+ * yet or the processor is overloaded. Belongs to its loop.
  */
 final class RequestDeadline {
+  private static final long TURN_NANOS = Duration.ofMillis(25).toNanos();
+
   private final long nanosMax;
   private final LongSupplier nanos;
   private final BooleanSupplier replicated;
   private boolean running;
-  private long deadline;
+  private long sinceNanos;
 
   /**
    * @param replicated whether any segment of the loop has other members, which could take over
@@ -25,18 +27,30 @@ final class RequestDeadline {
     this.replicated = replicated;
   }
 
-  /** The first call of a request starts its time. */
+  /** Stops a request that cannot become large before it costs the loop's leases. */
   void check() {
-    long now = nanos.getAsLong();
-    if (running && now - deadline < 0) {
+    if (elapsedNanos() < nanosMax) {
       return;
     }
-    if (running && replicated.getAsBoolean()) {
+    if (replicated.getAsBoolean()) {
       throw new LimitExceededException(
           "the request ran for more than a third of the lease; nothing was changed");
     }
-    running = true;
-    deadline = now + nanosMax;
+    running = false;
+  }
+
+  boolean isTurnOver() {
+    return elapsedNanos() >= Math.min(TURN_NANOS, nanosMax);
+  }
+
+  /** The first call of a request starts its time. */
+  private long elapsedNanos() {
+    long now = nanos.getAsLong();
+    if (!running) {
+      running = true;
+      sinceNanos = now;
+    }
+    return now - sinceNanos;
   }
 
   void requestEnded() {

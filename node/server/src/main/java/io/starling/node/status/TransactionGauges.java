@@ -21,6 +21,10 @@ public final class TransactionGauges {
     metrics.gauge(
         "large.requests.waiting", "Large requests that queue for memory.", memory::waitingCount);
     metrics.total(
+        "large.requests",
+        "Requests that this node has given to a worker.",
+        () -> sum(loops, it -> it.counters().large().sum()));
+    metrics.total(
         "transactions",
         "Transactions across segments that this node started.",
         () -> sum(loops, it -> it.counters().started().sum()));

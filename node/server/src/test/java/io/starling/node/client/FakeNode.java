@@ -219,6 +219,6 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
           }
         };
     return new CrossSegment(
-        new TransactionDriver(down, services, () -> 0, () -> 0, new SplittableRandom(1)), level);
+        new TransactionDriver(down, services, new NoWorkers(), () -> 0, () -> 0, new SplittableRandom(1)), level);
   }
 }

@@ -8,6 +8,7 @@ import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Release;
 import java.util.List;
 
@@ -22,6 +23,11 @@ final class InstantRun extends LockingRun {
       reads().of(segment).needWhole();
     }
     advanceBehindBarriers();
+  }
+
+  @Override
+  Lock.Builder request(int segment) {
+    return super.request(segment).setPassesLarge(true);
   }
 
   @Override

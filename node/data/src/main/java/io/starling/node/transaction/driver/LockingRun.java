@@ -2,6 +2,7 @@ package io.starling.node.transaction.driver;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.Steps;
@@ -39,7 +40,7 @@ abstract class LockingRun {
   /** With less time left, a run passes barriers, so that they cannot make it fail. */
   private static final long YIELD_NANOS_MIN = TransactionDriver.DEADLINE.toNanos() / 2;
 
-  private final TransactionDriver driver;
+  private final RunHost driver;
   private final Transaction transaction;
   private final TransactionRunner.Listener listener;
   private final long startedNanos;
@@ -48,11 +49,11 @@ abstract class LockingRun {
   private @Nullable SegmentBarriers barriers;
   private int holdFactor = 1;
   private int conflicts;
+  private long blockedNanos;
   private long reservedBytes;
   private boolean finished;
 
-  LockingRun(
-      TransactionDriver driver, Transaction transaction, TransactionRunner.Listener listener) {
+  LockingRun(RunHost driver, Transaction transaction, TransactionRunner.Listener listener) {
     this.driver = driver;
     this.transaction = transaction;
     this.listener = listener;
@@ -73,12 +74,45 @@ abstract class LockingRun {
     return TransactionDriver.DEADLINE;
   }
 
+  /** Those of the incomplete segments that are asked next. */
+  List<Integer> nextSegments(List<Integer> incomplete) {
+    return incomplete;
+  }
+
+  /** Called after each round of reads. If they take too much memory, it ends the attempt. */
+  boolean holdsReads() {
+    if (reads.bytes() > ReadSet.BYTES_MAX) {
+      abort(
+          Reply.failure(
+              ErrorCode.ERR,
+              "a transaction across segments can read at most "
+                  + ReadSet.BYTES_MAX
+                  + " bytes; nothing was changed"));
+      return false;
+    }
+    if (!reserve(reads.bytes())) {
+      failed(TransactionDriver.OUT_OF_MEMORY);
+      return false;
+    }
+    return true;
+  }
+
+  /** Whether it may keep lower segments while it waits for a large request. */
+  boolean isLarge() {
+    return false;
+  }
+
+  /** How long a step keeps the locks. */
+  int holdMillis() {
+    return holdFactor * HOLD_MILLIS;
+  }
+
   /** Whether a conflict in this segment calls for barriers. */
   boolean needsBarrier(int segment) {
     return reads.of(segment).wantsWhole();
   }
 
-  final TransactionDriver driver() {
+  final RunHost driver() {
     return driver;
   }
 
@@ -105,12 +139,13 @@ abstract class LockingRun {
     if (incomplete.isEmpty()) {
       locked();
     } else {
-      lock(incomplete, /* wait= */ false);
+      lock(nextSegments(incomplete), /* wait= */ false);
     }
   }
 
   private void lock(List<Integer> segments, boolean wait) {
-    long leftNanos = deadline().toNanos() - (driver.nanos() - startedNanos);
+    long sentNanos = driver.nanos();
+    long leftNanos = deadline().toNanos() + blockedNanos - (sentNanos - startedNanos);
     if (leftNanos <= 0) {
       driver.counters().timeouts().increment();
       abort(
@@ -126,17 +161,18 @@ abstract class LockingRun {
     for (int segment : segments) {
       SegmentReads known = reads.of(segment);
       Lock.Builder lock =
-          request(segment).setWait(wait).setYields(yields).setHoldMillis(holdFactor * HOLD_MILLIS);
+          request(segment).setWait(wait).setYields(yields).setHoldMillis(holdMillis());
       if (known.grant() == 0) {
         lock.setWatch(transaction.watches().getOrDefault(segment, ""));
       }
       requests.add(sender.read(segment, sender.step(known.grant()).setLock(lock)));
     }
-    sender.sendAll(requests, replies -> driver.execute(this, () -> answered(replies)));
+    sender.sendAll(requests, replies -> driver.execute(this, () -> answered(replies, sentNanos)));
   }
 
-  private void answered(SortedMap<Integer, Reply> replies) {
+  private void answered(SortedMap<Integer, Reply> replies, long sentNanos) {
     List<Integer> contended = new ArrayList<>();
+    List<Integer> heldByLarge = new ArrayList<>();
     for (Map.Entry<Integer, Reply> each : replies.entrySet()) {
       if (each.getValue() instanceof Reply.Bulk(byte[] bytes)) {
         Locked locked = Steps.parse(Locked.parser(), bytes);
@@ -147,26 +183,38 @@ abstract class LockingRun {
         reads.of(each.getKey()).add(locked);
       } else if (StepStatus.CONFLICT.is(each.getValue())) {
         contended.add(each.getKey());
+      } else if (LargeLock.is(each.getValue())) {
+        heldByLarge.add(each.getKey());
       } else {
         failed(each.getValue());
         return;
       }
     }
     reads.limitGuesses();
-    if (reads.bytes() > ReadSet.BYTES_MAX) {
-      abort(
-          Reply.failure(
-              ErrorCode.ERR,
-              "a transaction across segments can read at most "
-                  + ReadSet.BYTES_MAX
-                  + " bytes; nothing was changed"));
-    } else if (!reserve(reads.bytes())) {
-      failed(TransactionDriver.OUT_OF_MEMORY);
+    if (!holdsReads()) {
+      return;
+    }
+    if (!heldByLarge.isEmpty()) {
+      blockedNanos += driver.nanos() - sentNanos;
+      awaitLarge(heldByLarge.getFirst());
     } else if (contended.isEmpty()) {
       advance();
     } else {
       queueAt(contended.getFirst());
     }
+  }
+
+  /** The wait may be long, so it must close nothing else. */
+  private void awaitLarge(int segment) {
+    if (blockedNanos > driver.services().limits().lockTimeout().toNanos()) {
+      driver.counters().timeouts().increment();
+      abort(LargeLock.TIMED_OUT);
+      return;
+    }
+    driver.counters().waits().increment();
+    releaseFrom(isLarge() ? segment : 0);
+    removeBarriers();
+    lock(List.of(segment), /* wait= */ true);
   }
 
   private void queueAt(int contended) {
@@ -225,7 +273,7 @@ abstract class LockingRun {
   }
 
   /** The attempt has applied nothing. Another one follows unless the cause would last. */
-  final void failed(Reply cause) {
+  void failed(Reply cause) {
     if (cause instanceof Reply.Failure failure && !isTransient(failure.code())) {
       abort(cause);
       return;
@@ -251,6 +299,17 @@ abstract class LockingRun {
     if (end()) {
       gaveUp(reply, listener);
     }
+  }
+
+  /** Ends the run without a reply, because another one takes over. */
+  final TransactionRunner.Listener abandon() {
+    releaseAll();
+    end();
+    return listener;
+  }
+
+  final boolean isFinished() {
+    return finished;
   }
 
   /** The run has ended before its commit. */

@@ -20,7 +20,7 @@ final class SegmentBarriers {
   private final StepSender sender;
   private final Set<Integer> segments = new TreeSet<>();
 
-  SegmentBarriers(TransactionDriver driver) {
+  SegmentBarriers(RunHost driver) {
     this.sender = driver.newAttempt(WriteLevel.QUORUM);
   }
 

@@ -5,6 +5,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Release;
 import io.starling.node.transaction.proto.TransactionProto.Resolve;
@@ -57,7 +58,20 @@ record StepSender(SegmentRouter router, TransactionId id, WriteLevel level) {
 
   /** If this fails, the participant asks the anchor. */
   void resolve(int segment, boolean commit) {
+    resolve(segment, commit, () -> {});
+  }
+
+  /** Each step applies one part of a log, so this goes on while parts are left. */
+  void resolve(int segment, boolean commit, Runnable ended) {
     Step step = step(0).setResolve(Resolve.newBuilder().setCommit(commit)).build();
-    router.submit(Steps.request(segment, step, Access.EDIT, WriteLevel.QUORUM), ignored -> {});
+    router.submit(
+        Steps.request(segment, step, Access.EDIT, WriteLevel.QUORUM),
+        reply -> {
+          if (StepStatus.PENDING.is(reply)) {
+            resolve(segment, commit, ended);
+          } else {
+            ended.run();
+          }
+        });
   }
 }

@@ -3,16 +3,21 @@ package io.starling.node.transaction.driver;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.CommandServices;
+import io.starling.node.command.ForeignKey;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.table.NestedCommands;
+import io.starling.node.command.transaction.TransactionRequests;
+import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.WriteLevel;
+import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.node.transaction.Workers;
 import io.starling.node.transaction.evaluation.ReadSet;
 import io.starling.storage.keyspace.TransactionId;
 import java.time.Duration;
@@ -20,6 +25,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -28,12 +35,15 @@ import java.util.random.RandomGenerator;
  * bounded by the connections, each of which has at most one transaction running, and no more fenced
  * reads than its request window allows.
  */
-public final class TransactionDriver implements TransactionRunner {
+public final class TransactionDriver implements TransactionRunner, RunHost {
   /** No lock is requested after this time. */
   public static final Duration DEADLINE = Duration.ofSeconds(5);
 
   static final Reply OUT_OF_MEMORY =
       Reply.failure(ErrorCode.BUSY, "other transactions hold too much memory");
+
+  static final Reply INTERNAL_ERROR =
+      Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log");
 
   private static final long HELD_BYTES_MAX = 2 * ReadSet.BYTES_MAX;
 
@@ -54,6 +64,7 @@ public final class TransactionDriver implements TransactionRunner {
   private final List<Task> delayed = new ArrayList<>();
   private final TransactionCounters counters = new TransactionCounters();
   private final UnusedKeys unusedKeys = new UnusedKeys();
+  private final LargeRequests large;
   private long attempts;
   private long heldBytes;
   private long workUnits;
@@ -67,6 +78,7 @@ public final class TransactionDriver implements TransactionRunner {
   public TransactionDriver(
       SegmentRouter router,
       CommandServices services,
+      Workers workers,
       LongSupplier nanos,
       LongSupplier wallMillis,
       RandomGenerator random) {
@@ -76,6 +88,7 @@ public final class TransactionDriver implements TransactionRunner {
     this.wallMillis = wallMillis;
     this.random = random;
     this.id = random.nextLong();
+    this.large = new LargeRequests(this, workers, random);
   }
 
   @Override
@@ -91,10 +104,42 @@ public final class TransactionDriver implements TransactionRunner {
       listener.finished(CommandErrors.wrongArgumentCount(command), List.of());
     } else {
       counters.started().increment();
-      TransactionRun run =
-          new TransactionRun(this, command, transaction, random.nextLong(), listener);
+      start(command, transaction, listener);
+    }
+  }
+
+  private void start(Command command, Transaction transaction, Listener listener) {
+    if (large.takes(transaction.arguments())) {
+      large.run(command, transaction, random.nextLong(), listener);
+    } else {
+      LoopRun run = new LoopRun(this, command, transaction, random.nextLong(), listener);
       execute(run, run::start);
     }
+  }
+
+  /** Runs a request for one segment that its primary has found {@link Outgrown}. */
+  public void runLarge(SegmentRequest request, Consumer<Reply> receiver) {
+    Transaction transaction = Transaction.of(request);
+    large.run(
+        Objects.requireNonNull(request.command()),
+        transaction,
+        random.nextLong(),
+        (reply, segments) -> {
+          // One that has left its segment runs again, with the same watch.
+          if (!ForeignKey.is(reply)) {
+            transaction.watches().forEach(this::unwatch);
+          }
+          receiver.accept(reply);
+        });
+  }
+
+  private void unwatch(int segment, String token) {
+    router.submit(
+        new SegmentRequest(
+            segment,
+            TransactionRequests.unwatch(token),
+            Levels.DEFAULT.with(Levels.FollowerRead.OVER)),
+        ignored -> {});
   }
 
   @Override
@@ -114,12 +159,13 @@ public final class TransactionDriver implements TransactionRunner {
     workUnits = Math.max(0, workUnits - TICK_WORK_UNITS);
     ready.addAll(delayed);
     delayed.clear();
+    large.tick();
     runReady();
   }
 
   /** Whether {@link #tick} may have anything to do. */
   public boolean hasWork() {
-    return workUnits > 0 || !delayed.isEmpty() || !ready.isEmpty();
+    return workUnits > 0 || !delayed.isEmpty() || !ready.isEmpty() || large.hasWork();
   }
 
   /** Whether transactions wait for the pause that follows long evaluations. */
@@ -128,13 +174,15 @@ public final class TransactionDriver implements TransactionRunner {
   }
 
   /** Runs an action now, unless another is running or the loop needs a pause. */
-  void execute(LockingRun run, Runnable action) {
+  @Override
+  public void execute(LockingRun run, Runnable action) {
     tickNeeded.run();
     ready.add(new Task(run, action));
     runReady();
   }
 
-  void executeAtNextTick(LockingRun run, Runnable action) {
+  @Override
+  public void executeAtNextTick(LockingRun run, Runnable action) {
     tickNeeded.run();
     delayed.add(new Task(run, action));
   }
@@ -151,7 +199,7 @@ public final class TransactionDriver implements TransactionRunner {
       try {
         task.action().run();
       } catch (RuntimeException bug) {
-        task.run().abort(Reply.failure(ErrorCode.UNKNOWN, "internal error; see the node's log"));
+        task.run().abort(INTERNAL_ERROR);
         throw bug;
       } finally {
         running = false;
@@ -159,11 +207,13 @@ public final class TransactionDriver implements TransactionRunner {
     }
   }
 
-  StepSender newAttempt(WriteLevel level) {
+  @Override
+  public StepSender newAttempt(WriteLevel level) {
     return new StepSender(router, new TransactionId(id, ++attempts), level);
   }
 
-  boolean reserve(long moreBytes) {
+  @Override
+  public boolean reserve(long moreBytes) {
     heldBytes += moreBytes;
     return heldBytes <= HELD_BYTES_MAX;
   }
@@ -172,20 +222,36 @@ public final class TransactionDriver implements TransactionRunner {
     workUnits += units;
   }
 
-  CommandServices services() {
+  @Override
+  public CommandServices services() {
     return services;
   }
 
-  long nanos() {
+  @Override
+  public long nanos() {
     return nanos.getAsLong();
   }
 
-  long wallMillis() {
+  @Override
+  public long wallMillis() {
     return wallMillis.getAsLong();
   }
 
+  @Override
   public TransactionCounters counters() {
     return counters;
+  }
+
+  SegmentRouter router() {
+    return router;
+  }
+
+  LargeRequests large() {
+    return large;
+  }
+
+  void needTick() {
+    tickNeeded.run();
   }
 
   UnusedKeys unusedKeys() {

@@ -102,14 +102,16 @@ public final class TransactionRecovery {
     router.submit(
         sender.read(intent.record().peer(), step),
         reply -> {
-          inquiring.remove(intent);
           if (reply instanceof Reply.Failure) {
             inDoubt.add(intent);
           } else if (inDoubt.remove(intent) && StepStatus.ABORTED.is(reply)) {
             abortedInDoubt.accept(intent);
           }
           if (StepStatus.COMMITTED.is(reply) || StepStatus.ABORTED.is(reply)) {
-            sender.resolve(intent.segment(), StepStatus.COMMITTED.is(reply));
+            sender.resolve(
+                intent.segment(), StepStatus.COMMITTED.is(reply), () -> inquiring.remove(intent));
+          } else {
+            inquiring.remove(intent);
           }
         });
   }

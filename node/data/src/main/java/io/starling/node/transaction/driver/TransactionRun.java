@@ -8,42 +8,39 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
-import io.starling.node.transaction.evaluation.SpanningView;
-import io.starling.node.transaction.proto.TransactionProto.Changes;
+import io.starling.node.transaction.evaluation.Evaluated;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.storage.entry.Key;
-import java.util.Arrays;
 import java.util.List;
 
-/** One transaction: evaluates it until it has read all that it needs, and commits the result. */
-final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener {
-  private final Command command;
-  private final long seed;
-  private SpanningView.Result result = SpanningView.Result.of(Reply.NIL);
+/** A run that evaluates a request, and commits the result. */
+abstract class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener {
+  /** Of the effects that are published in one task of the event loop. */
+  private static final int EFFECTS_AT_ONCE = 4_096;
+
+  final Command command;
+  final long seed;
+  private Evaluated result = Evaluated.of(Reply.NIL);
 
   TransactionRun(
-      TransactionDriver driver,
+      RunHost host,
       Command command,
       Transaction transaction,
       long seed,
       TransactionRunner.Listener listener) {
-    super(driver, transaction, listener);
+    super(host, transaction, listener);
     this.command = command;
     this.seed = seed;
   }
 
   /** The first round locks the declared and watched keys. */
-  void start() {
-    long unused = isScript() ? driver().unusedKeys().of(scriptHash()) : 0;
-    List<DatabaseKey> keys = declaredKeys();
-    for (int i = 0; i < keys.size(); i++) {
-      if (i >= Long.SIZE || (unused & (1L << i)) == 0) {
-        reads().of(segmentOf(keys.get(i))).needHead(keys.get(i));
-      }
-    }
-    transaction().watches().keySet().forEach(reads()::of);
-    advance();
-  }
+  abstract void start();
+
+  /** Evaluates the request, whose reads are complete and have one time. */
+  abstract void evaluate();
+
+  /** A new run of the same request. */
+  abstract TransactionRun again(TransactionRunner.Listener listener);
 
   @Override
   Lock.Builder request(int segment) {
@@ -51,34 +48,40 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
   }
 
   @Override
-  void locked() {
+  final void locked() {
     reads().chooseTime(driver().wallMillis());
-    if (!reads().incomplete().isEmpty()) {
-      advance();
-      return;
-    }
-    SpanningView view = new SpanningView(reads(), driver().services(), seed);
-    result = view.evaluate(command, transaction());
-    driver().worked(view.workUnits());
-    if (!reads().incomplete().isEmpty()) {
-      advance();
-    } else if (reserve(
-        reads().bytes()
-            + result.changes().values().stream().mapToLong(Changes::getSerializedSize).sum())) {
-      new TwoPhaseCommit(this, sender(), reads(), result.changes(), command.is(CommandFlag.DENYOOM))
-          .run(this);
+    if (reads().incomplete().isEmpty()) {
+      evaluate();
     } else {
-      failed(TransactionDriver.OUT_OF_MEMORY);
+      advance();
     }
+  }
+
+  final Reply reply() {
+    return result.reply();
+  }
+
+  final void commit(Evaluated evaluated) {
+    result = evaluated;
+    new TwoPhaseCommit(this, sender(), reads(), result.changes(), command.is(CommandFlag.DENYOOM))
+        .run(this);
   }
 
   /** The reply waits for the delivery of messages, so that later ones cannot overtake them. */
   @Override
   public void committed() {
-    if (isScript()) {
-      noteUnusedKeys();
+    publish(result.effects());
+  }
+
+  private void publish(List<Effect> effects) {
+    if (effects.size() > EFFECTS_AT_ONCE) {
+      driver()
+          .services()
+          .publish(
+              effects.subList(0, EFFECTS_AT_ONCE),
+              () -> publish(effects.subList(EFFECTS_AT_ONCE, effects.size())));
+      return;
     }
-    List<Effect> effects = result.effects();
     if (effects.stream().anyMatch(Effect.Publication.class::isInstance)) {
       driver().services().publish(effects, () -> finish(result.reply()));
       return;
@@ -90,12 +93,12 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
   }
 
   @Override
-  public void aborted(Reply cause) {
+  public final void aborted(Reply cause) {
     failed(cause);
   }
 
   @Override
-  public void unknown(Reply failure) {
+  public final void unknown(Reply failure) {
     finish(failure);
   }
 
@@ -104,11 +107,11 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
    * So a run without guesses follows, which starts with no reads and has its own deadline.
    */
   @Override
-  void gaveUp(Reply reply, TransactionRunner.Listener waiting) {
+  final void gaveUp(Reply reply, TransactionRunner.Listener waiting) {
     if (reads().followedGuesses()
         && reply instanceof Reply.Failure failure
         && failure.code() != ErrorCode.UNKNOWN) {
-      TransactionRun again = new TransactionRun(driver(), command, transaction(), seed, waiting);
+      TransactionRun again = again(waiting);
       again.reads().forbidGuesses();
       driver().counters().retries().increment();
       driver().executeAtNextTick(again, again::start);
@@ -117,30 +120,13 @@ final class TransactionRun extends LockingRun implements TwoPhaseCommit.Listener
     }
   }
 
-  private void noteUnusedKeys() {
-    List<DatabaseKey> keys = declaredKeys();
-    long unused = 0;
-    for (int i = 0; i < Math.min(keys.size(), Long.SIZE); i++) {
-      unused |= reads().wasUsed(segmentOf(keys.get(i)), keys.get(i)) ? 0 : 1L << i;
-    }
-    driver().unusedKeys().note(scriptHash(), unused);
-  }
-
-  private boolean isScript() {
-    return command.is(CommandFlag.NO_MANDATORY_KEYS);
-  }
-
-  private int scriptHash() {
-    return Arrays.hashCode(transaction().arguments().get(1));
-  }
-
-  private List<DatabaseKey> declaredKeys() {
+  final List<DatabaseKey> declaredKeys() {
     return command.keys().keysOf(transaction().arguments()).stream()
         .map(key -> new DatabaseKey(transaction().context().database(), Key.of(key)))
         .toList();
   }
 
-  private int segmentOf(DatabaseKey key) {
+  final int segmentOf(DatabaseKey key) {
     return driver().services().layout().segmentOfKey(key.key().bytes());
   }
 }

@@ -22,7 +22,7 @@ import java.util.SortedMap;
  * is unlocked first, and a waiter for a lower segment then finds it free.
  *
  * <p>A segment without changes only confirms that its locks lasted until now. If at most one
- * segment has changes, there is no intent, no commit record and no disk sync.
+ * segment has changes, and they need no log, there is no intent, no commit record and no disk sync.
  *
  * @param needsMemory whether a segment that is full refuses new values
  */
@@ -73,7 +73,7 @@ record TwoPhaseCommit(
       return;
     }
     Changes own = changes.lastEntry().getValue();
-    boolean recorded = changes.size() > 1;
+    boolean recorded = changes.size() > 1 || own.hasLog();
     Decide.Builder decide =
         Decide.newBuilder()
             .setChanges(own)
@@ -96,6 +96,9 @@ record TwoPhaseCommit(
 
   private void decided(Reply reply, Listener listener) {
     if (StepStatus.OK.is(reply)) {
+      if (changes.lastEntry().getValue().hasLog()) {
+        sender.resolve(anchor(), /* commit= */ true);
+      }
       prepared().reversed().forEach(segment -> sender.resolve(segment, /* commit= */ true));
       listener.committed();
     } else if (isUnknown(reply)) {

@@ -1,65 +1,87 @@
 package io.starling.node.transaction.evaluation;
 
-import io.starling.node.command.CommandServices;
+import io.starling.node.command.Command;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.argument.Limits;
+import java.util.function.BooleanSupplier;
 
-/** Limits the work of one evaluation, and more tightly once it runs on guesses. */
-final class EvaluationBudget {
-  private static final long SPECULATION_UNITS_MIN = Limits.WORK_UNITS_MAX / 20;
-  private static final long UNTIMED_UNITS = Limits.WORK_UNITS_MAX / 50;
-  private static final long UNITS_BETWEEN_CHECKS = 1_000;
+/** Limits one evaluation of a transaction, and decides what happens where it lacks data. */
+abstract class EvaluationBudget {
   private static final int ACCESS_UNITS = 2;
   private static final int NEW_ENTRY_UNITS = 8;
   private static final int COPIED_BYTES_PER_UNIT = 256;
 
-  /** Lets the changes of a transaction hold at most 64 MB. */
+  /** Lets the changes of a transaction on an event loop hold at most 64 MB. */
   private static final int HELD_BYTES_PER_UNIT = 32;
 
-  private final CommandServices services;
-  private long limit = Limits.WORK_UNITS_MAX;
-  private long nextCheck = UNTIMED_UNITS;
+  private static final long SPECULATION_UNITS_MIN = Limits.WORK_UNITS_MAX / 20;
+
   private long units;
+  private long nextCheckUnits;
   private long misses;
 
-  EvaluationBudget(CommandServices services) {
-    this.services = services;
+  /** Called when the work has passed the last result, which is at first 0. Throws to end it. */
+  abstract long check();
+
+  /**
+   * Whether something is known. If not, the evaluation goes on with a guess, only to find out what
+   * else it needs.
+   *
+   * @param need tells the same, and notes the need in the read set
+   */
+  abstract boolean require(BooleanSupplier need);
+
+  abstract void checkValue(long length);
+
+  abstract void checkReply(long bytes);
+
+  abstract void hold(long bytes);
+
+  /** See {@link SegmentView#tooLarge}. */
+  abstract LimitExceededException tooLarge(String message);
+
+  abstract int featureLevel();
+
+  /** A command begins, perhaps within another. Returns the argument for {@link #leave}. */
+  long enter(Command command) {
+    return 0;
   }
 
-  void charge(long more) {
-    units += Math.min(more, Limits.WORK_UNITS_MAX + 1);
-    if (units > limit) {
-      throw new LimitExceededException(
-          "the request exceeds the work limit; use smaller ranges or several commands");
-    }
-    if (units > nextCheck) {
-      nextCheck = units + UNITS_BETWEEN_CHECKS;
-      services.checkDeadline();
+  void leave(Command command, long entered) {}
+
+  final void charge(long more) {
+    units += Math.min(more, Integer.MAX_VALUE);
+    if (units > nextCheckUnits) {
+      nextCheckUnits = check();
     }
   }
 
-  void chargeAccess(long bytes) {
+  final void chargeAccess(long bytes) {
     charge(ACCESS_UNITS + bytes / COPIED_BYTES_PER_UNIT);
   }
 
+  /** For memory that lasts until the evaluation ends. */
   void chargeGrowth(boolean newEntry, long bytes) {
     charge((newEntry ? NEW_ENTRY_UNITS : 0) + bytes / HELD_BYTES_PER_UNIT);
   }
 
-  /** Unless something is known, the evaluation goes on only to find out what else it needs. */
-  boolean require(boolean known) {
-    if (!known && misses++ == 0) {
-      limit = Math.min(limit, 2 * units + SPECULATION_UNITS_MIN);
-    }
-    return known;
+  /** Counts a guess, and returns the work that looking for further needs is worth. */
+  final long missed() {
+    misses++;
+    nextCheckUnits = Math.min(nextCheckUnits, units);
+    return units + SPECULATION_UNITS_MIN;
   }
 
   /** How often something was required that is not known. */
-  long misses() {
+  final long misses() {
     return misses;
   }
 
-  long units() {
+  final long units() {
     return units;
+  }
+
+  static LimitExceededException endOfSpeculation() {
+    return new LimitExceededException("the evaluation has guessed enough");
   }
 }

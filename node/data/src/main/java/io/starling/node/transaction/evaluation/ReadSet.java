@@ -13,6 +13,7 @@ public final class ReadSet {
 
   private final ReplyGuesses.History guesses = new ReplyGuesses.History();
   private TransactionTime time = new TransactionTime();
+  private long unlockCount;
 
   /** Makes the segment a participant. */
   public SegmentReads of(int segment) {
@@ -40,9 +41,21 @@ public final class ReadSet {
 
   /** Forgets what was read under a segment's grant. */
   public void unlocked(int segment) {
+    unlockCount += 1L + of(segment).expiryCount();
     segments.put(segment, of(segment).unlocked());
     time = new TransactionTime();
   }
+
+  /** While this stays equal, an evaluation that has begun may go on. */
+  public Basis basis() {
+    return new Basis(
+        unlockCount + segments.values().stream().mapToLong(SegmentReads::expiryCount).sum(),
+        time.nowMillis(),
+        hasOneTime());
+  }
+
+  /** See {@link #basis}. */
+  public record Basis(long voidedReads, long nowMillis, boolean hasOneTime) {}
 
   public boolean holdsLocks() {
     return segments.values().stream().anyMatch(segment -> segment.grant() != 0);
@@ -82,6 +95,10 @@ public final class ReadSet {
   /** Whether a guessed reply may have led to keys that the transaction does not need. */
   public boolean followedGuesses() {
     return guesses.used;
+  }
+
+  boolean forbidsGuesses() {
+    return guesses.forbidden;
   }
 
   public void forbidGuesses() {

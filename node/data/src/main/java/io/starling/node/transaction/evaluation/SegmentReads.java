@@ -1,19 +1,19 @@
 package io.starling.node.transaction.evaluation;
 
 import io.starling.node.command.observe.DatabaseKey;
-import io.starling.node.keyspace.Change;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Head;
 import io.starling.node.transaction.proto.TransactionProto.Invocation;
+import io.starling.node.transaction.proto.TransactionProto.KeyName;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
-import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.Version;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +24,28 @@ public final class SegmentReads {
   private static final long REQUEST_BYTES_MAX = 4 << 20;
   private static final int ITEM_OVERHEAD_BYTES = 16;
 
-  /** An absent head is an empty Optional. */
-  private final Map<DatabaseKey, Optional<Entry>> heads = new LinkedHashMap<>();
+  private static final int REQUEST_KEYS_MAX = 2_048;
+  private static final int USED_KEYS_MAX = 1_024;
+
+  /** What a lock takes at the primary besides its key. */
+  private static final int LOCK_OVERHEAD_BYTES = 160;
+
+  /**
+   * A stored head.
+   *
+   * @param value null if it is long, and nobody has asked for it
+   */
+  record Known(EntryHeader header, byte @Nullable [] value) {}
+
+  /** An absent head has the value null. */
+  private final Map<DatabaseKey, @Nullable Known> heads = new LinkedHashMap<>();
 
   private final PageReads pages = new PageReads();
   private final Map<Invocation, Locked.Result> results = new LinkedHashMap<>();
-  private final LinkedHashSet<DatabaseKey> missingHeads = new LinkedHashSet<>();
+
+  /** With whether the value is needed. */
+  private final LinkedHashMap<DatabaseKey, Boolean> missingHeads = new LinkedHashMap<>();
+
   private final LinkedHashSet<Invocation> missingResults = new LinkedHashSet<>();
   private final Set<DatabaseKey> used = new LinkedHashSet<>();
 
@@ -46,6 +62,7 @@ public final class SegmentReads {
   private boolean outdated;
   private long grant;
   private long bytes;
+  private long lockedBytes;
   private boolean wantsWhole;
   private boolean holdsWhole;
   private boolean outOfMemory;
@@ -113,8 +130,18 @@ public final class SegmentReads {
     }
   }
 
-  private static boolean hasExpired(Optional<Entry> head, long millis) {
-    return head.isPresent() && !head.get().header().isVisibleAt(millis);
+  private static boolean hasExpired(@Nullable Known head, long millis) {
+    return head != null && !head.header().isVisibleAt(millis);
+  }
+
+  /** Rises whenever something that was read becomes void. */
+  int expiryCount() {
+    return expiryCount;
+  }
+
+  /** The size of its locks at the primary. */
+  public long lockedBytes() {
+    return lockedBytes;
   }
 
   private void noteDeadline(long millis) {
@@ -141,7 +168,17 @@ public final class SegmentReads {
   public boolean needHead(DatabaseKey key) {
     boolean known = heads.containsKey(key);
     if (!known) {
-      missingHeads.add(key);
+      missingHeads.putIfAbsent(key, false);
+    }
+    return known;
+  }
+
+  /** Like {@link #needHead}, for the head with its value. */
+  boolean needValue(DatabaseKey key) {
+    Known head = heads.get(key);
+    boolean known = head == null ? heads.containsKey(key) : head.value() != null;
+    if (!known) {
+      missingHeads.put(key, true);
     }
     return known;
   }
@@ -163,9 +200,11 @@ public final class SegmentReads {
     return used.contains(key);
   }
 
-  @Nullable Entry head(DatabaseKey key) {
-    used.add(key);
-    return heads.getOrDefault(key, Optional.empty()).orElse(null);
+  @Nullable Known head(DatabaseKey key) {
+    if (used.size() < USED_KEYS_MAX) {
+      used.add(key);
+    }
+    return heads.get(key);
   }
 
   Locked.Result result(Invocation query) {
@@ -176,10 +215,12 @@ public final class SegmentReads {
   public Lock.Builder request() {
     Lock.Builder lock = Lock.newBuilder().setWholeSegment(wantsWhole);
     long size = 0;
-    for (Iterator<DatabaseKey> each = missingHeads.iterator();
-        each.hasNext() && size < REQUEST_BYTES_MAX; ) {
-      DatabaseKey key = each.next();
-      lock.addKeys(Steps.encode(key));
+    for (Iterator<Map.Entry<DatabaseKey, Boolean>> each = missingHeads.entrySet().iterator();
+        each.hasNext() && size < REQUEST_BYTES_MAX && lock.getKeysCount() < REQUEST_KEYS_MAX; ) {
+      Map.Entry<DatabaseKey, Boolean> missing = each.next();
+      DatabaseKey key = missing.getKey();
+      KeyName name = Steps.encode(key);
+      lock.addKeys(missing.getValue() ? name.toBuilder().setWithValue(true).build() : name);
       size += key.key().length() + ITEM_OVERHEAD_BYTES;
     }
     for (Iterator<Invocation> each = missingResults.iterator();
@@ -200,25 +241,31 @@ public final class SegmentReads {
     outOfMemory = reply.getOutOfMemory();
     backupsFull = reply.getBackupsFull();
     for (Locked.Lookup lookup : reply.getHeadsList()) {
-      Head head = lookup.getHead();
-      DatabaseKey key = missingHeads.removeFirst();
-      bytes += key.observedBytes() + lookup.getSerializedSize();
-      heads.put(
-          key,
-          lookup.hasHead()
-              ? Optional.of(
-                  new Change(
-                          head.getValue().toByteArray(),
-                          head.getExpireAtMillis(),
-                          head.getValueFlags())
-                      .preview())
-              : Optional.empty());
+      DatabaseKey key = Objects.requireNonNull(missingHeads.pollFirstEntry()).getKey();
+      if (!heads.containsKey(key)) {
+        bytes += key.observedBytes();
+        lockedBytes += key.key().length() + LOCK_OVERHEAD_BYTES;
+      }
+      bytes += lookup.getSerializedSize();
+      heads.put(key, lookup.hasHead() ? known(lookup.getHead()) : null);
     }
     pages.add(reply);
     for (Locked.Result result : reply.getResultsList()) {
       results.put(missingResults.removeFirst(), result);
       bytes += result.getSerializedSize();
     }
+  }
+
+  private static Known known(Head head) {
+    int omitted = head.getOmittedLength();
+    return new Known(
+        new EntryHeader(
+            Version.ZERO,
+            head.getExpireAtMillis(),
+            head.getValueFlags(),
+            omitted + head.getValue().size(),
+            0),
+        omitted > 0 ? null : head.getValue().toByteArray());
   }
 
   private void addTime(Locked reply) {
@@ -235,16 +282,20 @@ public final class SegmentReads {
     if (reply.getExpiryCount() != expiryCount) {
       expiryCount = reply.getExpiryCount();
       expiredAtMillis = nowMillis;
-      heads.replaceAll((key, head) -> hasExpired(head, nowMillis) ? Optional.empty() : head);
+      heads.replaceAll((key, head) -> hasExpired(head, nowMillis) ? null : head);
       results.clear();
     }
   }
 
-  /** The state after the grant is given up: nothing is known, and the same keys are needed. */
+  /**
+   * The state after the grant is given up: nothing is known, and the same keys are needed. Those
+   * that it has not got come first, so that it waits for them.
+   */
   SegmentReads unlocked() {
     SegmentReads fresh = new SegmentReads();
-    fresh.missingHeads.addAll(heads.keySet());
-    fresh.missingHeads.addAll(missingHeads);
+    fresh.missingHeads.putAll(missingHeads);
+    heads.forEach(
+        (key, head) -> fresh.missingHeads.putIfAbsent(key, head != null && head.value() != null));
     fresh.wantsWhole = wantsWhole;
     return fresh;
   }

@@ -2,12 +2,11 @@ package io.starling.node.transaction.evaluation;
 
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.command.paged.PageExtent;
 import io.starling.node.keyspace.Footprint;
-import io.starling.node.transaction.Steps;
-import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Changes.DatabaseChange;
-import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
 import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.SegmentLayout;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +33,16 @@ final class SpanningHeads {
 
   /** Receives a changed key with its head before and after. */
   interface ChangeVisitor {
-    void visit(Key key, @Nullable Entry before, @Nullable Entry now);
+    void visit(Key key, @Nullable EntryHeader before, @Nullable Entry now);
+  }
+
+  /** Receives a changed key with its new head, or null for a removal. */
+  interface Exporter {
+    void export(DatabaseKey name, @Nullable Entry head);
   }
 
   private final ReadSet reads;
-  private final SpanningPages pages;
+  private final TransactionPages pages;
   private final UndoLog undo;
   private final EvaluationBudget budget;
   private final SegmentLayout layout;
@@ -50,7 +55,7 @@ final class SpanningHeads {
 
   SpanningHeads(
       ReadSet reads,
-      SpanningPages pages,
+      TransactionPages pages,
       UndoLog undo,
       EvaluationBudget budget,
       SegmentLayout layout) {
@@ -74,24 +79,57 @@ final class SpanningHeads {
     DatabaseKey name = new DatabaseKey(spaceOf(database), key);
     Entry entry = writtenIn(segment).get(name);
     if (entry == null) {
-      Entry stored = stored(segment, name);
-      entry = stored == null ? REMOVED : pages.importHead(segment, stored);
+      SegmentReads.Known stored = stored(segment, name, /* withValue= */ true);
+      entry = stored == null ? REMOVED : pages.importHead(segment, entryOf(stored));
     }
     budget.chargeAccess((long) key.length() + entry.value().length);
     return entry.isTombstone() ? null : entry;
   }
 
-  private @Nullable Entry stored(int segment, DatabaseKey name) {
+  /** A value that is still missing is guessed as zeros, which agrees with its header. */
+  private static Entry entryOf(SegmentReads.Known stored) {
+    byte[] value = stored.value();
+    return new Entry(
+        stored.header(), value == null ? new byte[stored.header().valueLength()] : value);
+  }
+
+  /** Needs no value. */
+  @Nullable EntryHeader header(int database, Key key) {
+    int segment = layout.segmentOfKey(key.bytes());
+    DatabaseKey name = new DatabaseKey(spaceOf(database), key);
+    budget.chargeAccess(key.length());
+    Entry entry = writtenIn(segment).get(name);
+    if (entry != null) {
+      return entry.isTombstone() ? null : entry.header();
+    }
+    return storedHeader(segment, name);
+  }
+
+  private @Nullable EntryHeader storedHeader(int segment, DatabaseKey name) {
+    SegmentReads.Known stored = stored(segment, name, /* withValue= */ false);
+    return stored == null ? null : stored.header();
+  }
+
+  /** The pages that a key had before the transaction; null if none. */
+  @Nullable PageExtent storedPages(int segment, DatabaseKey name) {
+    SegmentReads.Known stored = stored(segment, name, /* withValue= */ false);
+    return stored == null || !stored.header().isPaged()
+        ? null
+        : PageExtent.ofHead(Objects.requireNonNull(stored.value()));
+  }
+
+  private SegmentReads.@Nullable Known stored(int segment, DatabaseKey name, boolean withValue) {
     if (!isStored(name.database())) {
       return null;
     }
-    if (!budget.require(reads.of(segment).needHead(name))) {
+    SegmentReads known = reads.of(segment);
+    if (!budget.require(() -> withValue ? known.needValue(name) : known.needHead(name))) {
       budget.chargeGrowth(/* newEntry= */ true, name.key().length());
     }
-    return reads.of(segment).head(name);
+    return known.head(name);
   }
 
-  /** Sets or, with null, removes a key that {@link #get} was asked for. */
+  /** Sets or, with null, removes a key whose header was asked for. */
   void put(int database, Key key, @Nullable Entry head) {
     Entry entry = head == null ? REMOVED : head;
     Entry before =
@@ -120,14 +158,20 @@ final class SpanningHeads {
       throw new LimitExceededException(
           "a transaction can flush or swap at most " + DATABASE_CHANGES_MAX + " databases");
     }
-    for (int segment = 0; segment < layout.segmentCount(); segment++) {
-      budget.require(reads.of(segment).needWhole());
-    }
+    budget.require(this::needAllSegments);
     budget.charge(layout.segmentCount());
     DatabaseMap before = spaces;
     undo.note("spaces", () -> spaces = before);
     spaces = next;
     undo.append("database changes", databaseChanges, change.build());
+  }
+
+  private boolean needAllSegments() {
+    boolean held = true;
+    for (int segment = 0; segment < layout.segmentCount(); segment++) {
+      held &= reads.of(segment).needWhole();
+    }
+    return held;
   }
 
   void forEachChange(int segment, int space, ChangeVisitor visitor) {
@@ -137,7 +181,7 @@ final class SpanningHeads {
             (name, entry) -> {
               if (name.database() == space) {
                 visitor.visit(
-                    name.key(), stored(segment, name), entry.isTombstone() ? null : entry);
+                    name.key(), storedHeader(segment, name), entry.isTombstone() ? null : entry);
               }
             });
   }
@@ -153,47 +197,40 @@ final class SpanningHeads {
       for (Map.Entry<DatabaseKey, Entry> change : writtenIn(segment).entrySet()) {
         Key key = change.getKey().key();
         bytes += Footprint.of(key, change.getValue());
-        bytes -= Footprint.of(key, stored(segment, change.getKey()));
+        SegmentReads.Known old = stored(segment, change.getKey(), /* withValue= */ false);
+        if (old != null) {
+          bytes -=
+              Footprint.of(
+                  key, old.header(), Objects.requireNonNullElse(old.value(), REMOVED.value()));
+        }
       }
     }
     return bytes;
   }
 
-  /** The changes of each segment that has any. */
-  SortedMap<Integer, Changes> export() {
-    SortedMap<Integer, Changes> all = new TreeMap<>();
-    for (int segment : reads.segments()) {
-      if (!databaseChanges.isEmpty() || !writtenIn(segment).isEmpty()) {
-        all.put(segment, exportSegment(segment));
-      }
-    }
-    return all;
+  /** In ascending order. */
+  List<Integer> changedSegments() {
+    return reads.segments().stream()
+        .filter(segment -> !databaseChanges.isEmpty() || !writtenIn(segment).isEmpty())
+        .toList();
   }
 
-  private Changes exportSegment(int segment) {
-    Changes.Builder changes = Changes.newBuilder().addAllDatabases(databaseChanges);
+  List<DatabaseChange> databaseChanges() {
+    return databaseChanges;
+  }
+
+  /** Shows the changes of keys that come before the database changes, or after them. */
+  void export(int segment, boolean afterFlush, Exporter exporter) {
     writtenIn(segment)
         .forEach(
             (name, entry) -> {
+              Entry head = entry.isTombstone() ? null : entry;
               int database = spaces.databaseOf(name.database());
-              if (isStored(name.database())) {
-                changes.addKeys(exportKey(segment, name, entry));
-              } else if (database >= 0) {
-                changes.addKeysAfterFlush(
-                    exportKey(segment, new DatabaseKey(database, name.key()), entry));
+              if (!afterFlush && isStored(name.database())) {
+                exporter.export(name, head);
+              } else if (afterFlush && !isStored(name.database()) && database >= 0) {
+                exporter.export(new DatabaseKey(database, name.key()), head);
               }
             });
-    Changes built = changes.build();
-    WriteLimit.check(built);
-    return built;
-  }
-
-  private KeyChange exportKey(int segment, DatabaseKey name, Entry entry) {
-    budget.charge(1);
-    KeyChange.Builder change = KeyChange.newBuilder().setName(Steps.encode(name));
-    if (!entry.isTombstone()) {
-      pages.exportHead(segment, entry, change);
-    }
-    return change.build();
   }
 }

@@ -1,13 +1,10 @@
 package io.starling.node.transaction.evaluation;
 
-import io.starling.node.command.Pages;
 import io.starling.node.command.paged.PageExtent;
-import io.starling.node.keyspace.Change;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
 import io.starling.node.transaction.proto.TransactionProto.Invocation;
 import io.starling.storage.entry.Entry;
-import io.starling.storage.entry.EntryHeader;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,26 +16,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The pages of one evaluation. File ids are unique only within a segment, so heads get ids of this
- * class when they are read, and real ones when they are written back.
- */
-final class SpanningPages implements Pages {
+/** The pages of an evaluation on an event loop. */
+final class SpanningPages implements TransactionPages {
   /** Ends a command that needs a page which has not been read yet. */
   static final class MissingPageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    private final transient SpanningPages pages;
     private final long file;
     private final int page;
 
-    MissingPageException(long file, int page) {
+    MissingPageException(SpanningPages pages, long file, int page) {
       super(null, null, false, false);
+      this.pages = pages;
       this.file = file;
       this.page = page;
     }
-  }
 
-  /** Where the stored pages of a file are. */
-  private record Origin(int segment, PageExtent extent) {}
+    void prefetch(Invocation command, boolean severalKeys) {
+      pages.prefetch(this, command, severalKeys);
+    }
+  }
 
   private record PageId(long file, int number) {}
 
@@ -47,7 +44,7 @@ final class SpanningPages implements Pages {
 
   private final ReadSet reads;
   private final UndoLog undo;
-  private final EvaluationBudget budget;
+  private final LoopBudget budget;
   private final int pageBytes;
   private final boolean mayReadAhead;
   private final Map<Long, Origin> origins = new LinkedHashMap<>();
@@ -61,7 +58,7 @@ final class SpanningPages implements Pages {
   private final Set<Long> filesReadAhead = new LinkedHashSet<>();
   private long lastFile;
 
-  SpanningPages(ReadSet reads, UndoLog undo, EvaluationBudget budget, int pageBytes) {
+  SpanningPages(ReadSet reads, UndoLog undo, LoopBudget budget, int pageBytes) {
     this.reads = reads;
     this.undo = undo;
     this.budget = budget;
@@ -69,18 +66,11 @@ final class SpanningPages implements Pages {
     this.mayReadAhead = reads.mayGuess();
   }
 
-  /** A stored head as commands see it. */
-  Entry importHead(int segment, Entry stored) {
-    EntryHeader header = stored.header();
-    if (!header.isPaged()) {
-      return stored;
-    }
-    Origin origin = new Origin(segment, PageExtent.ofHead(stored.value()));
+  @Override
+  public long fileOf(Origin origin) {
     long file = files.computeIfAbsent(origin, unused -> newFile());
     origins.put(file, origin);
-    return new Change(
-            PageExtent.withFile(stored.value(), file), header.expireAtMillis(), header.valueFlags())
-        .preview();
+    return file;
   }
 
   /** Adds a head and its changed pages to a change; all pages if they come from another segment. */
@@ -104,7 +94,7 @@ final class SpanningPages implements Pages {
   }
 
   private void exportFile(PageExtent extent, KeyChange.Builder change) {
-    WriteLimit.check(extent.bytes(), extent.pageCount());
+    WriteLimit.check(extent.bytes(), extent.pageCount(), budget);
     for (int number = 1;
         number <= extent.lastPage() && change.getPagesCount() < extent.pageCount();
         number++) {
@@ -121,7 +111,7 @@ final class SpanningPages implements Pages {
    * unless they depend on keys elsewhere or on the transaction's earlier changes. The first is
    * expected of a command on several keys; the second shows when a trial has not sufficed.
    */
-  void prefetch(MissingPageException missing, Invocation command, boolean severalKeys) {
+  private void prefetch(MissingPageException missing, Invocation command, boolean severalKeys) {
     Origin origin = Objects.requireNonNull(origins.get(missing.file));
     PageReads stored = reads.of(origin.segment()).pages();
     stored.addTrial(command, origin.extent().file());
@@ -140,7 +130,8 @@ final class SpanningPages implements Pages {
     Origin origin = origins.get(file);
     return origin == null
         || written.containsKey(new PageId(file, page))
-        || budget.require(reads.of(origin.segment()).pages().need(origin.extent().file(), page));
+        || budget.require(
+            () -> reads.of(origin.segment()).pages().need(origin.extent().file(), page));
   }
 
   @Override
@@ -156,7 +147,7 @@ final class SpanningPages implements Pages {
   @Override
   public byte @Nullable [] read(long file, int page) {
     if (!isKnown(file, page)) {
-      throw new MissingPageException(file, page);
+      throw new MissingPageException(this, file, page);
     }
     Origin origin = origins.get(file);
     PageId id = new PageId(file, page);

@@ -128,7 +128,7 @@ record SpanningScans(
         (key, before, now) -> {
           if (now == null || !wanted.test(key, now.header().type())) {
             keys.remove(key);
-          } else if (place == 0 && (before == null || !wanted.test(key, before.header().type()))) {
+          } else if (place == 0 && (before == null || !wanted.test(key, before.type()))) {
             keys.add(key);
           }
         });
@@ -141,7 +141,7 @@ record SpanningScans(
       return Locked.Result.getDefaultInstance();
     }
     Invocation query = Steps.invocation(space(), arguments);
-    budget.require(reads.of(segment).needResult(query));
+    budget.require(() -> reads.of(segment).needResult(query));
     Locked.Result result = reads.of(segment).result(query);
     budget.chargeGrowth(
         /* newEntry= */ true, (long) query.getSerializedSize() + result.getSerializedSize());

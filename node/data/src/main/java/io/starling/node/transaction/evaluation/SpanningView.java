@@ -9,6 +9,7 @@ import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.Pages;
 import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.SegmentView.ScanStep;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
@@ -21,91 +22,89 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
-import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All segments as one evaluation of a transaction sees them. What has not been read yet is guessed
- * and noted in the {@link ReadSet}; such an evaluation is discarded and repeated.
- */
-public final class SpanningView implements SegmentView {
-  private static final int EFFECT_UNITS = 4;
-  private static final int EFFECT_BYTES_PER_UNIT = 16;
-
-  /**
-   * Valid only if the read set is complete afterwards.
-   *
-   * @param changes by segment
-   */
-  public record Result(Reply reply, SortedMap<Integer, Changes> changes, List<Effect> effects) {
-    public static Result of(Reply reply) {
-      return new Result(reply, Collections.emptySortedMap(), List.of());
-    }
-  }
+/** All segments as one evaluation of a transaction sees them. */
+final class SpanningView implements SegmentView {
 
   private final ReadSet reads;
   private final CommandServices services;
   private final boolean hasOneTime;
   private final RandomGenerator random;
 
-  private final UndoLog undo = new UndoLog();
+  private final UndoLog undo;
   private final EvaluationBudget budget;
-  private final SpanningPages pages;
+  private final TransactionPages pages;
   private final SpanningHeads heads;
   private final SpanningScans scans;
   private final ReplyGuesses guesses;
   private final List<Effect> effects = new ArrayList<>();
   private ClientContext context = ClientContext.DEFAULT;
+  private int onlySegment = Transaction.ANY_SEGMENT;
 
   /** That of the running command. */
   private long nowMillis;
 
   /** With the same time and seed, a repeated evaluation asks for the same keys. */
-  public SpanningView(ReadSet reads, CommandServices services, long seed) {
+  SpanningView(
+      ReadSet reads,
+      CommandServices services,
+      long seed,
+      UndoLog undo,
+      EvaluationBudget budget,
+      TransactionPages pages) {
     this.reads = reads;
     this.services = services;
     this.nowMillis = reads.nowMillis();
     this.hasOneTime = reads.hasOneTime();
     this.random = new SplittableRandom(seed);
-    this.budget = new EvaluationBudget(services);
-    this.pages = new SpanningPages(reads, undo, budget, services.pageBytes());
+    this.undo = undo;
+    this.budget = budget;
+    this.pages = pages;
     this.heads = new SpanningHeads(reads, pages, undo, budget, services.layout());
     this.scans = new SpanningScans(this, reads, heads, budget);
     this.guesses = new ReplyGuesses(reads.guesses());
   }
 
-  /** Evaluates the transaction's request; once for each view. */
-  public Result evaluate(Command command, Transaction transaction) {
+  /**
+   * Evaluates the transaction's request; once for each view.
+   *
+   * @param export gives the changes of a segment, unless something was guessed
+   */
+  Evaluated evaluate(Command command, Transaction transaction, IntFunction<Changes> export) {
     context = transaction.context();
-    long began = services.coordinating();
+    onlySegment = transaction.segment();
     try {
       Reply reply = NestedCommands.EVALUATOR.evaluate(this, command, transaction.arguments());
+      if (budget.misses() > 0) {
+        return Evaluated.of(reply);
+      }
       if (reads.areBackupsFull()
           && CommandTable.runsWritingScript(transaction.arguments())
           && heads.growth() > 0) {
-        return Result.of(
+        return Evaluated.of(
             Reply.failure(ErrorCode.OOM, "too many replicas have reached 'maxmemory'"));
       }
-      return reads.incomplete().isEmpty()
-          ? new Result(reply, heads.export(), effects)
-          : Result.of(reply);
+      SortedMap<Integer, Changes> changes = new TreeMap<>();
+      heads.changedSegments().forEach(segment -> changes.put(segment, export.apply(segment)));
+      return new Evaluated(reply, changes, effects);
     } catch (LimitExceededException exceeded) {
-      return Result.of(Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage())));
-    } finally {
-      if (!reads.incomplete().isEmpty()) {
-        services.scriptStatistics().discard();
-      }
-      services.coordinated(reads.segments(), workUnits(), began);
+      return Evaluated.of(Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage())));
     }
+  }
+
+  SpanningHeads heads() {
+    return heads;
   }
 
   @Override
@@ -125,18 +124,19 @@ public final class SpanningView implements SegmentView {
     long callerMillis = nowMillis;
     nowMillis = timeOf(command, arguments);
     int savepoint = savepoint();
+    long entered = budget.enter(command);
     try {
       return SegmentView.super.evaluateNested(
           command, Objects.requireNonNullElse(scans.evaluatorOf(command), evaluator), arguments);
     } catch (SpanningPages.MissingPageException missing) {
       rollBackTo(savepoint);
       context = caller;
-      pages.prefetch(
-          missing,
+      missing.prefetch(
           Steps.invocation(caller.database(), arguments),
           command.keys().keysOf(arguments).size() > 1);
       return Reply.NIL;
     } finally {
+      budget.leave(command, entered);
       release(savepoint);
       nowMillis = callerMillis;
     }
@@ -151,8 +151,13 @@ public final class SpanningView implements SegmentView {
   }
 
   @Override
+  public boolean holds(byte[] key) {
+    return holdsAllKeys() || services.layout().segmentOfKey(key) == onlySegment;
+  }
+
+  @Override
   public boolean holdsAllKeys() {
-    return true;
+    return onlySegment == Transaction.ANY_SEGMENT || services.layout().segmentCount() == 1;
   }
 
   @Override
@@ -167,8 +172,7 @@ public final class SpanningView implements SegmentView {
 
   @Override
   public @Nullable EntryHeader header(Key key) {
-    Entry entry = get(key);
-    return entry == null ? null : entry.header();
+    return heads.header(context.database(), key);
   }
 
   @Override
@@ -178,7 +182,7 @@ public final class SpanningView implements SegmentView {
 
   @Override
   public void update(Key key, byte[] value, long expireAtMillis, int valueFlags) {
-    if (get(key) == null) {
+    if (header(key) == null) {
       notify(EventClass.NEW_KEY, "new", key);
     }
     heads.put(context.database(), key, new Change(value, expireAtMillis, valueFlags).preview());
@@ -186,7 +190,7 @@ public final class SpanningView implements SegmentView {
 
   @Override
   public void delete(Key key) {
-    if (get(key) != null) {
+    if (header(key) != null) {
       heads.put(context.database(), key, null);
     }
   }
@@ -262,12 +266,37 @@ public final class SpanningView implements SegmentView {
 
   @Override
   public int featureLevel() {
-    return FeatureLevel.DATA_TYPES;
+    return budget.featureLevel();
   }
 
   @Override
   public void charge(long units) {
     budget.charge(units);
+  }
+
+  @Override
+  public void checkValue(long length) {
+    budget.checkValue(length);
+  }
+
+  @Override
+  public void checkReply(long bytes) {
+    budget.checkReply(bytes);
+  }
+
+  @Override
+  public void hold(long bytes) {
+    budget.hold(bytes);
+  }
+
+  @Override
+  public boolean isLarge() {
+    return budget instanceof WorkerBudget;
+  }
+
+  @Override
+  public LimitExceededException tooLarge(String message) {
+    return budget.tooLarge(message);
   }
 
   @Override
@@ -292,11 +321,13 @@ public final class SpanningView implements SegmentView {
 
   @Override
   public void emit(Effect effect) {
-    charge(
-        (long) EFFECT_UNITS
-            + (effect instanceof Effect.KeyEvent event
-                ? event.key().length() / EFFECT_BYTES_PER_UNIT
-                : 0));
+    budget.chargeGrowth(
+        /* newEntry= */ true,
+        switch (effect) {
+          case Effect.KeyEvent event -> event.key().length();
+          case Effect.Publication it -> (long) it.channel().length + it.message().length;
+          case Effect.Block block -> 0;
+        });
     undo.append("effects", effects, effect);
   }
 

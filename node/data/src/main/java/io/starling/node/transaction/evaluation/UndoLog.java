@@ -1,24 +1,57 @@
 package io.starling.node.transaction.evaluation;
 
+import io.starling.node.command.LimitExceededException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The open savepoints of an evaluation. Each keeps one undo action for each thing that changed. */
+/**
+ * The open savepoints of an evaluation. Each keeps one undo action for each thing that changed, up
+ * to a limit. Commands check their arguments first, so few are refused after many changes.
+ */
 final class UndoLog {
-  private final List<Map<Object, Runnable>> frames = new ArrayList<>();
+  private static final class Frame {
+    private final Map<Object, Runnable> undo = new LinkedHashMap<>();
+    private long weight;
+  }
+
+  private final long weightMax;
+  private final List<Frame> frames = new ArrayList<>();
+
+  /**
+   * @param weightMax of a savepoint, beyond which it cannot be rolled back
+   */
+  UndoLog(long weightMax) {
+    this.weightMax = weightMax;
+  }
 
   int open() {
-    frames.add(new LinkedHashMap<>());
+    frames.add(new Frame());
     return frames.size();
+  }
+
+  /** Whether {@link #note} would keep anything. */
+  boolean isRecording() {
+    return !frames.isEmpty() && frames.getLast().weight <= weightMax;
   }
 
   /** Call this before changing {@code subject}. */
   void note(Object subject, Runnable undo) {
-    if (!frames.isEmpty()) {
-      frames.getLast().putIfAbsent(subject, undo);
+    note(subject, undo, 1);
+  }
+
+  void note(Object subject, Runnable undo, long weight) {
+    if (isRecording() && frames.getLast().undo.putIfAbsent(subject, undo) == null) {
+      addWeight(weight);
+    }
+  }
+
+  private void addWeight(long weight) {
+    frames.getLast().weight += weight;
+    if (!isRecording()) {
+      frames.getLast().undo.clear();
     }
   }
 
@@ -46,14 +79,24 @@ final class UndoLog {
   /** Closes a savepoint and all later ones, and keeps their changes. */
   void release(int savepoint) {
     while (frames.size() >= savepoint) {
-      frames.removeLast().forEach(this::note);
+      Frame closed = frames.removeLast();
+      if (isRecording()) {
+        closed.undo.forEach(frames.getLast().undo::putIfAbsent);
+        addWeight(closed.weight);
+      }
     }
   }
 
   /** The savepoint stays open. */
   void rollBackTo(int savepoint) {
     release(savepoint + 1);
-    frames.getLast().values().forEach(Runnable::run);
-    frames.getLast().clear();
+    if (!isRecording()) {
+      throw new LimitExceededException(
+          "a command failed after too many changes to undo; nothing was changed");
+    }
+    Frame frame = frames.getLast();
+    frame.undo.values().forEach(Runnable::run);
+    frame.undo.clear();
+    frame.weight = 0;
   }
 }

@@ -1,6 +1,5 @@
 package io.starling.node.transaction.evaluation;
 
-import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
@@ -11,7 +10,7 @@ import java.util.List;
  * can be applied within a lease.
  */
 final class WriteLimit {
-  private static final long BYTES_MAX = 11L << 20;
+  static final long BYTES_MAX = 11L << 20;
 
   /** Covers the stored key's prefix, and the garbage entry of a replaced value. */
   private static final int ENTRY_BYTES = 128;
@@ -20,25 +19,21 @@ final class WriteLimit {
 
   private WriteLimit() {}
 
-  static void check(Changes changes) {
+  static void check(Changes changes, LoopBudget budget) {
     check(
         changes.getSerializedSize(),
-        entriesOf(changes.getKeysList()) + entriesOf(changes.getKeysAfterFlushList()));
+        entriesOf(changes.getKeysList()) + entriesOf(changes.getKeysAfterFlushList()),
+        budget);
     // The segment counts the changed entries again for each flush or swap.
     if (entriesOf(changes.getKeysList()) * changes.getDatabasesCount() * RECOUNT_UNITS
         > Limits.WORK_UNITS_MAX) {
-      throw new LimitExceededException(
+      throw budget.tooLarge(
           "the request exceeds the work limit; flush or swap databases in a separate transaction");
     }
   }
 
-  static void check(long bytes, long entries) {
-    if (bytes + ENTRY_BYTES * entries > BYTES_MAX) {
-      throw new LimitExceededException(
-          "a transaction across segments can write at most "
-              + BYTES_MAX
-              + " bytes to one segment; nothing was changed");
-    }
+  static void check(long bytes, long entries, LoopBudget budget) {
+    budget.checkWrite(bytes + ENTRY_BYTES * entries);
   }
 
   private static long entriesOf(List<KeyChange> keys) {

@@ -1,5 +1,6 @@
 package io.starling.node.transaction.participant;
 
+import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.TransactionId;
 import io.starling.storage.keyspace.TransactionRecord;
@@ -9,11 +10,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The locks of one transaction in one segment. */
 final class Grant {
+  enum Kind {
+    ORDINARY,
+    FENCE,
+    LARGE
+  }
+
   private static final int SENT_PAGES_MAX = 65_536;
 
   private final TransactionId id;
   private final long token;
   private final boolean fence;
+
+  private final boolean large;
 
   private final long ticket;
   private final Set<Key> keys = new LinkedHashSet<>();
@@ -22,10 +31,13 @@ final class Grant {
   private String watch = "";
   private long heldUntilNanos;
   private @Nullable TransactionRecord intent;
+  private boolean hasLog;
+  private int lastStagedFile = -1;
 
-  Grant(TransactionId id, long token, long ticket, boolean fence) {
+  Grant(TransactionId id, long token, long ticket, Kind kind) {
     this.ticket = ticket;
-    this.fence = fence;
+    this.fence = kind == Kind.FENCE;
+    this.large = kind == Kind.LARGE;
     this.id = id;
     this.token = token;
   }
@@ -37,6 +49,25 @@ final class Grant {
   /** A fence keeps transactions away from its keys, but neither commands nor other fences. */
   boolean isFence() {
     return fence;
+  }
+
+  /** Whether it is that of a large request, which may last long. */
+  boolean isLarge() {
+    return large;
+  }
+
+  /** Whether its intent has a log, so that the copy may hold a part of its changes. */
+  boolean hasLog() {
+    return hasLog;
+  }
+
+  /** Negative if this primary has seen none. */
+  int lastStagedFile() {
+    return lastStagedFile;
+  }
+
+  void staged(int file) {
+    lastStagedFile = Math.max(lastStagedFile, file);
   }
 
   /** Never 0. Later grants of a primary have higher ones. */
@@ -92,7 +123,8 @@ final class Grant {
     return intent;
   }
 
-  void prepared(TransactionRecord stored) {
+  void prepared(TransactionRecord stored, Changes changes) {
+    hasLog = changes.hasLog();
     intent = stored;
   }
 }

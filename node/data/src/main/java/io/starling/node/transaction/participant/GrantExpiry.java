@@ -5,10 +5,11 @@ import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
-import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,12 @@ final class GrantExpiry {
   /** Entries of a whole segment that are visited to remove expired keys before a count. */
   private static final int SEARCH_ENTRIES_MAX = 2_048;
 
+  private record Deadline(long millis, Key stored) {}
+
+  /** Of the keys that were alive when they were last judged. */
+  private final PriorityQueue<Deadline> deadlines =
+      new PriorityQueue<>(Comparator.comparingLong(Deadline::millis));
+
   private final Map<Key, Long> lockedAtMillis = new LinkedHashMap<>();
 
   /** 0 if the driver has no time. */
@@ -40,9 +47,8 @@ final class GrantExpiry {
    * Takes part in a lock step.
    *
    * @param added the keys that the step has locked
-   * @param all those of the grant
    */
-  void advance(CommandView view, Lock lock, List<Key> added, Collection<Key> all, ExpiryMark mark) {
+  void advance(CommandView view, Lock lock, List<Key> added, ExpiryMark mark) {
     if (!lock.hasNowMillis()) {
       for (Key stored : added) {
         lockedAtMillis.put(stored, view.nowMillis());
@@ -59,9 +65,12 @@ final class GrantExpiry {
 
     boolean deadlinePassed = nextDeadlineMillis <= nowMillis;
     if (deadlinePassed) {
-      nextDeadlineMillis = Long.MAX_VALUE;
+      while (!deadlines.isEmpty() && deadlines.element().millis() <= nowMillis) {
+        judge(view, deadlines.remove().stored());
+      }
+      nextDeadlineMillis = deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.element().millis();
     }
-    (deadlinePassed ? all : added).forEach(stored -> judge(view, stored));
+    added.forEach(stored -> judge(view, stored));
     if (holdsWhole && lock.getQueriesCount() > 0 && searchedAtMillis < nowMillis) {
       searchedAtMillis = nowMillis;
       view.maintenance().expireFound(nowMillis, SEARCH_ENTRIES_MAX);
@@ -87,7 +96,11 @@ final class GrantExpiry {
 
   private void judge(CommandView view, Key stored) {
     int removed = view.expiredKeys();
-    noteDeadline(view.maintenance().expireAt(stored, nowMillis));
+    EntryHeader alive = view.maintenance().expireAt(stored, nowMillis);
+    noteDeadline(alive);
+    if (alive != null && alive.expires()) {
+      deadlines.add(new Deadline(alive.expireAtMillis(), stored));
+    }
     if (view.expiredKeys() > removed) {
       lastRemoved = stored;
     }

@@ -15,12 +15,15 @@ import io.starling.node.transaction.proto.TransactionProto.Page;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.TransactionId;
 import io.starling.storage.keyspace.TransactionRecord;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Stores changes as an intent, and applies them. */
 final class Intents {
@@ -59,19 +62,40 @@ final class Intents {
   }
 
   /** The stored keys that must stay locked until the changes are applied. */
-  static List<Key> keysOf(CommandView view, Changes changes) {
-    return changes.getDatabasesCount() > 0
-        ? List.of(LockTable.WHOLE)
-        : changes.getKeysList().stream().map(change -> storedKey(view, change.getName())).toList();
+  static List<Key> keysOf(CommandView view, TransactionId id, Changes changes) {
+    Changes.Log log = changes.getLog();
+    if (changes.getDatabasesCount() > 0 || (changes.hasLog() && log.getKeysCount() == 0)) {
+      return List.of(LockTable.WHOLE);
+    }
+    List<Key> keys = new ArrayList<>();
+    for (KeyChange change : changes.getKeysList()) {
+      keys.add(storedKey(view, change.getName()));
+      if (change.getStagedFile() != 0) {
+        keys.add(Staging.keyOf(id, change.getStagedFile()));
+      }
+    }
+    log.getKeysList().forEach(name -> keys.add(storedKey(view, name)));
+    for (int file = Staging.LOG; changes.hasLog() && file <= log.getLastFile(); file++) {
+      keys.add(Staging.keyOf(id, file));
+    }
+    return keys;
   }
 
   static Key storedKey(CommandView view, KeyName name) {
     return view.storedKey(name.getDatabase(), Steps.decode(name).key());
   }
 
-  static void apply(CommandView view, Changes changes) {
+  /** Applies all changes, or the next part of their log. Returns whether none is left. */
+  static boolean apply(CommandView view, TransactionId id, Changes changes) {
+    Staging staging = new Staging(view, id);
+    applyPart(view, staging, changes.hasLog() ? staging.takePart() : changes);
+    return !changes.hasLog() || !staging.hasLog();
+  }
+
+  private static void applyPart(CommandView view, Staging staging, Changes changes) {
+    changes.getPagesList().forEach(page -> applyToPage(view, page.getFile(), page));
     Map<Long, PageExtent> unused = replacedFiles(view, changes);
-    changes.getKeysList().forEach(change -> applyToKey(view, change, unused));
+    changes.getKeysList().forEach(change -> applyToKey(view, staging, change, unused));
     for (DatabaseChange change : changes.getDatabasesList()) {
       if (change.hasSwappedWith()) {
         view.swapDatabases(change.getDatabase(), change.getSwappedWith());
@@ -80,7 +104,7 @@ final class Intents {
         view.flushDatabase();
       }
     }
-    changes.getKeysAfterFlushList().forEach(change -> applyToKey(view, change, unused));
+    changes.getKeysAfterFlushList().forEach(change -> applyToKey(view, staging, change, unused));
     unused.values().forEach(view.storedEntries()::free);
   }
 
@@ -90,7 +114,7 @@ final class Intents {
     for (KeyChange change : changes.getKeysList()) {
       Key stored = storedKey(view, change.getName());
       EntryHeader old = entries.header(stored);
-      if (old != null && old.isPaged()) {
+      if (old != null && old.isPaged() && !change.getKeepsFile()) {
         PageExtent pages = PageExtent.ofHead(Objects.requireNonNull(entries.get(stored)).value());
         files.put(pages.file(), pages);
       }
@@ -98,29 +122,39 @@ final class Intents {
     return files;
   }
 
-  private static void applyToKey(CommandView view, KeyChange change, Map<Long, PageExtent> unused) {
+  private static void applyToKey(
+      CommandView view, Staging staging, KeyChange change, Map<Long, PageExtent> unused) {
     Key stored = storedKey(view, change.getName());
-    if (!change.hasHead()) {
+    byte[] value = change.hasHead() ? valueOf(view, staging, change) : null;
+    if (value == null) {
       view.storedEntries().remove(stored);
       return;
     }
     Head head = change.getHead();
-    byte[] value = head.getValue().toByteArray();
-    if (change.getNewFile()) {
-      value = PageExtent.withFile(value, view.pages().newFile());
-    }
     if ((head.getValueFlags() & EntryHeader.PAGED) != 0) {
       long file = PageExtent.ofHead(value).file();
       unused.remove(file);
-      for (Page page : change.getPagesList()) {
-        if (page.hasContent()) {
-          view.pages().write(file, page.getNumber(), page.getContent().toByteArray());
-        } else {
-          view.pages().delete(file, page.getNumber());
-        }
-      }
+      change.getPagesList().forEach(page -> applyToPage(view, file, page));
     }
     view.storedEntries()
         .put(stored, new Change(value, head.getExpireAtMillis(), head.getValueFlags()));
+  }
+
+  /** The new head with its file in this segment; null if its staged file was lost. */
+  private static byte @Nullable [] valueOf(CommandView view, Staging staging, KeyChange change) {
+    byte[] value = change.getHead().getValue().toByteArray();
+    if (change.getStagedFile() != 0) {
+      PageExtent staged = staging.detach(change.getStagedFile());
+      return staged == null ? null : PageExtent.withFile(value, staged.file());
+    }
+    return change.getNewFile() ? PageExtent.withFile(value, view.pages().newFile()) : value;
+  }
+
+  private static void applyToPage(CommandView view, long file, Page page) {
+    if (page.hasContent()) {
+      view.pages().write(file, page.getNumber(), page.getContent().toByteArray());
+    } else {
+      view.pages().delete(file, page.getNumber());
+    }
   }
 }

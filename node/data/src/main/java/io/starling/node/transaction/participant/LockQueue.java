@@ -3,6 +3,7 @@ package io.starling.node.transaction.participant;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
@@ -27,6 +28,9 @@ public final class LockQueue {
    * timeout.
    */
   public static final Duration WAIT_MAX = Duration.ofMillis(1_500);
+
+  /** A waiter for a large request is handed back after this time, so that it does not time out. */
+  private static final Duration LARGE_WAIT = Duration.ofMillis(500);
 
   private static final int WAITING_MAX = 16_384;
   private static final int EVALUATIONS_PER_TURN = 256;
@@ -109,9 +113,12 @@ public final class LockQueue {
     return tickets != null && tickets.first() < wait.ticket();
   }
 
-  /** Whether a request that came before this one waits for any key. */
+  /** Whether a request that came before this one waits for a key that no large request holds. */
   boolean hasClaimBefore(LockWait wait) {
-    return ticketsByClaim.values().stream().anyMatch(tickets -> tickets.first() < wait.ticket());
+    return ticketsByClaim.entrySet().stream()
+        .anyMatch(
+            claim ->
+                claim.getValue().first() < wait.ticket() && !locks.isLockedByLarge(claim.getKey()));
   }
 
   /** Counts the evaluation of a resubmitted request, stopped or not. */
@@ -169,15 +176,46 @@ public final class LockQueue {
     }
   }
 
-  /** Fails the requests that have waited too long. */
+  /**
+   * Hands back the requests that wait for a large one, and fails others that have waited too long.
+   */
   public void expire(long nowNanos) {
-    while (!waiting.isEmpty()
-        && nowNanos - waiting.getFirst().arrivedNanos() > WAIT_MAX.toNanos()) {
-      LockWait late = waiting.getFirst();
-      remove(late);
-      late.receive(
-          Reply.failure(
-              ErrorCode.TRYAGAIN, "timed out waiting for a key that a transaction has locked"));
+    List<LockWait> old =
+        waiting.stream()
+            .takeWhile(wait -> nowNanos - wait.arrivedNanos() > LARGE_WAIT.toNanos())
+            .toList();
+    for (LockWait late : old) {
+      if (!waiting.contains(late)) {
+        continue;
+      }
+      if (late.waitsForLarge()) {
+        List<LockWait> line = lineFrom(late);
+        line.forEach(this::remove);
+        line.forEach(wait -> wait.receive(LargeLock.REPLY));
+      } else if (nowNanos - late.arrivedNanos() > WAIT_MAX.toNanos()) {
+        remove(late);
+        late.receive(
+            Reply.failure(
+                ErrorCode.TRYAGAIN, "timed out waiting for a key that a transaction has locked"));
+      }
+    }
+  }
+
+  /** Only the first of a connection's requests is ever stopped at a lock. */
+  private List<LockWait> lineFrom(LockWait first) {
+    Deque<LockWait> line = byConnection.get(first.request().connection());
+    return line == null ? List.of(first) : List.copyOf(line);
+  }
+
+  /**
+   * The running request is outgrown: the later ones of its connection return to their dispatcher.
+   */
+  public void handBackFollowers() {
+    if (running != null) {
+      List<LockWait> line = lineFrom(running);
+      List<LockWait> followers = line.subList(1, line.size());
+      followers.forEach(this::remove);
+      followers.forEach(LockWait::notServed);
     }
   }
 

@@ -1,11 +1,14 @@
 package io.starling.node.transaction.participant;
 
+import io.starling.node.transaction.participant.Grant.Kind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The exclusive locks and the fences of one primary, by stored key. They end with its epoch. */
@@ -14,16 +17,26 @@ public final class LockTable {
   static final Key WHOLE = StoredKeys.DATABASES;
 
   private static final long BYTES_MAX = 32L << 20;
+
+  /** Room for four large requests that are about to lock the whole segment instead. */
+  private static final long LARGE_BYTES_MAX = 128L << 20;
+
   private static final int KEY_OVERHEAD_BYTES = 160;
   private static final int EPOCH_SHIFT = 40;
 
   private final Map<TransactionId, Grant> grants = new LinkedHashMap<>();
   private final Map<Key, Grant> owners = new LinkedHashMap<>();
+
+  /** Several if a snapshot has passed a large request, or intents with logs were restored. */
+  private final List<Grant> wholeOwners = new ArrayList<>();
+
+  private final List<Grant> largeGrants = new ArrayList<>();
   private final Map<Key, Integer> fencesByKey = new LinkedHashMap<>();
   private final Runnable onRelease;
   private final Barriers barriers;
   private long lastToken;
-  private long bytes;
+  private long ordinaryBytes;
+  private long largeBytes;
 
   public LockTable(long epoch, Runnable onRelease) {
     this.lastToken = epoch << EPOCH_SHIFT;
@@ -40,51 +53,66 @@ public final class LockTable {
   }
 
   public boolean isLocked(Key stored) {
-    return !grants.isEmpty() && conflicts(stored, null);
+    return !grants.isEmpty() && hasHolder(stored, any -> true);
   }
 
-  /** Whether a grant other than {@code own} stands in the way of a key or of {@link #WHOLE}. */
-  boolean conflicts(Key stored, @Nullable Grant own) {
+  /** Whether a grant that passes a test stands in the way of a key or of {@link #WHOLE}. */
+  boolean hasHolder(Key stored, Predicate<Grant> which) {
     if (stored.equals(WHOLE)) {
-      return grants.size() > (own == null ? 0 : 1);
+      return grants.values().stream().anyMatch(which);
     }
-    Grant owner = owners.get(owners.containsKey(WHOLE) ? WHOLE : stored);
-    return owner != null && !owner.equals(own);
+    Grant owner = owners.get(stored);
+    return (owner != null && which.test(owner)) || hasWholeOwner(which);
+  }
+
+  boolean hasWholeOwner(Predicate<Grant> which) {
+    return !wholeOwners.isEmpty() && wholeOwners.stream().anyMatch(which);
   }
 
   /**
-   * Like {@link #conflicts}, for a transaction that asks for a lock or a read that asks for a
-   * fence.
+   * Whether a transaction cannot have a lock now, or a read its fence.
+   *
+   * @param others the grants that it must not pass
    */
-  boolean refuses(Key stored, @Nullable Grant own, boolean fence) {
+  boolean refuses(Key stored, Predicate<Grant> others, boolean fence) {
     if (fence) {
-      return stored.equals(WHOLE) ? !owners.isEmpty() : conflicts(stored, own);
+      return hasHolder(stored, others.and(grant -> !grant.isFence() && !grant.keys().isEmpty()));
     }
-    return conflicts(stored, own)
+    return hasHolder(stored, others)
         || fencesByKey.containsKey(stored)
         || fencesByKey.containsKey(WHOLE);
   }
 
+  public boolean hasLargeGrant() {
+    return !largeGrants.isEmpty();
+  }
+
+  boolean isLockedByLarge(Key stored) {
+    return hasLargeGrant() && hasHolder(stored, Grant::isLarge);
+  }
+
+  /** Whether the copy may hold a part of a large request's changes. */
+  public boolean hasLog() {
+    return hasLargeGrant() && largeGrants.stream().anyMatch(Grant::hasLog);
+  }
+
   boolean isPrepared(Key stored) {
     Grant owner = owners.get(stored);
-    return owner != null && owner.intent() != null;
+    return stored.equals(WHOLE)
+        ? hasWholeOwner(grant -> grant.intent() != null)
+        : owner != null && owner.intent() != null;
   }
 
   long lastToken() {
     return lastToken;
   }
 
-  boolean hasIntentThrough(long token) {
-    return grants.values().stream()
-        .anyMatch(grant -> grant.intent() != null && grant.token() - token <= 0);
+  boolean hasIntentThrough(long token, Predicate<Grant> which) {
+    return hasHolder(WHOLE, which.and(it -> it.intent() != null && it.token() - token <= 0));
   }
 
-  boolean hasGrantBefore(long ticket) {
-    return grants.values().stream().anyMatch(grant -> grant.ticket() < ticket);
-  }
-
-  boolean isFull() {
-    return bytes > BYTES_MAX;
+  boolean isFull(Kind kind) {
+    return kind == Kind.LARGE ? largeBytes > LARGE_BYTES_MAX : ordinaryBytes > BYTES_MAX;
   }
 
   @Nullable Grant find(TransactionId id) {
@@ -95,36 +123,55 @@ public final class LockTable {
     return List.copyOf(grants.values());
   }
 
-  Grant open(TransactionId id, long ticket, boolean fence) {
-    Grant grant = new Grant(id, ++lastToken, ticket, fence);
+  Grant open(TransactionId id, long ticket, Kind kind) {
+    Grant grant = new Grant(id, ++lastToken, ticket, kind);
     grants.put(id, grant);
+    if (grant.isLarge()) {
+      largeGrants.add(grant);
+    }
     return grant;
   }
 
-  /** Adds a key without a conflict; false if the grant has it already. */
+  /**
+   * Adds a key without a conflict; false if the grant has it already. A large request that holds
+   * the whole segment needs no entry for it.
+   */
   boolean lock(Grant grant, Key stored) {
+    if (grant.isLarge() && !stored.equals(WHOLE) && wholeOwners.contains(grant)) {
+      return true;
+    }
     if (!grant.keys().add(stored)) {
       return false;
     }
     if (grant.isFence()) {
       fencesByKey.merge(stored, 1, Integer::sum);
+    } else if (stored.equals(WHOLE)) {
+      wholeOwners.add(grant);
     } else {
       owners.put(stored, grant);
     }
-    bytes += stored.length() + KEY_OVERHEAD_BYTES;
+    count(grant, stored, 1);
     return true;
   }
 
   void release(Grant grant) {
     grants.remove(grant.id());
+    wholeOwners.remove(grant);
+    largeGrants.remove(grant);
     for (Key stored : grant.keys()) {
       if (grant.isFence()) {
         fencesByKey.computeIfPresent(stored, (key, count) -> count == 1 ? null : count - 1);
       } else {
         owners.remove(stored, grant);
       }
-      bytes -= stored.length() + KEY_OVERHEAD_BYTES;
+      count(grant, stored, -1);
     }
     onRelease.run();
+  }
+
+  private void count(Grant grant, Key stored, long sign) {
+    long bytes = sign * (stored.length() + KEY_OVERHEAD_BYTES);
+    largeBytes += grant.isLarge() ? bytes : 0;
+    ordinaryBytes += grant.isLarge() ? 0 : bytes;
   }
 }

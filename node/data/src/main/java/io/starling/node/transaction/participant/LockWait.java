@@ -10,6 +10,7 @@ import io.starling.storage.entry.Key;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,8 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
 
   /** Null unless the latest evaluation was stopped. */
   private @Nullable BooleanSupplier lockedOut;
+
+  private BooleanSupplier heldByLarge = () -> false;
 
   LockWait(
       LockTable locks, SegmentRequest request, ReplyReceiver receiver, long ticket, long nowNanos) {
@@ -54,24 +57,42 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
 
   @Override
   public void checkScan() {
-    if (locks.hasIntentThrough(lastTokenAtArrival)) {
-      throw stopForIntents();
+    if (locks.hasLog()) {
+      throw stopWhile(locks::hasLog, locks::hasLog);
+    }
+    if (locks.hasIntentThrough(lastTokenAtArrival, any -> true)) {
+      throw stopForIntents(any -> true);
     }
   }
 
   /** Claims a key, and waits until it is free. */
-  LimitExceededException stopAt(Key stored) {
-    claims.add(stored);
-    return stopWhile(() -> locks.isLocked(stored));
+  private LimitExceededException stopAt(Key stored) {
+    return stopAt(stored, () -> locks.isLocked(stored), () -> locks.isLockedByLarge(stored));
   }
 
-  LimitExceededException stopForIntents() {
-    return stopWhile(() -> locks.hasIntentThrough(lastTokenAtArrival));
+  /** Claims a key, and waits while a condition holds; {@code large} tells what the cause is. */
+  LimitExceededException stopAt(Key stored, BooleanSupplier condition, BooleanSupplier large) {
+    // Such a claim would keep all transactions out of the segment for a long time.
+    if (!(stored.equals(LockTable.WHOLE) && large.getAsBoolean())) {
+      claims.add(stored);
+    }
+    return stopWhile(condition, large);
+  }
+
+  LimitExceededException stopForIntents(Predicate<Grant> which) {
+    return stopWhile(
+        () -> locks.hasIntentThrough(lastTokenAtArrival, which),
+        () -> locks.hasIntentThrough(lastTokenAtArrival, which.and(Grant::isLarge)));
   }
 
   /** Returns the exception that discards the evaluation, also from within a script. */
   LimitExceededException stopWhile(BooleanSupplier condition) {
+    return stopWhile(condition, () -> false);
+  }
+
+  private LimitExceededException stopWhile(BooleanSupplier condition, BooleanSupplier large) {
     lockedOut = condition;
+    heldByLarge = large;
     return new LimitExceededException(ErrorCode.TRYAGAIN, "a key is locked by a transaction");
   }
 
@@ -82,6 +103,10 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
 
   boolean isStillLockedOut() {
     return lockedOut != null && lockedOut.getAsBoolean();
+  }
+
+  boolean waitsForLarge() {
+    return lockedOut != null && heldByLarge.getAsBoolean();
   }
 
   void restart() {

@@ -8,15 +8,17 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.Fetch;
 import io.starling.node.transaction.proto.TransactionProto.Invocation;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.node.transaction.proto.TransactionProto.Page;
-import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -25,6 +27,7 @@ final class LockedReads {
   /** One more value of the largest size still fits a message. */
   private static final long REPLY_BYTES_MAX = 2 << 20;
 
+  private static final long FETCHED_BYTES_MAX = 512 << 10;
   private static final int OMITTED_PAGES_MAX = 131_072;
   private static final int ITEM_OVERHEAD_BYTES = 32;
   private static final long TRIAL_UNITS_MAX = Limits.WORK_UNITS_MAX / 20;
@@ -44,7 +47,7 @@ final class LockedReads {
 
   void read(Lock lock, List<Key> storedKeys) {
     for (int i = 0; i < lock.getKeysCount() && hasRoom(); i++) {
-      addHead(storedKeys.get(i));
+      addHead(storedKeys.get(i), lock.getKeys(i).getWithValue() ? 0 : lock.getValueBytesMax());
     }
     addPages(lock);
     for (int i = 0;
@@ -58,12 +61,26 @@ final class LockedReads {
     return bytes < REPLY_BYTES_MAX;
   }
 
-  private void addHead(Key stored) {
-    Entry entry = view.storedEntries().get(stored);
+  /** Reads the first of the pages. */
+  void read(Fetch fetch) {
+    for (int i = 0; i < fetch.getPagesCount() && bytes < FETCHED_BYTES_MAX; i++) {
+      addPage(StoredKeys.page(fetch.getPages(i).getFile(), fetch.getPages(i).getNumber()));
+    }
+  }
+
+  /** Leaves out a value above the limit, unless that is 0. */
+  private void addHead(Key stored, int valueBytesMax) {
+    EntryHeader header = view.storedEntries().header(stored);
     Locked.Lookup.Builder lookup = Locked.Lookup.newBuilder();
-    if (entry != null && grant.expiry().exists(stored, entry.header())) {
-      lookup.setHead(Steps.head(entry.header(), entry.value()));
-      bytes += entry.value().length + ITEM_OVERHEAD_BYTES;
+    if (header != null && grant.expiry().exists(stored, header)) {
+      if (valueBytesMax > 0 && header.valueLength() > valueBytesMax && !header.isPaged()) {
+        lookup.setHead(
+            Steps.head(header, new byte[0]).toBuilder().setOmittedLength(header.valueLength()));
+      } else {
+        byte[] value = Objects.requireNonNull(view.storedEntries().get(stored)).value();
+        lookup.setHead(Steps.head(header, value));
+        bytes += value.length + ITEM_OVERHEAD_BYTES;
+      }
     }
     reply.addHeads(lookup);
   }
@@ -96,7 +113,9 @@ final class LockedReads {
     int number = StoredKeys.numberOf(page);
     byte[] content = view.pages().read(file, number);
     reply.addPages(Steps.page(file, number, content));
-    grant.sent(page);
+    if (!grant.isLarge()) {
+      grant.sent(page);
+    }
     bytes += ITEM_OVERHEAD_BYTES + (content == null ? 0 : content.length);
   }
 

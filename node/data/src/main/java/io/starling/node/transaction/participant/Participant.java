@@ -1,14 +1,15 @@
 package io.starling.node.transaction.participant;
 
 import io.starling.node.command.argument.RefusedException;
-import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Barrier;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Decide;
+import io.starling.node.transaction.proto.TransactionProto.Fetch;
 import io.starling.node.transaction.proto.TransactionProto.Forget;
 import io.starling.node.transaction.proto.TransactionProto.Id;
 import io.starling.node.transaction.proto.TransactionProto.Ids;
@@ -16,8 +17,10 @@ import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.node.transaction.proto.TransactionProto.Prepare;
 import io.starling.node.transaction.proto.TransactionProto.Release;
+import io.starling.node.transaction.proto.TransactionProto.Stage;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionId;
 import io.starling.storage.keyspace.TransactionRecord;
@@ -87,8 +90,10 @@ public final class Participant {
               : lock(view, id, named, step.getLock(), wait);
       case BARRIER -> barrier(id, step.getBarrier(), wait);
       case RELEASE -> release(view, id, any, step.getRelease());
-      case PREPARE -> prepare(view, required(named), step.getPrepare());
-      case DECIDE -> decide(view, required(named), step.getDecide());
+      case FETCH -> fetch(view, required(named), step.getFetch());
+      case STAGE -> stage(view, required(named), step.getStage());
+      case PREPARE -> prepare(view, exclusive(named, wait), step.getPrepare());
+      case DECIDE -> decide(view, exclusive(named, wait), step.getDecide());
       case RESOLVE -> resolve(view, any, step.getResolve().getCommit());
       case INQUIRE ->
           inquire(view, any, TransactionRecord.commit(id, step.getInquire().getParticipant()))
@@ -106,6 +111,16 @@ public final class Participant {
     return grant;
   }
 
+  /** Waits while a snapshot that has passed the grant holds the segment. */
+  private Grant exclusive(@Nullable Grant named, LockWait wait) {
+    Grant grant = required(named);
+    BooleanSupplier passed = () -> locks.hasWholeOwner(other -> !other.isLarge());
+    if (grant.isLarge() && passed.getAsBoolean()) {
+      throw wait.stopWhile(passed);
+    }
+    return grant;
+  }
+
   /** Drops a grant, if there is one; false if it is prepared and so must stay. */
   private boolean revoke(@Nullable Grant grant) {
     if (grant != null && grant.intent() != null) {
@@ -119,41 +134,27 @@ public final class Participant {
 
   private Reply lock(
       CommandView view, TransactionId id, @Nullable Grant held, Lock lock, LockWait wait) {
-    if (lock.getYields() && locks.barriers().hasBefore(wait.ticket())) {
-      if (lock.getWait()) {
-        // It claims nothing, or transactions that hold locks would wait for it.
-        throw wait.stopWhile(() -> locks.barriers().hasBefore(wait.ticket()));
-      }
-      return StepStatus.CONFLICT.reply();
+    if (lock.getLarge() && view.featureLevel() < FeatureLevel.ELASTIC) {
+      throw new RefusedException(
+          ErrorCode.TRYAGAIN,
+          "this segment takes no large request until it reaches feature level 3");
     }
-    WatchTable watches = view.primary().watches();
     List<Key> keys = new ArrayList<>();
     lock.getKeysList().forEach(name -> keys.add(Intents.storedKey(view, name)));
-    watches
+    view.primary()
+        .watches()
         .keysOf(lock.getWatch())
         .forEach(key -> keys.add(view.storedKey(key.database(), key.key())));
     if (lock.getWholeSegment()) {
       keys.add(LockTable.WHOLE);
     }
-    Key contended = firstConflict(keys, held, lock.getFence(), wait);
-    if (contended != null && lock.getWait()) {
-      throw wait.stopAt(contended);
+    LockRequest request = new LockRequest(locks, queue, lock, held, wait);
+    Reply refusal = request.refusal(keys);
+    if (refusal != null) {
+      return refusal;
     }
-    if (contended != null
-        && locks.isPrepared(contended)
-        && !queue.isClaimedBefore(wait, contended)) {
-      // Its owner needs no further lock, so this wait cannot be circular. It claims nothing.
-      throw wait.stopForIntents();
-    }
-    if (contended != null) {
-      return StepStatus.CONFLICT.reply();
-    }
-    if (locks.isFull()) {
-      throw new RefusedException(ErrorCode.BUSY, "too many keys of this segment are locked");
-    }
-
-    Grant grant = held == null ? locks.open(id, wait.ticket(), lock.getFence()) : held;
-    grant.holdUntil(nanos.getAsLong() + Duration.ofMillis(lock.getHoldMillis()).toNanos());
+    Grant grant = held == null ? locks.open(id, wait.ticket(), request.kind()) : held;
+    renew(grant, lock.getHoldMillis());
     List<Key> added = new ArrayList<>();
     for (Key stored : keys) {
       if (locks.lock(grant, stored)) {
@@ -162,11 +163,30 @@ public final class Participant {
     }
     Locked.Builder reply = Locked.newBuilder().setGrant(grant.token());
     if (!grant.isFence()) {
-      grant.expiry().advance(view, lock, added, grant.keys(), expiryMark);
+      grant.expiry().advance(view, lock, added, expiryMark);
       read(view, grant, lock, keys, reply);
       grant.expiry().describe(reply);
     }
     return new Reply.Bulk(reply.build().toByteArray());
+  }
+
+  private void renew(Grant grant, int holdMillis) {
+    grant.holdUntil(nanos.getAsLong() + Duration.ofMillis(holdMillis).toNanos());
+  }
+
+  private Reply fetch(CommandView view, Grant grant, Fetch fetch) {
+    renew(grant, fetch.getHoldMillis());
+    Locked.Builder reply = Locked.newBuilder();
+    new LockedReads(view, grant, reply).read(fetch);
+    return new Reply.Bulk(reply.build().toByteArray());
+  }
+
+  private Reply stage(CommandView view, Grant grant, Stage stage) {
+    renew(grant, stage.getHoldMillis());
+    locks.lock(grant, Staging.keyOf(grant.id(), stage.getFile()));
+    grant.staged(stage.getFile());
+    new Staging(view, grant.id()).add(stage);
+    return Reply.OK;
   }
 
   private void read(
@@ -200,29 +220,18 @@ public final class Participant {
             });
   }
 
-  /** Later arrivals are not awaited, so this ends even if they pass the barrier. */
+  /** Neither later arrivals nor large requests are awaited, so this ends soon. */
   private Reply barrier(TransactionId id, Barrier barrier, LockWait wait) {
     long untilNanos = nanos.getAsLong() + Duration.ofMillis(barrier.getHoldMillis()).toNanos();
     locks.barriers().raise(id, wait.ticket(), untilNanos);
     BooleanSupplier occupied =
-        () -> locks.hasGrantBefore(wait.ticket()) || queue.hasClaimBefore(wait);
+        () ->
+            locks.hasHolder(LockTable.WHOLE, it -> !it.isLarge() && it.ticket() < wait.ticket())
+                || queue.hasClaimBefore(wait);
     if (occupied.getAsBoolean()) {
       throw wait.stopWhile(occupied);
     }
     return Reply.OK;
-  }
-
-  /** A transaction that holds locks here passes the queue, which may be waiting for it. */
-  private @Nullable Key firstConflict(
-      List<Key> keys, @Nullable Grant held, boolean fence, LockWait wait) {
-    boolean allClaimed = queue.isClaimedBefore(wait, LockTable.WHOLE);
-    for (Key stored : keys) {
-      if (locks.refuses(stored, held, fence)
-          || (held == null && (allClaimed || queue.isClaimedBefore(wait, stored)))) {
-        return stored;
-      }
-    }
-    return null;
   }
 
   private Reply release(
@@ -231,21 +240,30 @@ public final class Participant {
     if (grant == null || !revoke(grant)) {
       return StepStatus.LOST.reply();
     }
+    new Staging(view, id).discard(grant.lastStagedFile());
     return release.hasLast() ? LockedReads.evaluate(view, release.getLast()) : Reply.OK;
   }
 
   private Reply prepare(CommandView view, Grant grant, Prepare prepare) {
-    TransactionRecord intent = TransactionRecord.intent(grant.id(), prepare.getAnchor());
-    Intents.store(view.storedEntries(), intent, prepare.getChanges());
-    grant.prepared(intent);
+    storeIntent(view, grant, prepare.getAnchor(), prepare.getChanges());
     recentChanges.note(prepare.getChanges(), nanos.getAsLong());
     return Reply.OK;
   }
 
-  /** The locks can go at once: whoever reads the changes waits for their commit. */
+  private static void storeIntent(CommandView view, Grant grant, int anchor, Changes changes) {
+    TransactionRecord intent = TransactionRecord.intent(grant.id(), anchor);
+    Intents.store(view.storedEntries(), intent, changes);
+    grant.prepared(intent, changes);
+  }
+
+  /** Without a log, the locks can go at once: whoever reads the changes waits for their commit. */
   private Reply decide(CommandView view, Grant grant, Decide decide) {
-    locks.release(grant);
-    Intents.apply(view, decide.getChanges());
+    if (decide.getChanges().hasLog()) {
+      storeIntent(view, grant, decide.getParticipantsList().getLast(), decide.getChanges());
+    } else {
+      locks.release(grant);
+      Intents.apply(view, grant.id(), decide.getChanges());
+    }
     if (decide.getParticipantsCount() > 0) {
       recentChanges.note(decide.getChanges(), nanos.getAsLong());
     }
@@ -256,16 +274,23 @@ public final class Participant {
     return Reply.OK;
   }
 
-  /** The write may still fail, so the locks stay until {@link #releaseResolved}. */
+  /**
+   * The write may still fail, so the locks stay until {@link #releaseResolved}. A log that is half
+   * applied is finished even if the anchor has lost its commit record.
+   */
   private Reply resolve(CommandView view, @Nullable Grant grant, boolean commit) {
     TransactionRecord intent = grant == null ? null : grant.intent();
-    if (intent != null) {
-      requireNotLost(intent);
-      if (commit) {
-        Intents.apply(view, Intents.read(view.storedEntries(), intent));
-      }
-      Intents.remove(view.storedEntries(), intent);
+    if (grant == null || intent == null) {
+      return Reply.OK;
     }
+    requireNotLost(intent);
+    Staging staging = new Staging(view, grant.id());
+    if (!commit && !(grant.hasLog() && staging.hasBegun())) {
+      staging.discard(grant.lastStagedFile());
+    } else if (!Intents.apply(view, grant.id(), Intents.read(view.storedEntries(), intent))) {
+      return StepStatus.PENDING.reply();
+    }
+    Intents.remove(view.storedEntries(), intent);
     return Reply.OK;
   }
 
@@ -312,9 +337,11 @@ public final class Participant {
     for (TransactionRecord intent : intents) {
       if (locks.find(intent.id()) == null) {
         requireNotLost(intent);
-        List<Key> keys = Intents.keysOf(view, Intents.read(view.storedEntries(), intent));
-        Grant grant = locks.open(intent.id(), /* ticket= */ -1, /* fence= */ false);
-        grant.prepared(intent);
+        Changes changes = Intents.read(view.storedEntries(), intent);
+        List<Key> keys = Intents.keysOf(view, intent.id(), changes);
+        Grant.Kind kind = changes.hasLog() ? Grant.Kind.LARGE : Grant.Kind.ORDINARY;
+        Grant grant = locks.open(intent.id(), /* ticket= */ -1, kind);
+        grant.prepared(intent, changes);
         keys.forEach(stored -> locks.lock(grant, stored));
       }
     }

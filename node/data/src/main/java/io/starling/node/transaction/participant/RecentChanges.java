@@ -28,7 +28,7 @@ public final class RecentChanges {
   /** A transaction that holds all of its locks has brought these changes. */
   void note(Changes changes, long nowNanos) {
     anyKeyNanos = nowNanos;
-    if (changes.getDatabasesCount() > 0) {
+    if (changes.getDatabasesCount() > 0 || changes.hasLog()) {
       allKeysNanos = nowNanos;
       bySlotNanos = null;
       return;

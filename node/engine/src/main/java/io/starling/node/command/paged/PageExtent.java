@@ -35,6 +35,13 @@ public record PageExtent(long file, int lastPage, int pageCount, long bytes) {
     Varints.put(out, bytes);
   }
 
+  /** A head that owns these pages, and has no content. */
+  public byte[] toHead() {
+    ByteBuffer out = ByteBuffer.allocate(1 + 4 * Varints.BYTES_MAX).put(PagedValue.ENCODING);
+    write(out);
+    return Arrays.copyOf(out.array(), out.position());
+  }
+
   /** The head for a copy of a paged value whose pages have the same numbers in another file. */
   public static byte[] withFile(byte[] head, long file) {
     ByteBuffer in = PagedValue.afterEncoding(head);

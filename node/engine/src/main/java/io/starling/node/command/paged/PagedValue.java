@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * twice to change it.
  */
 public final class PagedValue {
-  private static final byte ENCODING = 1;
+  static final byte ENCODING = 1;
 
   private final SegmentView view;
   private final Key key;

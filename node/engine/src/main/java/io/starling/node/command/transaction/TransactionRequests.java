@@ -106,7 +106,7 @@ public final class TransactionRequests {
     }
   }
 
-  static String tokenOf(List<byte[]> request) {
+  public static String tokenOf(List<byte[]> request) {
     return new String(request.get(1), US_ASCII);
   }
 

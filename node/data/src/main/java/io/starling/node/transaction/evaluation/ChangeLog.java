@@ -1,0 +1,107 @@
+package io.starling.node.transaction.evaluation;
+
+import com.google.protobuf.ByteString;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
+import io.starling.node.transaction.proto.TransactionProto.Changes.DatabaseChange;
+import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
+import io.starling.node.transaction.proto.TransactionProto.KeyName;
+import io.starling.node.transaction.proto.TransactionProto.Page;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Collects the changes of a large request in one segment. If they outgrow a step, it cuts them into
+ * parts, and stages those as the pages of the log. They must come in the order of their
+ * application.
+ */
+final class ChangeLog {
+  /** Applying an entry costs about as much as so many bytes. */
+  static final int ENTRY_BYTES = 160;
+
+  /** A part with a long value takes several pages. */
+  private static final int PAGE_STEPS_MAX = 4;
+
+  private static final int NAMED_BYTES_MAX = 256 << 10;
+  private static final int LOG_FILE = 0;
+
+  private final LargeEvaluation.Host host;
+  private final int segment;
+  private final int stepBytes;
+  private final List<KeyName> named = new ArrayList<>();
+  private Changes.Builder part = Changes.newBuilder();
+  private long partBytes;
+  private long namedBytes;
+  private boolean namesAllKeys = true;
+  private int lastPage;
+  private int lastFile = LOG_FILE;
+
+  ChangeLog(LargeEvaluation.Host host, int segment) {
+    this.host = host;
+    this.segment = segment;
+    this.stepBytes = host.settings().stepBytes();
+  }
+
+  /** The number of another staged file. */
+  int newFile() {
+    return ++lastFile;
+  }
+
+  void addPage(Page page) {
+    partFor(page.getSerializedSize(), 1).addPages(page);
+  }
+
+  void addKey(KeyChange change) {
+    namedBytes += change.getName().getSerializedSize();
+    namesAllKeys &= named.size() < host.settings().namedKeys() && namedBytes < NAMED_BYTES_MAX;
+    if (namesAllKeys) {
+      named.add(change.getName());
+    }
+    partFor(change.getSerializedSize(), 1 + change.getPagesCount()).addKeys(change);
+  }
+
+  /** It begins a part, since the segment would count the earlier changes of its part again. */
+  void addDatabases(List<DatabaseChange> changes) {
+    if (!changes.isEmpty()) {
+      namesAllKeys = false;
+      stagePart();
+      partFor(0, changes.size()).addAllDatabases(changes);
+    }
+  }
+
+  void addKeyAfterFlush(KeyChange change) {
+    partFor(change.getSerializedSize(), 1 + change.getPagesCount()).addKeysAfterFlush(change);
+  }
+
+  /** What the intent holds. */
+  Changes finish() {
+    if (lastPage == 0) {
+      return part.build();
+    }
+    stagePart();
+    Changes.Log.Builder log = Changes.Log.newBuilder().setLastFile(lastFile);
+    return Changes.newBuilder().setLog(namesAllKeys ? log.addAllKeys(named) : log).build();
+  }
+
+  private Changes.Builder partFor(long bytes, long entries) {
+    if (partBytes >= stepBytes) {
+      stagePart();
+    }
+    partBytes += bytes + entries * ENTRY_BYTES;
+    return part;
+  }
+
+  private void stagePart() {
+    ByteString left = part.build().toByteString();
+    part = Changes.newBuilder();
+    partBytes = 0;
+    while (!left.isEmpty()) {
+      int length = Math.min(left.size(), PAGE_STEPS_MAX * stepBytes);
+      byte[] page = new byte[1 + length];
+      page[0] = length < left.size() ? Steps.LOG_PART_GOES_ON : 0;
+      left.substring(0, length).copyTo(page, 1);
+      left = left.substring(length);
+      host.stage(segment, LOG_FILE, List.of(Steps.page(0, ++lastPage, page)));
+    }
+  }
+}

@@ -1,0 +1,20 @@
+package io.starling.node.transaction.evaluation;
+
+import io.starling.node.command.Effect;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * The result of a transaction's evaluation.
+ *
+ * @param changes by segment
+ */
+public record Evaluated(Reply reply, SortedMap<Integer, Changes> changes, List<Effect> effects) {
+  /** One that changes nothing. */
+  public static Evaluated of(Reply reply) {
+    return new Evaluated(reply, Collections.emptySortedMap(), List.of());
+  }
+}
