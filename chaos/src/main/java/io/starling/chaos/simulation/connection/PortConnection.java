@@ -23,6 +23,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.node.transaction.Transaction;
 import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
@@ -121,7 +122,12 @@ final class PortConnection implements Caller {
     } else if (command.scope() instanceof ExecutionScope.ByEverySegment) {
       WholeKeyspace keyspace =
           new WholeKeyspace(
-              node.router(), layout, keys, new SplittableRandom(id), node.cluster().level());
+              node.router(),
+              layout,
+              keys,
+              new SplittableRandom(id),
+              node.cluster().level(),
+              new RequestMemory(Long.MAX_VALUE));
       requests.runAlone(() -> keyspace.submit(command, words, this, reply));
     } else {
       keys.submit(command, words, this, reply);
@@ -214,6 +220,11 @@ final class PortConnection implements Caller {
   @Override
   public ConnectionOrder router() {
     return tracked ? order : new ConnectionOrder(node.router(), node);
+  }
+
+  @Override
+  public void runLater(Runnable task) {
+    node.after(5_000_000, task);
   }
 
   @Override

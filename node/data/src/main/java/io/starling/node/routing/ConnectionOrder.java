@@ -1,6 +1,7 @@
 package io.starling.node.routing;
 
 import io.starling.node.command.Command;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -152,7 +153,8 @@ public final class ConnectionOrder implements SegmentRouter {
 
   private void noteFailure(int segment, Reply.Failure failure) {
     if (!held.isEmpty()
-        && (failure.code() == ErrorCode.CLUSTERDOWN || failure.code() == ErrorCode.TRYAGAIN)) {
+        && (failure.code() == ErrorCode.CLUSTERDOWN || failure.code() == ErrorCode.TRYAGAIN)
+        && !Outgrown.is(failure)) {
       if (failedSegments.isEmpty()) {
         failedSegments = new TreeMap<>();
       }

@@ -128,7 +128,7 @@ public final class ReplyWriter {
     out.writeShort(CRLF);
   }
 
-  private static void writeNumber(char type, long value, ByteBuf out) {
+  static void writeNumber(char type, long value, ByteBuf out) {
     if (value >= 0 && value <= SHORT_NUMBER_MAX) {
       writeShortNumber(type, (int) value, out);
     } else {

@@ -14,18 +14,21 @@ import org.jspecify.annotations.Nullable;
  * what Redis 7 accepts ({@code networking.c}: processMultibulkBuffer, processInlineBuffer),
  * including that the two bytes after an argument are skipped unread.
  *
- * <p>Nothing is allocated by an announced count or length: arrays grow with the bytes that arrived,
- * so that a client pays for the memory it takes. An incomplete line is left in the buffer (at most
- * {@link #LINE_LENGTH_MAX} bytes of it); everything else is consumed at once.
+ * <p>Up to {@link #FREE_BYTES} of a request, arrays grow with the bytes that arrived. Beyond that,
+ * each argument waits for its {@link Memory} and is allocated once. An incomplete line is left in
+ * the buffer (at most {@link #LINE_LENGTH_MAX} bytes of it); everything else is consumed at once.
  *
  * <p>An argument that is longer than allowed is read past: {@link #takeTooLong} tells of it, and
- * the connection can go on.
+ * the connection can go on. So is a request for which there is no memory ({@link #takeRefused}).
  *
  * <p>After an exception the decoder is of no further use.
  */
 public final class RequestDecoder {
   /** Longest inline request and longest line that announces a length, in bytes. */
   public static final int LINE_LENGTH_MAX = 64 * 1024;
+
+  /** The part of a request that needs no reservation. */
+  public static final int FREE_BYTES = 1 << 20;
 
   /** Longest argument that can be read past, in bytes; that of Redis. */
   private static final long SKIPPED_LENGTH_MAX = 512L << 20;
@@ -38,8 +41,13 @@ public final class RequestDecoder {
   private static final byte[] EMPTY = {};
   private static final byte[][] NONE = {};
 
+  private final Memory memory;
+
   /** Complete arguments of the request begun, {@code argumentCount} of them. */
   private byte[][] arguments = NONE;
+
+  /** Takes the place of that array in a request with very many arguments. */
+  private @Nullable ArgumentList many;
 
   private int argumentCount;
 
@@ -65,6 +73,39 @@ public final class RequestDecoder {
   private long requestBytes;
   private long completedBytes;
   private @Nullable List<byte[]> putBack;
+  private boolean refused;
+
+  /** Provides for large requests. After a wait, the decoder asks again at its next call. */
+  public interface Memory {
+    Memory UNLIMITED = new Memory() {};
+
+    /** Whether a request of this size can ever be received. */
+    default boolean fits(long requestBytes) {
+      return true;
+    }
+
+    /**
+     * Whether the request may grow to this size now.
+     *
+     * @param last whether it will not grow further
+     */
+    default boolean reserve(long requestBytes, boolean last) {
+      return true;
+    }
+
+    /** The array for an argument that has its reservation; null if it is not ready. */
+    default byte @Nullable [] allocate(int length) {
+      return new byte[length];
+    }
+  }
+
+  public RequestDecoder() {
+    this(Memory.UNLIMITED);
+  }
+
+  public RequestDecoder(Memory memory) {
+    this.memory = memory;
+  }
 
   /**
    * The next request, or null if it is not complete. The caller may keep the list and its arrays;
@@ -118,6 +159,13 @@ public final class RequestDecoder {
     return length;
   }
 
+  /** Whether the latest request was dropped because it could never fit into memory; once. */
+  public boolean takeRefused() {
+    boolean taken = refused;
+    refused = false;
+    return taken;
+  }
+
   /** Whether a request has begun that is not complete. */
   public boolean inRequest() {
     return announcedCount != 0 || searched != 0;
@@ -156,8 +204,10 @@ public final class RequestDecoder {
   }
 
   private List<byte[]> complete() {
-    List<byte[]> request = Arrays.asList(arguments);
+    List<byte[]> request =
+        refused ? List.of(EMPTY) : many != null ? many : Arrays.asList(arguments);
     arguments = NONE;
+    many = null;
     argumentCount = 0;
     announcedCount = 0;
     completedBytes = requestBytes;
@@ -185,7 +235,9 @@ public final class RequestDecoder {
           limits.authenticated() ? "invalid multibulk length" : "unauthenticated multibulk length");
     }
     announcedCount = (int) Math.max(0, count);
-    if (announcedCount > 0) {
+    if (announcedCount > ArgumentList.UNPACKED_MAX) {
+      many = new ArgumentList();
+    } else if (announcedCount > 0) {
       arguments = new byte[Math.min(announcedCount, ARGUMENTS_AT_FIRST)][];
     }
     return true;
@@ -198,6 +250,9 @@ public final class RequestDecoder {
     if (skipped > 0) {
       return skip(in);
     }
+    if (requestBytes > FREE_BYTES && partial == null && !reserve(in)) {
+      return false;
+    }
     int length = announcedLength;
     if (partial == null && in.readableBytes() >= length + CRLF_LENGTH) {
       byte[] argument = length == 0 ? EMPTY : new byte[length];
@@ -206,6 +261,17 @@ public final class RequestDecoder {
       return true;
     }
     return readPartially(in);
+  }
+
+  private boolean reserve(ByteBuf in) {
+    if (!memory.reserve(requestBytes, argumentCount == announcedCount - 1)) {
+      return false;
+    }
+    if (in.readableBytes() >= announcedLength + CRLF_LENGTH) {
+      return true;
+    }
+    partial = memory.allocate(announcedLength);
+    return partial != null;
   }
 
   /** Reads "$length": false if the line is incomplete. */
@@ -224,9 +290,15 @@ public final class RequestDecoder {
     }
     boolean kept = length <= limits.argumentLengthMax() || isPayload(length, limits);
     checkLength(length, kept, limits);
-    if (!kept) {
-      tooLong = (int) length;
-      skipped = tooLong + CRLF_LENGTH;
+    if (refused || (requestBytes > FREE_BYTES && !memory.fits(requestBytes))) {
+      refused = true;
+      arguments = NONE;
+      many = null;
+      requestBytes = 0;
+    }
+    if (!kept || refused) {
+      tooLong = kept ? tooLong : (int) length;
+      skipped = (int) length + CRLF_LENGTH;
       announcedLength = 0;
     } else {
       announcedLength = (int) length;
@@ -293,16 +365,21 @@ public final class RequestDecoder {
 
   private void checkLength(long length, boolean kept, RequestLimits limits)
       throws ProtocolException {
-    if (length < 0 || (limits.authenticated() && length > SKIPPED_LENGTH_MAX)) {
+    if (length < 0) {
       throw new ProtocolException("invalid bulk length");
+    }
+    if (!kept && limits.authenticated() && length > SKIPPED_LENGTH_MAX) {
+      throw new ProtocolException("invalid bulk length (above proto-max-bulk-len)");
     }
     if (!kept && !limits.authenticated()) {
       throw new ProtocolException("unauthenticated bulk length");
     }
-    requestBytes += (kept ? length : 0) + RequestLimits.ARGUMENT_OVERHEAD_BYTES;
+    requestBytes += ArgumentList.bytesOf(argumentCount, kept ? length : 0);
     if (requestBytes > limits.requestBytesMax()) {
       throw new ProtocolException(
-          "request is larger than " + limits.requestBytesMax() + " bytes, the query buffer limit");
+          "request is larger than "
+              + limits.requestBytesMax()
+              + " bytes (client-query-buffer-limit)");
     }
   }
 
@@ -340,6 +417,13 @@ public final class RequestDecoder {
 
   private void add(byte[] argument) {
     announcedLength = NO_LENGTH;
+    if (many != null || refused) {
+      argumentCount++;
+      if (many != null) {
+        many.add(argument);
+      }
+      return;
+    }
     if (argumentCount == arguments.length) {
       int doubled = (int) Math.min(announcedCount, 2L * arguments.length);
       arguments = Arrays.copyOf(arguments, doubled);

@@ -1,11 +1,15 @@
 package io.starling.node.resp;
 
+import io.starling.node.command.argument.Limits;
+import io.starling.storage.entry.Entry;
+import java.util.List;
+
 /**
  * What one request may hold.
  *
  * @param argumentCountMax arguments, the command's name included; at least 1
  * @param argumentLengthMax bytes of one argument; at least 1
- * @param requestBytesMax bytes of all arguments of one request, each counted with {@link
+ * @param requestBytesMax bytes of all arguments of one request, each counted with up to {@link
  *     #ARGUMENT_OVERHEAD_BYTES} on top, so that many empty ones have a price too
  * @param authenticated whether the client has shown who it is; only the error texts depend on it
  */
@@ -30,5 +34,18 @@ public record RequestLimits(
   public static RequestLimits authenticated(
       int argumentCountMax, int argumentLengthMax, long requestBytesMax) {
     return new RequestLimits(argumentCountMax, argumentLengthMax, requestBytesMax, true);
+  }
+
+  /** Whether a request does not fit into a message to a segment. Takes a bounded time. */
+  public static boolean isLarge(List<byte[]> arguments) {
+    long bytes = (long) arguments.size() * ARGUMENT_OVERHEAD_BYTES;
+    for (int i = 0; i < arguments.size() && bytes <= Limits.REQUEST_BYTES_MAX; i++) {
+      int length = arguments.get(i).length;
+      if (length > Entry.VALUE_LENGTH_MAX) {
+        return true;
+      }
+      bytes += length;
+    }
+    return bytes > Limits.REQUEST_BYTES_MAX;
   }
 }

@@ -80,10 +80,10 @@ class RequestDecoderTest {
         "*1048577\\r\\n                   | invalid multibulk length",
         "*1\\r\\n$-1\\r\\n                | invalid bulk length",
         "*1\\r\\n$-2147483649\\r\\n       | invalid bulk length",
-        "*1\\r\\n$536870913\\r\\n         | invalid bulk length",
-        "*1\\r\\n$2147483648\\r\\n        | invalid bulk length",
-        "*1\\r\\n$4294967295\\r\\n        | invalid bulk length",
-        "*1\\r\\n$9223372036854775807\\r\\n | invalid bulk length",
+        "*1\\r\\n$536870913\\r\\n         | invalid bulk length (above proto-max-bulk-len)",
+        "*1\\r\\n$2147483648\\r\\n        | invalid bulk length (above proto-max-bulk-len)",
+        "*1\\r\\n$4294967295\\r\\n        | invalid bulk length (above proto-max-bulk-len)",
+        "*1\\r\\n$9223372036854775807\\r\\n | invalid bulk length (above proto-max-bulk-len)",
         "*1\\r\\n$9223372036854775808\\r\\n | invalid bulk length",
         "*1\\r\\n$ 4\\r\\n                | invalid bulk length",
         "SET \"a\\r\\n                    | unbalanced quotes in request",
@@ -110,8 +110,36 @@ class RequestDecoderTest {
 
   @Test
   void allocatesWhatArrivedAndNotWhatWasAnnounced() throws ProtocolException {
-    decode("*1048576\r\n$536870912\r\nabc");
+    decode("*1048576\r\n$1000000\r\nabc");
+
     assertTrue(decoder.heldBytes() < 32 * 1024, "holds " + decoder.heldBytes());
+  }
+
+  @Test
+  void allocatesALongArgumentOnceAndOnlyWithItsReservation() throws ProtocolException {
+    List<byte[]> allocated = new ArrayList<>();
+    boolean[] granted = {false};
+    RequestDecoder budgeted =
+        new RequestDecoder(
+            new RequestDecoder.Memory() {
+              @Override
+              public boolean reserve(long requestBytes, boolean last) {
+                return granted[0];
+              }
+
+              @Override
+              public byte[] allocate(int length) {
+                allocated.add(new byte[length]);
+                return allocated.getLast();
+              }
+            });
+    ByteBuf in = buffer("*1\r\n$2000000\r\nabc");
+    assertNull(budgeted.next(in, LIMITS));
+    assertEquals(List.of(), allocated);
+
+    granted[0] = true;
+    assertNull(budgeted.next(in, LIMITS));
+    assertEquals(allocated, budgeted.next(buffer("x".repeat(1_999_997) + "\r\n"), LIMITS));
   }
 
   @Test

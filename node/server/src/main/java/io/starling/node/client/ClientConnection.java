@@ -5,9 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.limits.ConnectionClock;
-import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.ErrorThrottle;
-import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.client.reply.ReplyStream;
@@ -44,7 +42,7 @@ final class ClientConnection implements ReplyStream.Listener {
   private final ClientPort port;
   private final ChannelHandlerContext context;
   private final long id;
-  private final RequestDecoder decoder = new RequestDecoder();
+  private final RequestDecoder decoder;
   private final RequestIntake intake;
   private final ReplyStream replies;
   private final Session session;
@@ -55,11 +53,11 @@ final class ClientConnection implements ReplyStream.Listener {
   private final ConnectionDrain draining = new ConnectionDrain();
   private final LoopMetrics metrics;
   private final LingeringClose lingeringClose;
-  private final MemoryBudget.Share memory;
 
   private final Runnable sendAsScheduled = this::sendAsScheduled;
 
   private final ClientInput input;
+  private final InputMemory inputMemory;
   private final RequestBarrier barrier;
   private final Connection handle;
   private boolean decoding;
@@ -75,15 +73,14 @@ final class ClientConnection implements ReplyStream.Listener {
   private boolean aborted;
 
   ClientConnection(ClientPort port, ChannelHandlerContext context) {
-    ConnectionSettings settings = port.settings().get();
+
     long now = port.nanoTime().getAsLong();
     this.port = port;
     this.context = context;
     this.id = port.directory().nextId();
     ClientLoop loop = port.loops().apply(context.channel().eventLoop());
     this.metrics = port.metrics().of(context.channel().eventLoop());
-    this.session =
-        new Session(id, settings, port.dispatch().newOrder(context.executor()), metrics.chains());
+    this.session = port.newSession(id, context.channel().eventLoop());
     this.activity = new ClientActivity(port, context.channel(), session);
     this.replies =
         new ReplyStream(
@@ -91,19 +88,20 @@ final class ClientConnection implements ReplyStream.Listener {
             this,
             () -> port.settings().get().limits().outputBufferBytes(),
             loop.turns().newWindow(),
-            port.memory().replies(),
+            port.memory(),
             activity.recorder(),
             loop.replies());
     this.throttle = new ErrorThrottle(now);
     this.clock = new ConnectionClock(now);
-    this.timeouts = new ConnectionTimeouts(port, context.channel(), clock, replies);
+    this.inputMemory =
+        new InputMemory(port.memory(), session, context.executor(), this::memoryReady);
+    this.decoder = new RequestDecoder(inputMemory);
+    this.timeouts =
+        new ConnectionTimeouts(
+            port, context.channel(), clock, replies, inputMemory, this::mayTakeRequest);
     this.lingeringClose = new LingeringClose(context);
-    this.input =
-        new ClientInput(
-            context.alloc(),
-            port.memory().requests(),
-            () -> context.executor().execute(this::permitGranted));
-    this.memory = port.memory().new Share();
+    this.input = new ClientInput(context.alloc());
+
     this.barrier = new RequestBarrier(replies);
     this.handle = new ConnectionHandle(this, port, context.channel(), replies);
     this.intake = new RequestIntake(this, port, loop, replies, metrics);
@@ -111,8 +109,9 @@ final class ClientConnection implements ReplyStream.Listener {
 
   /** Takes over bytes that arrived. */
   void receive(ByteBuf packet) {
-    metrics.inputBytes().add(packet.readableBytes());
-    clock.heard(port.nanoTime().getAsLong());
+    int bytes = packet.readableBytes();
+    metrics.inputBytes().add(bytes);
+    clock.received(port.nanoTime().getAsLong(), bytes);
     if (ending) {
       packet.release();
       return;
@@ -152,7 +151,8 @@ final class ClientConnection implements ReplyStream.Listener {
     replies.release();
     activity.flush();
     input.release();
-    memory.end();
+    inputMemory.end();
+    barrier.release();
   }
 
   private void decode() {
@@ -168,17 +168,19 @@ final class ClientConnection implements ReplyStream.Listener {
       }
     } catch (ProtocolException broken) {
       LOG.debug("Protocol error from client {}: {}", handle.remoteAddress(), broken.getMessage());
-      answerBroken(broken);
+      intake.answerBroken(broken);
       end();
     } finally {
       decoding = false;
       intake.forgetInput();
     }
-    clock.partOfRequest(decoder.inRequest() && !input.awaitsPermit());
+    clock.partOfRequest(decoder.inRequest() && !inputMemory.isWaiting());
     if (ending) {
       input.release();
-    } else {
-      input.compact();
+      inputMemory.release();
+    } else if (input.compact()) {
+      tookAll = false;
+      schedule(this::sendSoon, Duration.ZERO);
     }
   }
 
@@ -193,10 +195,10 @@ final class ClientConnection implements ReplyStream.Listener {
       List<byte[]> request = decoder.next(bytes, limits);
       if (request == null) {
         tookAll = true;
-        input.expect(session.authenticated() ? decoder.expectedBytes() : 0);
+        inputMemory.expect(session.authenticated() ? decoder.expectedBytes() : 0);
         return 0;
       }
-      taken = intake.take(request, decoder, input, before) ? 1 : 0;
+      taken = intake.take(request, decoder, inputMemory, before) ? 1 : 0;
     }
     if (taken == 0) {
       awaitsTurn = true;
@@ -207,9 +209,12 @@ final class ClientConnection implements ReplyStream.Listener {
     return taken;
   }
 
-  /** The wait for a permit does not count against the client's timeouts. */
-  private void permitGranted() {
-    clock.heard(port.nanoTime().getAsLong());
+  /** The wait for memory does not count against the client's timeouts. */
+  private void memoryReady() {
+    long now = port.nanoTime().getAsLong();
+    clock.heard(now);
+    clock.excuse(now);
+    tookAll = false;
     sendSoon();
   }
 
@@ -230,8 +235,8 @@ final class ClientConnection implements ReplyStream.Listener {
         && barrier.isOpen()
         && (session.ordering() == Ordering.DEFAULT || replies.isIdle())
         && !activity.isMidMonitorLine()
-        && !input.awaitsPermit()
-        && !replies.isFull();
+        && !inputMemory.isWaiting()
+        && (!replies.isFull() || intake.queuesUnread());
   }
 
   /**
@@ -253,12 +258,6 @@ final class ClientConnection implements ReplyStream.Listener {
     return session.authenticated()
         ? port.settings().get().requests()
         : RequestLimits.UNAUTHENTICATED;
-  }
-
-  private void answerBroken(ProtocolException broken) {
-    PendingReply reply = new PendingReply(replies, clock.heardNanos(), 0, 1);
-    reply.receive(Reply.failure(ErrorCode.ERR, String.valueOf(broken.getMessage())));
-    replies.append(reply);
   }
 
   @Override
@@ -345,9 +344,7 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   private boolean holdMemory() {
-    boolean held =
-        memory.hold(
-            replies.heldBytes() + decoder.heldBytes() + input.size() + session.queuedBytes());
+    boolean held = inputMemory.hold(replies.heldBytes() + input.size(), decoder.heldBytes());
     if (!held) {
       abort("total client memory is over the limit and this client's buffers are still growing");
     }
@@ -489,7 +486,7 @@ final class ClientConnection implements ReplyStream.Listener {
   void closeIfOverdue(long nowNanos) {
     timeouts.closeIfOverdue(
         nowNanos,
-        () -> input.awaitsPermit() || activity.isMonitor() || port.dispatch().keepsOpen(handle),
+        () -> inputMemory.isWaiting() || activity.isMonitor() || port.dispatch().keepsOpen(handle),
         this::abort);
   }
 }

@@ -2,38 +2,49 @@ package io.starling.node.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.starling.node.client.limits.TransferQuota;
-import io.starling.node.client.limits.TransferQuota.Permit;
+import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** The undecoded input of a connection, and its permit to receive a large request. */
+/** The undecoded input of a connection. */
 final class ClientInput {
   /** A remainder up to this size is copied instead of keeping the buffer that it arrived in. */
   static final int SMALL_BYTES = 64 * 1024;
 
-  private final ByteBufAllocator allocator;
-  private final TransferQuota quota;
-  private final Runnable onPermit;
-  private @Nullable ByteBuf buffer;
-  private @Nullable Permit permit;
-
   /**
-   * @param onPermit called in any thread when a large request may be received
+   * Input that is read ahead is kept in such pieces, since a growing buffer is copied again and
+   * again.
    */
-  ClientInput(ByteBufAllocator allocator, TransferQuota quota, Runnable onPermit) {
+  private static final int PIECE_BYTES = 512 * 1024;
+
+  private final ByteBufAllocator allocator;
+  private @Nullable ByteBuf buffer;
+
+  /** What follows the buffer; null if nothing does. */
+  private @Nullable ArrayDeque<ByteBuf> pieces;
+
+  private long piecesBytes;
+
+  ClientInput(ByteBufAllocator allocator) {
     this.allocator = allocator;
-    this.quota = quota;
-    this.onPermit = onPermit;
   }
 
   /** Takes ownership of bytes that arrived. */
   void add(ByteBuf packet) {
     if (buffer == null) {
       buffer = packet;
-    } else {
-      buffer.writeBytes(packet);
-      packet.release();
+      return;
     }
+    if (pieces == null && buffer.readableBytes() < PIECE_BYTES) {
+      buffer.writeBytes(packet);
+    } else {
+      pieces = pieces == null ? new ArrayDeque<>() : pieces;
+      if (pieces.isEmpty() || pieces.getLast().writableBytes() < packet.readableBytes()) {
+        pieces.add(allocator.buffer(PIECE_BYTES));
+      }
+      piecesBytes += packet.readableBytes();
+      pieces.getLast().writeBytes(packet);
+    }
+    packet.release();
   }
 
   /** Null if there is no input. */
@@ -41,18 +52,33 @@ final class ClientInput {
     return buffer;
   }
 
-  int size() {
-    return buffer == null ? 0 : buffer.readableBytes();
+  long size() {
+    return buffer == null ? 0 : buffer.readableBytes() + piecesBytes;
   }
 
   /**
    * Drops what was decoded. An idle connection must not hold on to a large buffer, and what has
    * arrived may be a slice that cannot grow.
+   *
+   * @return whether the buffer has got the next piece
    */
-  void compact() {
+  boolean compact() {
     ByteBuf bytes = buffer;
     if (bytes == null) {
-      return;
+      return false;
+    }
+    if (pieces != null && bytes.readableBytes() <= 2 * SMALL_BYTES) {
+      ByteBuf next = pieces.remove();
+      piecesBytes -= next.readableBytes();
+      pieces = pieces.isEmpty() ? null : pieces;
+      buffer =
+          allocator
+              .buffer(bytes.readableBytes() + next.readableBytes())
+              .writeBytes(bytes)
+              .writeBytes(next);
+      bytes.release();
+      next.release();
+      return true;
     }
     if (!bytes.isReadable()) {
       buffer = null;
@@ -64,24 +90,7 @@ final class ClientInput {
     } else {
       bytes.discardSomeReadBytes();
     }
-  }
-
-  /** A request of about this size has begun; a large one needs a permit before more is decoded. */
-  void expect(long requestBytes) {
-    if (permit == null && requestBytes >= SMALL_BYTES) {
-      permit = quota.request(requestBytes, onPermit);
-    }
-  }
-
-  boolean awaitsPermit() {
-    return permit != null && !permit.isGranted();
-  }
-
-  /** Hands over the permit of the request that was just decoded; null if it needed none. */
-  @Nullable Permit takePermit() {
-    Permit taken = permit;
-    permit = null;
-    return taken;
+    return false;
   }
 
   void release() {
@@ -89,9 +98,10 @@ final class ClientInput {
       buffer.release();
       buffer = null;
     }
-    if (permit != null) {
-      permit.release();
-      permit = null;
+    if (pieces != null) {
+      pieces.forEach(ByteBuf::release);
+      pieces = null;
+      piecesBytes = 0;
     }
   }
 }

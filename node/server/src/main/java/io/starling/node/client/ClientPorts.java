@@ -66,7 +66,7 @@ public final class ClientPorts implements AutoCloseable {
   private final IoEventLoopGroup loops;
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
   private final ClientDirectory directory = new ClientDirectory();
-  private final MemoryBudget memory = MemoryBudget.ofThisProcess();
+  private final MemoryBudget memory;
   private final Map<EventLoop, ClientLoop> shared = new ConcurrentHashMap<>();
   private final ClientStatistics statistics;
   private final AcceptThrottle accepts;
@@ -88,6 +88,7 @@ public final class ClientPorts implements AutoCloseable {
       Supplier<ConnectionSettings> settings,
       RandomGenerator random) {
     this.loops = loops;
+    this.memory = node.memory();
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
     this.statistics = new ClientStatistics(node.metrics(), node.facts(), commands);
     InfoReport info = new InfoReport(node.facts(), statistics);
@@ -137,7 +138,8 @@ public final class ClientPorts implements AutoCloseable {
           case CLUSTER -> new RedirectingRouting(view, scans);
         };
     WholeKeyspace keyspace =
-        new WholeKeyspace(node.router(), view.layout(), keys, random, node.level());
+        new WholeKeyspace(
+            node.router(), view.layout(), keys, random, node.level(), memory.largeRequests());
     Map<String, ConnectionCommand> commands = new HashMap<>();
     commands.putAll(new GreetingCommands(mode).all());
     commands.putAll(ClientCommands.all());

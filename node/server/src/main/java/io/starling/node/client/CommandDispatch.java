@@ -4,8 +4,10 @@ import io.starling.node.client.connection.CommandQueue;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.connection.QueuedDispatch;
+import io.starling.node.client.connection.RequestSizes;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.client.keys.WholeKeyspace;
@@ -22,6 +24,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
+import io.starling.node.resp.RequestDecoder;
 import io.starling.node.routing.ConnectionOrder;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRouter;
@@ -53,6 +56,7 @@ final class CommandDispatch {
   private final PortMode mode;
   private final NodeLevel level;
   private final SegmentRouter router;
+  private final CrossSegment across;
   private final Transactions transactions;
   private final List<ConnectionExtension> extensions;
   private final ConnectionExtension.Check[] checks;
@@ -74,8 +78,14 @@ final class CommandDispatch {
     this.mode = mode;
     this.level = node.level();
     this.router = node.router();
+    this.across = node.across();
     this.transactions =
-        new Transactions(node.router(), node.across(), node.cluster(), node.facts()::isOutOfMemory);
+        new Transactions(
+            node.router(),
+            node.across(),
+            node.cluster(),
+            node.facts()::isOutOfMemory,
+            node.memory().arguments().requestBytesMax());
     this.extensions =
         Stream.concat(Stream.of(transactions, node.across()), node.extensions().stream()).toList();
     this.checks =
@@ -168,7 +178,13 @@ final class CommandDispatch {
       Command command, List<byte[]> arguments, ClientConnection connection, PendingReply reply) {
     Connection handle = connection.handle();
     CommandQueue queue = connection.session().transaction();
-    Reply refusal = refusal(handle, command, arguments, /* atExec= */ false);
+    Reply refusal =
+        reply.requestBytes() > RequestDecoder.FREE_BYTES && command.accepts(arguments.size())
+            ? RequestSizes.refusal(command, arguments)
+            : null;
+    if (refusal == null) {
+      refusal = refusal(handle, command, arguments, /* atExec= */ false);
+    }
     if (refusal == null && queue != null && Transactions.queues(command)) {
       Reply queued = transactions.queue(handle, queue, command, arguments);
       if (!(queued instanceof Reply.Failure)) {
@@ -229,7 +245,8 @@ final class CommandDispatch {
       return;
     }
     switch (command.scope()) {
-      case ExecutionScope.BySegment bySegment -> route(command, arguments, session, reply);
+      case ExecutionScope.BySegment bySegment ->
+          route(connection.handle(), command, arguments, reply);
       case ExecutionScope.ByEverySegment everySegment -> {
         // Nothing overtakes a FLUSHALL on the way to a segment, nor is overtaken by it.
         connection.barrier().hold();
@@ -242,7 +259,12 @@ final class CommandDispatch {
     }
   }
 
-  void route(Command command, List<byte[]> arguments, Session session, ReplyReceiver reply) {
+  void route(Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
+    if (across.isLarge(connection, arguments)) {
+      across.runLarge(connection, command, arguments, reply);
+      return;
+    }
+    Session session = connection.session();
     session.noteKeyCommand(command, arguments);
     keys.submit(command, arguments, session, reply);
   }

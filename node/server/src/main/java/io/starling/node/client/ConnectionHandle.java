@@ -58,7 +58,7 @@ record ConnectionHandle(
 
   @Override
   public void route(Command command, List<byte[]> arguments, ReplyReceiver reply) {
-    port.dispatch().route(command, arguments, session(), reply);
+    port.dispatch().route(this, command, arguments, reply);
   }
 
   @Override

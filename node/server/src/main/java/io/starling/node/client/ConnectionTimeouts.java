@@ -8,9 +8,18 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Decides whether a connection has been idle or stalled for too long. */
+/**
+ * Decides whether a connection has been idle or stalled for too long.
+ *
+ * @param takesInput whether the connection could take a request now; in the event loop
+ */
 record ConnectionTimeouts(
-    ClientPort port, Channel channel, ConnectionClock clock, ReplyStream replies) {
+    ClientPort port,
+    Channel channel,
+    ConnectionClock clock,
+    ReplyStream replies,
+    InputMemory memory,
+    BooleanSupplier takesInput) {
   /** Notes whether the client reads its replies; in the event loop. */
   void noteOutput(long nowNanos) {
     boolean unread = !channel.isWritable();
@@ -23,16 +32,25 @@ record ConnectionTimeouts(
    * @param waiting whether the client waits for the node although no reply is due
    */
   void closeIfOverdue(long nowNanos, BooleanSupplier waiting, Consumer<String> close) {
-    if (overdue(nowNanos, waiting).isPresent()) {
-      channel
-          .eventLoop()
-          .execute(
-              () -> {
-                long now = port.nanoTime().getAsLong();
-                noteOutput(now);
-                overdue(now, waiting).ifPresent(close);
-              });
+    if (memory.isInUse() || overdue(nowNanos, waiting).isPresent()) {
+      channel.eventLoop().execute(() -> check(waiting).ifPresent(close));
     }
+  }
+
+  private Optional<String> check(BooleanSupplier waiting) {
+    long now = port.nanoTime().getAsLong();
+    noteOutput(now);
+    // A client that is still sending its pipeline cannot be expected to read.
+    if (channel.isWritable()
+        ? !takesInput.getAsBoolean()
+        : memory.isWaiting() && replies.isIdle()) {
+      clock.excuse(now);
+    }
+    if (memory.isInUse() && clock.isTooSlow(now) && port.memory().arguments().isCongested()) {
+      return Optional.of(
+          "its request or transaction is incomplete and holds memory that others wait for");
+    }
+    return overdue(now, waiting);
   }
 
   private Optional<String> overdue(long nowNanos, BooleanSupplier waiting) {

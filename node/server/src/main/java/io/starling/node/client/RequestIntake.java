@@ -1,16 +1,22 @@
 package io.starling.node.client;
 
 import io.netty.buffer.ByteBuf;
+import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.connection.RequestSizes;
 import io.starling.node.client.connection.Session;
+import io.starling.node.client.limits.ConnectionSettings;
+import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.argument.Limits;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LoopMetrics;
 import io.starling.node.resp.PackedDecoder;
+import io.starling.node.resp.ProtocolException;
 import io.starling.node.resp.RequestDecoder;
 import io.starling.node.resp.RequestLimits;
 import io.starling.node.routing.Ordering;
@@ -26,6 +32,7 @@ final class RequestIntake {
   static final int NO_RUN = -1;
 
   private final ClientConnection connection;
+  private final MemoryBudget memory;
   private final CommandDispatch dispatch;
   private final TurnBudget turns;
   private final RunReader runs;
@@ -39,6 +46,7 @@ final class RequestIntake {
       ReplyStream replies,
       LoopMetrics metrics) {
     this.connection = connection;
+    this.memory = port.memory();
     this.dispatch = port.dispatch();
     this.turns = loop.turns();
     this.runs = loop.runs();
@@ -110,8 +118,8 @@ final class RequestIntake {
    * Takes the request that a decoder has just completed, or puts it back if the connection has to
    * await its turn.
    */
-  boolean take(List<byte[]> request, RequestDecoder decoder, ClientInput input, int before) {
-    if (!turns.spend(before, input.size() > 0)) {
+  boolean take(List<byte[]> request, RequestDecoder decoder, InputMemory input, int before) {
+    if (!turns.spend(before, connection.moreFollows())) {
       decoder.putBack(request);
       return false;
     }
@@ -127,15 +135,47 @@ final class RequestIntake {
     turns.spendBytes(decoder.completedBytes());
     connection.barrier().beforeDispatch();
     int tooLong = decoder.takeTooLong();
-    if (tooLong > 0) {
+    if (decoder.takeRefused() || tooLong > 0) {
       connection.session().failTransaction();
-      reply.receive(Limits.argumentTooLong(tooLong));
+      reply.receive(refusal(tooLong));
     } else {
       dispatch.dispatch(request, connection, reply);
     }
+    input.dispatched(reply);
     connection.barrier().afterDispatch(reply);
     reply.writeAs(connection.session().version());
     replies.append(reply);
     return true;
+  }
+
+  /**
+   * @param tooLong the length of an argument above the limit; 0 if the request as a whole is
+   */
+  private Reply refusal(int tooLong) {
+    ConnectionSettings settings = connection.handle().settings();
+    if (tooLong == 0) {
+      return RequestSizes.beyondHeap(memory.arguments().requestBytesMax());
+    }
+    return settings.takesLargeRequests()
+        ? Arguments.error(
+            "an argument is %d bytes; the limit is %d (proto-max-bulk-len)"
+                .formatted(tooLong, settings.requests().argumentLengthMax()))
+        : Limits.argumentTooLong(tooLong);
+  }
+
+  void answerBroken(ProtocolException broken) {
+    PendingReply reply = new PendingReply(replies, connection.clock().heardNanos(), 0, 1);
+    reply.receive(Arguments.error(String.valueOf(broken.getMessage())));
+    replies.append(reply);
+  }
+
+  /**
+   * Whether a transaction goes on although its client does not read. Its commands take less memory
+   * in the queue than as input that is read ahead, and their replies are short.
+   */
+  boolean queuesUnread() {
+    return connection.session().transaction() != null
+        && replies.hasRoomForUnread()
+        && memory.hasRoomToReadAhead();
   }
 }

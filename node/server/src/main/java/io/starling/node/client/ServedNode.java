@@ -3,6 +3,7 @@ package io.starling.node.client;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.server.ConfigurationParameters;
 import io.starling.node.client.server.ServerFacts;
 import io.starling.node.level.NodeLevel;
@@ -32,5 +33,6 @@ public record ServedNode(
     ServerFacts facts,
     ConfigurationParameters parameters,
     NodeMetrics metrics,
+    MemoryBudget memory,
     ClusterPortSettings clusterPort,
     List<ConnectionExtension> extensions) {}

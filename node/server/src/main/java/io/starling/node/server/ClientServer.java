@@ -13,6 +13,7 @@ import io.starling.node.client.connection.LevelGate;
 import io.starling.node.client.export.LoadHistoryExtension;
 import io.starling.node.client.export.RdbExport;
 import io.starling.node.client.export.SyncExtension;
+import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.pubsub.PubSubService;
 import io.starling.node.client.script.ScriptExtension;
 import io.starling.node.client.server.Parameter;
@@ -40,6 +41,7 @@ final class ClientServer {
   private final NodeServices services;
 
   private final PubSubService pubSub;
+  private final MemoryBudget memory;
   private final NodeFacts facts;
   private final ClientSettings settings;
   private final LiveClusterView cluster;
@@ -58,6 +60,7 @@ final class ClientServer {
         new PubSubService(
             data.broker(), services.catalog(), disk.level(), parts.settings().keyspaceEvents());
     data.broker().start(disk.nodeId(), parts.membership());
+    this.memory = new MemoryBudget(Runtime.getRuntime().maxMemory(), services.memory());
     this.facts =
         new NodeFacts(
             disk.nodeId(), control.picture(), parts.quota(), loops, services, pubSub::info);
@@ -68,6 +71,7 @@ final class ClientServer {
             parts.quota(),
             services.access(),
             data.largeLimits());
+    services.level().watch(() -> settings.follow(services.level()));
     this.cluster =
         new LiveClusterView(
             disk.nodeId(),
@@ -108,6 +112,7 @@ final class ClientServer {
         facts,
         settings.parameters(parameters(control)),
         parts.metrics(),
+        memory,
         parts.settings().clusterPort(),
         extensions(control.historyBackup()));
   }
@@ -162,6 +167,14 @@ final class ClientServer {
     pubSub.register(metrics);
     NodeGauges.register(metrics, picture, facts);
     TransactionGauges.register(metrics, parts.loops(), services.memory());
+    metrics.gauge(
+        "argument.memory.bytes",
+        "Heap that the arguments of large requests hold.",
+        memory.arguments()::usedBytes);
+    metrics.gauge(
+        "argument.memory.waiting",
+        "Connections that queue for memory for their arguments.",
+        memory.arguments()::waitingCount);
     metrics.totals(
         "acl.denials", "Refused logins and commands.", "reason", services.access().log()::totals);
   }

@@ -15,9 +15,11 @@ import io.starling.node.client.server.Parameter;
 import io.starling.node.client.server.ParameterTable;
 import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.command.LargeLimits;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.settings.NetworkSettings;
 import io.starling.node.settings.NodeSettings;
+import io.starling.storage.id.FeatureLevel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,7 @@ final class ClientSettings {
   private final AccessControl access;
   private final AtomicReference<LargeLimits> largeLimits;
   private final AtomicReference<ConnectionSettings> connections;
+  private boolean takesLargeRequests;
 
   ClientSettings(
       NodeSettings settings,
@@ -59,12 +62,26 @@ final class ClientSettings {
     return connections.get();
   }
 
+  /** Accepts large requests once the feature level allows them. */
+  synchronized void follow(NodeLevel level) {
+    takesLargeRequests = level.current() >= FeatureLevel.ELASTIC;
+    applyLargeLimits();
+  }
+
+  private synchronized void applyLargeLimits() {
+    if (takesLargeRequests) {
+      connections.updateAndGet(now -> now.withLargeRequests(largeLimits.get().valueBytesMax()));
+    }
+  }
+
   ConfigurationParameters parameters(List<Parameter> ofServices) {
     List<Parameter> rows = new ArrayList<>(ClientParameters.of(connections));
     rows.addAll(MemoryParameters.of(quota));
     rows.addAll(NodeParameters.of(settings, facts));
     rows.addAll(AclParameters.of(access));
-    rows.addAll(LargeRequestParameters.of(largeLimits, settings.largeRequests().memoryBytes()));
+    rows.addAll(
+        LargeRequestParameters.of(
+            largeLimits, settings.largeRequests().memoryBytes(), this::applyLargeLimits));
     rows.addAll(ofServices);
     return new ParameterTable(rows);
   }

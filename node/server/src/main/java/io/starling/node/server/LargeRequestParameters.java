@@ -13,16 +13,18 @@ import java.util.concurrent.atomic.AtomicReference;
 final class LargeRequestParameters {
   private LargeRequestParameters() {}
 
-  static List<Parameter> of(AtomicReference<LargeLimits> limits, long memoryBytes) {
+  static List<Parameter> of(
+      AtomicReference<LargeLimits> limits, long memoryBytes, Runnable onChange) {
     List<Parameter> rows = new ArrayList<>();
-    LargeRequestSettings.LIMITS.forEach(setting -> rows.add(row(setting, limits)));
+    LargeRequestSettings.LIMITS.forEach(setting -> rows.add(row(setting, limits, onChange)));
     rows.add(
         Parameter.fixed(
             Setting.LARGE_REQUEST_MEMORY.settingName(), () -> Long.toString(memoryBytes)));
     return rows;
   }
 
-  private static Parameter row(Setting setting, AtomicReference<LargeLimits> limits) {
+  private static Parameter row(
+      Setting setting, AtomicReference<LargeLimits> limits, Runnable onChange) {
     return new Parameter(
         setting.settingName(),
         () -> LargeRequestSettings.text(limits.get(), setting),
@@ -30,7 +32,10 @@ final class LargeRequestParameters {
           try {
             LargeLimits unused = LargeRequestSettings.with(limits.get(), setting, text);
             return new Parameter.Plan.Accepted(
-                () -> limits.updateAndGet(now -> LargeRequestSettings.with(now, setting, text)));
+                () -> {
+                  limits.updateAndGet(now -> LargeRequestSettings.with(now, setting, text));
+                  onChange.run();
+                });
           } catch (InvalidSettingException invalid) {
             return new Parameter.Plan.Rejected(String.valueOf(invalid.getMessage()));
           }

@@ -259,8 +259,8 @@ public enum Setting {
   CLIENT_QUERY_BUFFER_LIMIT(
       Group.CLIENTS,
       "BYTES",
-      "64mb",
-      "Close a connection whose unanswered requests exceed this size."),
+      "1gb",
+      "Maximum size of a request, a transaction, or the unprocessed input of a connection."),
   CLIENT_OUTPUT_BUFFER_LIMIT(
       Group.CLIENTS, "BYTES", "64mb", "Close a connection whose unread replies exceed this size."),
   TIMEOUT(

@@ -19,6 +19,7 @@ import io.starling.node.routing.ConnectionOrder;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -150,10 +151,21 @@ class ClusterScanTest {
   private final class Client implements Caller {
     private final ScanState state = new ScanState(nowNanos);
 
+    @Override
+    public void runLater(Runnable task) {
+      throw new UnsupportedOperationException();
+    }
+
     List<String> scan(String cursor) {
       List<byte[]> request = words("SCAN", cursor);
       List<Reply> replies = new ArrayList<>();
-      new WholeKeyspace(node, node.layout(), routing, new Random(1), NodeLevel.inMemory(2))
+      new WholeKeyspace(
+              node,
+              node.layout(),
+              routing,
+              new Random(1),
+              NodeLevel.inMemory(2),
+              new RequestMemory(1 << 20))
           .submit(CommandTable.find(request.getFirst()), request, this, replies::add);
       Reply.Array keys = (Reply.Array) ((Reply.Array) replies.getFirst()).items().get(1);
       return keys.items().stream()

@@ -15,6 +15,7 @@ import io.starling.node.client.server.ServerFacts.MemoryUse;
 import io.starling.node.client.server.ServerFacts.ProcessorUse;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.FakeSegment;
+import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
@@ -25,6 +26,8 @@ import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
@@ -37,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +66,13 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   volatile boolean holdsBack;
   volatile Function<SegmentRequest, Reply> answer = this::evaluate;
   volatile boolean settled = true;
+
+  /** If set, takes the place of the transaction driver. */
+  volatile @Nullable BiConsumer<Transaction, TransactionRunner.Listener> transactions;
+
+  /** That of the latest request. */
+  volatile @Nullable ReplyReceiver receiver;
+
   volatile @Nullable ReadShare readShare;
   volatile List<ClusterNode> nodes = List.of(node(SELF, 7001));
   volatile Function<Integer, SegmentPlacement> placements =
@@ -85,6 +96,7 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   @Override
   public void submit(SegmentRequest request, ReplyReceiver reply) {
     requests.add(request);
+    receiver = reply;
     Reply answered = answer.apply(request);
     if (holdsBack) {
       heldBack.add(() -> reply.receive(answered));
@@ -111,6 +123,16 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
     List<Runnable> backwards = new ArrayList<>(heldBack).reversed();
     heldBack.clear();
     backwards.forEach(Runnable::run);
+  }
+
+  void letFirstGo() {
+    heldBack.remove().run();
+  }
+
+  void letAllButFirstGo() {
+    Runnable first = heldBack.remove();
+    letGo();
+    heldBack.add(first);
   }
 
   int heldBackCount() {
@@ -218,7 +240,30 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
             return layout;
           }
         };
+    TransactionRunner driver =
+        new TransactionDriver(
+            down, services, new NoWorkers(), () -> 0, () -> 0, new SplittableRandom(1));
     return new CrossSegment(
-        new TransactionDriver(down, services, new NoWorkers(), () -> 0, () -> 0, new SplittableRandom(1)), level);
+        new TransactionRunner() {
+          @Override
+          public void run(Transaction transaction, Listener listener) {
+            if (transactions == null) {
+              driver.run(transaction, listener);
+            } else {
+              transactions.accept(transaction, listener);
+            }
+          }
+
+          @Override
+          public void fenced(List<DatabaseKey> keys, Read read, Listener listener) {
+            driver.fenced(keys, read, listener);
+          }
+
+          @Override
+          public void atOneInstant(List<byte[]> command, Listener listener) {
+            driver.atOneInstant(command, listener);
+          }
+        },
+        level);
   }
 }

@@ -8,6 +8,7 @@ import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.limits.ClientParameters;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.Credentials;
+import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.server.ParameterTable;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.command.ClientContext;
@@ -19,6 +20,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.RunReceiver;
 import io.starling.node.settings.ClusterPortSettings;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.node.wire.PeerKind;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
@@ -236,6 +238,7 @@ class JournalBeforeOutputTest {
             facts,
             new ParameterTable(ClientParameters.of(settings)),
             node.metrics,
+            new MemoryBudget(1L << 30, new RequestMemory(1 << 28)),
             new ClusterPortSettings(ClusterPortSettings.ReplicaListing.AUTO, Duration.ZERO, false),
             List.of()),
         node.threads,

@@ -30,7 +30,8 @@ class MultiKeyCoAccessTest {
             1,
             ConnectionSettings.of(TestPort.LIMITS, Credentials.OPEN, true, Levels.DEFAULT),
             new ConnectionOrder((request, reply) -> {}, Runnable::run),
-            sampler);
+            sampler,
+            Runnable::run);
     AnyKeyRouting routing = new FakeNode().routing();
     for (int i = 0; i < 10_000; i++) {
       List<byte[]> arguments =

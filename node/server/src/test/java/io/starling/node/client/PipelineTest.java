@@ -171,7 +171,7 @@ class PipelineTest {
   }
 
   @Test
-  void refusesToAnswerWithMoreThanFitsIntoMemory() throws IOException {
+  void aReadOfMoreThanFitsIntoMemoryBecomesATransaction() throws IOException {
     byte[] value = new byte[8 << 20];
     port.node.answer =
         request ->
@@ -180,9 +180,11 @@ class PipelineTest {
                     new Reply.Array(
                         Collections.nCopies(request.arguments().size() - 1, new Reply.Bulk(value))),
                     Reply.number(Long.MAX_VALUE)));
+    port.node.transactions =
+        (transaction, listener) ->
+            listener.finished(Reply.number(transaction.arguments().size()), List.of());
     try (RawClient client = port.connect(PortMode.PLAIN)) {
-      client.send("MGET a b c d e f g h i j k l m n o p\r\n");
-      assertTrue(client.readLine().startsWith("-ERR the values exceed 67108864 bytes"));
+      client.exchange("MGET a b c d e f g h i j k l m n o p\r\n", ":17\r\n");
     }
   }
 
@@ -231,9 +233,12 @@ class PipelineTest {
         any ->
             new Reply.Aggregate(
                 Reply.Aggregate.Kind.SET,
-                Collections.nCopies(17, new Reply.Bulk(new byte[1 << 20])));
+                Collections.nCopies(7, new Reply.Bulk(new byte[1 << 20])));
+    port.node.holdsBack = true;
     try (RawClient client = port.connect(PortMode.PLAIN)) {
-      client.send("SMEMBERS a\r\n");
+      client.send("SMEMBERS a\r\n".repeat(3));
+      port.awaitInLoop(() -> port.node.heldBackCount() == 3);
+      port.inLoop(port.node::letGo);
       assertEquals(0, client.readToEnd().length());
     }
   }

@@ -8,6 +8,7 @@ import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.limits.ClientParameters;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.Credentials;
+import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.server.ParameterTable;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.level.NodeLevel;
@@ -15,6 +16,7 @@ import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
 import io.starling.node.settings.ClientLimits;
 import io.starling.node.settings.ClusterPortSettings;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.id.FeatureLevel;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +36,7 @@ final class TestPort implements AutoCloseable {
   final FakeNode node = new FakeNode();
   final AtomicReference<ConnectionSettings> settings =
       new AtomicReference<>(ConnectionSettings.of(LIMITS, Credentials.OPEN, true, Levels.DEFAULT));
+  final MemoryBudget memory;
   final ClientPorts ports;
 
   /** Those of a real node: what they do at the end of input is not the same everywhere. */
@@ -57,6 +60,22 @@ final class TestPort implements AutoCloseable {
   }
 
   private TestPort(ClusterPortSettings clusterPort, int level) {
+    this(clusterPort, level, 1L << 30);
+  }
+
+  /** A port that takes large requests, and budgets for a heap of this size. */
+  static TestPort forLargeRequests(long heapBytes) {
+    TestPort port =
+        new TestPort(
+            new ClusterPortSettings(ClusterPortSettings.ReplicaListing.AUTO, Duration.ZERO, false),
+            FeatureLevel.LATEST,
+            heapBytes);
+    port.settings.updateAndGet(now -> now.withLargeRequests(48 << 20));
+    return port;
+  }
+
+  private TestPort(ClusterPortSettings clusterPort, int level, long heapBytes) {
+    memory = new MemoryBudget(heapBytes, new RequestMemory(heapBytes / 8 * 3));
     node.level = NodeLevel.inMemory(level);
     ParameterTable parameters = new ParameterTable(ClientParameters.of(settings));
     ports =
@@ -71,6 +90,7 @@ final class TestPort implements AutoCloseable {
                 node,
                 parameters,
                 metrics,
+                memory,
                 clusterPort,
                 List.of()),
             loops,

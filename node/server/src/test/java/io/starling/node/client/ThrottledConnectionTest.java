@@ -10,6 +10,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.client.keys.WholeKeyspace;
+import io.starling.node.client.limits.ArgumentMemory;
+import io.starling.node.client.limits.ArgumentMemory.Reservation;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.Credentials;
 import io.starling.node.client.limits.MemoryBudget;
@@ -23,6 +25,7 @@ import io.starling.node.level.NodeLevel;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
 import io.starling.node.settings.ClusterPortSettings;
+import io.starling.node.transaction.RequestMemory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -40,6 +43,8 @@ class ThrottledConnectionTest {
   private final EmbeddedChannel channel = new EmbeddedChannel();
   private final FakeNode node = new FakeNode();
   private final ArrayDeque<Runnable> laterTurns = new ArrayDeque<>();
+  private final MemoryBudget memory = new MemoryBudget(1L << 30, new RequestMemory(1 << 28));
+  private final ClientDirectory directory = new ClientDirectory();
   private long nowNanos = -1_000;
 
   ThrottledConnectionTest() {
@@ -62,16 +67,23 @@ class ThrottledConnectionTest {
                     node,
                     new ParameterTable(List.of()),
                     metrics,
+                    memory,
                     new ClusterPortSettings(
                         ClusterPortSettings.ReplicaListing.AUTO, Duration.ZERO, false),
                     List.of()),
                 keys,
-                new WholeKeyspace(node, node.layout(), keys, new Random(7), NodeLevel.inMemory(2))),
+                new WholeKeyspace(
+                    node,
+                    node.layout(),
+                    keys,
+                    new Random(7),
+                    NodeLevel.inMemory(2),
+                    memory.largeRequests())),
             () -> settings,
             new ClientStatistics(metrics, node, new CommandStatistics()),
             metrics,
-            new ClientDirectory(),
-            new MemoryBudget(Long.MAX_VALUE),
+            directory,
+            memory,
             loop -> new ClientLoop(new TurnBudget(laterTurns::add), LocalLoop.NONE),
             () -> nowNanos);
     channel.pipeline().addLast(new ClientHandler(port));
@@ -189,5 +201,43 @@ class ThrottledConnectionTest {
   void doesNotSlowDownAClientWhoseRequestsMostlySucceed() {
     send("NOSUCH x 0\r\nGET a\r\n".repeat(500));
     assertEquals(500, takeErrors());
+  }
+
+  @Test
+  void closesAStalledClientOnlyWhenOthersWaitForItsMemory() {
+    send("*4\r\n$3\r\nSET\r\n$1\r\na\r\n$2000000\r\nx");
+    passSeconds(30);
+    assertTrue(channel.isOpen());
+
+    ArgumentMemory arguments = memory.arguments();
+    assertTrue(arguments.new Reservation(() -> {}).growTo(arguments.requestBytesMax(), true));
+    ArgumentMemory.Reservation waiting = arguments.new Reservation(() -> {});
+    assertFalse(waiting.growTo(arguments.requestBytesMax() / 7 - 1_000, true));
+    passSeconds(9);
+    assertTrue(channel.isOpen());
+    passSeconds(1);
+    assertFalse(channel.isOpen());
+    assertFalse(waiting.isWaiting());
+  }
+
+  @Test
+  void aLongUploadHasTimeWhileItMakesProgress() {
+    send("*3\r\n$3\r\nSET\r\n$1\r\na\r\n$8000000\r\n");
+    for (int i = 0; i < 3; i++) {
+      passSeconds(50);
+      send("x".repeat(1 << 20));
+    }
+    assertTrue(channel.isOpen());
+    passSeconds(61);
+    assertFalse(channel.isOpen());
+  }
+
+  private void passSeconds(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      pass(1_000);
+      memory.tick();
+      directory.all().forEach(connection -> connection.closeIfOverdue(nowNanos));
+      channel.runPendingTasks();
+    }
   }
 }

@@ -39,6 +39,7 @@ class SpanningReadTest {
   private final List<SegmentRequest> requests = new ArrayList<>();
   private final List<Runnable> delayed = new ArrayList<>();
   private Predicate<SegmentRequest> delays = request -> false;
+  private final List<Runnable> later = new ArrayList<>();
   private int level = FeatureLevel.LATEST;
 
   private final Session session =
@@ -50,7 +51,8 @@ class SpanningReadTest {
               true,
               Levels.DEFAULT),
           new ConnectionOrder(this::route, Runnable::run),
-          new ChainSampler());
+          new ChainSampler(),
+          later::add);
 
   @BeforeEach
   void outlastTheStartOfThePrimaries() {

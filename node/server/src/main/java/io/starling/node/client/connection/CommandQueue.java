@@ -2,45 +2,96 @@ package io.starling.node.client.connection;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.argument.Limits;
-import java.util.ArrayList;
+import io.starling.node.command.table.CommandTable;
+import io.starling.node.resp.ArgumentList;
+import io.starling.node.resp.RequestLimits;
+import java.util.Arrays;
 import java.util.List;
 
-/** The commands of a connection since MULTI. Other threads may read stale counts. */
+/**
+ * The commands of a connection since MULTI, with all their arguments in one list. Other threads may
+ * read stale counts.
+ */
 public final class CommandQueue {
+  /** Without large requests. */
   public static final int COMMANDS_MAX = 100_000;
 
-  /** A command that has passed its checks. */
-  public record Queued(Command command, List<byte[]> arguments) {}
+  /** For each command, here and while EXEC runs. */
+  private static final int COMMAND_BYTES = 32;
 
-  private final List<Queued> commands = new ArrayList<>();
+  private ArgumentList words = new ArgumentList();
+
+  /** For each command its id, and the index after its last word. */
+  private int[] commands = new int[16];
+
+  private int size;
   private long bytes;
+  private long messageBytes;
   private boolean failed;
 
-  /** Returns false if the queue is full. A failed queue keeps nothing. */
-  public boolean add(Command command, List<byte[]> arguments) {
-    if (!failed) {
-      commands.add(new Queued(command, arguments));
-      bytes += Limits.requestBytes(arguments);
+  /** Adds a command that has passed its checks. A failed queue keeps nothing. */
+  public void add(Command command, List<byte[]> arguments) {
+    if (failed) {
+      return;
     }
-    return commands.size() <= COMMANDS_MAX && bytes <= Limits.REQUEST_BYTES_MAX;
+    for (int i = 0; i < arguments.size(); i++) {
+      byte[] word = arguments.get(i);
+      bytes += ArgumentList.bytesOf(words.size(), word.length);
+      messageBytes += word.length + RequestLimits.ARGUMENT_OVERHEAD_BYTES;
+      words.add(word);
+    }
+    if (2 * size == commands.length) {
+      commands = Arrays.copyOf(commands, 4 * size);
+    }
+    commands[2 * size] = command.id();
+    commands[2 * size + 1] = words.size();
+    bytes += COMMAND_BYTES;
+    size++;
   }
 
   /** A command was refused: EXEC will abort. */
   public void fail() {
     failed = true;
-    commands.clear();
+    words = new ArgumentList();
+    commands = new int[0];
+    size = 0;
     bytes = 0;
+    messageBytes = 0;
   }
 
   public boolean hasFailed() {
     return failed;
   }
 
-  public List<Queued> commands() {
-    return commands;
+  public int size() {
+    return size;
   }
 
+  public Command command(int index) {
+    return CommandTable.byId().get(commands[2 * index]);
+  }
+
+  public List<byte[]> arguments(int index) {
+    return words.subList(start(index), commands[2 * index + 1]);
+  }
+
+  /** The arguments of all commands. */
+  public List<byte[]> words() {
+    return words;
+  }
+
+  /** Where a command begins in the {@link #words}. */
+  public int start(int index) {
+    return index == 0 ? 0 : commands[2 * index - 1];
+  }
+
+  /** The memory that it takes. */
   public long bytes() {
     return bytes;
+  }
+
+  /** What it counts towards {@link Limits#REQUEST_BYTES_MAX}. */
+  public long messageBytes() {
+    return messageBytes;
   }
 }

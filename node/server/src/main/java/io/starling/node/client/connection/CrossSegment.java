@@ -1,5 +1,6 @@
 package io.starling.node.client.connection;
 
+import io.starling.node.client.keys.SlotWitnesses;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
@@ -11,6 +12,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.Keys;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
+import io.starling.node.resp.RequestLimits;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
@@ -22,7 +24,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Runs the plain port's requests that span segments. Adds the multi-key commands that may do so.
+ * Runs the plain port's requests that span segments, and the requests of either port that are too
+ * large for a message to a segment. Adds the multi-key commands that may span segments.
  */
 public record CrossSegment(TransactionRunner runner, NodeLevel level)
     implements ConnectionExtension {
@@ -35,6 +38,28 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
     return keys.size() > 1
         && isAvailable(connection)
         && connection.misrouting(keys, Access.READ) != null;
+  }
+
+  /**
+   * Whether a request is too large to be sent to a segment, and must be {@linkplain #run run} here.
+   */
+  public boolean isLarge(Connection connection, List<byte[]> arguments) {
+    return RequestLimits.isLarge(arguments) && connection.settings().takesLargeRequests();
+  }
+
+  /** Runs a {@linkplain #isLarge large} command on keys, if the rules of its port allow it. */
+  public void runLarge(
+      Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
+    if (!isAvailable(connection)) {
+      boolean unused = connection.session().takeAsking();
+      Reply misrouted =
+          connection.misrouting(SlotWitnesses.of(command, arguments), Access.of(command));
+      if (misrouted != null) {
+        reply.receive(misrouted);
+        return;
+      }
+    }
+    run(connection, arguments, reply);
   }
 
   public void run(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
@@ -53,6 +78,9 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
     Transaction transaction =
         new Transaction(arguments, session.context(), session.levels().write(), watches);
     connection.holdUntilAnswered();
+    if (isLarge(connection, arguments)) {
+      boolean unused = reply.stepAside();
+    }
     connection.whenAllBeforeAreAnswered(
         () ->
             runner.run(
@@ -66,7 +94,7 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
   /** Like {@link Connection#route}, for keys in any segments. */
   public void route(
       Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
-    if (!isNeeded(connection, command.keys().keysOf(arguments))) {
+    if (isLarge(connection, arguments) || !isNeeded(connection, command.keys().keysOf(arguments))) {
       connection.route(command, arguments, reply);
       return;
     }

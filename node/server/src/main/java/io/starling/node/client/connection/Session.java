@@ -18,6 +18,7 @@ import io.starling.node.routing.SegmentRequest;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class Session implements Caller {
   private final Levels levelsAtFirst;
   private final Ordering orderingAtFirst;
   private final ConnectionOrder router;
+  private final Executor later;
 
   private final ChainSampler.Connection chains;
   private final long connection;
@@ -64,9 +66,15 @@ public final class Session implements Caller {
    * @param connection its number, more than 0
    * @param settings its levels and ordering until it asks for others, and whether it must log in
    * @param sampler of the connection's event loop
+   * @param later see {@link #runLater}
    */
   public Session(
-      long connection, ConnectionSettings settings, ConnectionOrder router, ChainSampler sampler) {
+      long connection,
+      ConnectionSettings settings,
+      ConnectionOrder router,
+      ChainSampler sampler,
+      Executor later) {
+    this.later = later;
     this.connection = connection;
     this.chains = sampler.connect();
     this.router = router;
@@ -132,6 +140,11 @@ public final class Session implements Caller {
   @Override
   public ConnectionOrder router() {
     return router;
+  }
+
+  @Override
+  public void runLater(Runnable task) {
+    later.execute(task);
   }
 
   @Override
@@ -250,7 +263,7 @@ public final class Session implements Caller {
   /** -1 outside MULTI. */
   public int queuedCount() {
     CommandQueue queue = transaction;
-    return queue == null ? -1 : queue.commands().size();
+    return queue == null ? -1 : queue.size();
   }
 
   public long queuedBytes() {

@@ -18,6 +18,9 @@ public interface Caller {
   /** Takes its commands on keys to their segments. */
   ConnectionOrder router();
 
+  /** Runs a task in its event loop after some milliseconds. Any thread. */
+  void runLater(Runnable task);
+
   /** Its database and user. */
   ClientContext context();
 

@@ -2,23 +2,23 @@ package io.starling.node.client.keys;
 
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.resp.ReplyWriter;
+import io.starling.node.command.reply.ReplyBuffer;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
-import java.util.ArrayList;
+import io.starling.node.transaction.RequestMemory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * KEYS: walks through all segments a page at a time. RESP wants the number of keys before the first
- * of them, so they are collected, up to a limit: beyond it the answer is an error that points to
- * SCAN.
+ * of them, so they are collected. Many of them need a share of the {@link RequestMemory}; if that
+ * cannot grow, the search gives it up, queues for more, and starts again.
  */
 final class KeysSearch {
-  /** Size of the largest reply, in bytes. */
-  static final long REPLY_BYTES_MAX = 64L << 20;
+  /** So much may be collected without a share. */
+  private static final long FREE_BYTES = 4L << 20;
 
   private static final byte[] SCAN = WholeKeyspace.ascii("segment.scan");
   private static final byte[] MATCH = WholeKeyspace.ascii("MATCH");
@@ -28,21 +28,30 @@ final class KeysSearch {
   private final SegmentRouter router;
   private final int[] segments;
   private final Levels levels;
+  private final Caller caller;
+  private final RequestMemory memory;
   private final ReplyReceiver reply;
-  private final List<Reply> found = new ArrayList<>();
-  private long foundBytes;
+  private ReplyBuffer found = new ReplyBuffer();
+  private long shareBytes;
   private int at;
 
-  KeysSearch(SegmentRouter router, int[] segments, Levels levels, ReplyReceiver reply) {
+  KeysSearch(
+      SegmentRouter router,
+      int[] segments,
+      Caller caller,
+      RequestMemory memory,
+      ReplyReceiver reply) {
+    this.caller = caller;
+    this.memory = memory;
     this.router = router;
     this.segments = segments;
-    this.levels = levels;
+    this.levels = caller.levels();
     this.reply = reply;
   }
 
   void start(byte[] pattern) {
     if (segments.length == 0) {
-      reply.receive(new Reply.Array(found));
+      finish(Reply.EMPTY_ARRAY);
     } else {
       new SegmentWalk(router, answer -> after(answer, pattern)).start(question(0, pattern));
     }
@@ -56,23 +65,50 @@ final class KeysSearch {
 
   private @Nullable SegmentRequest after(Reply answer, byte[] pattern) {
     if (!(answer instanceof Reply.Array array)) {
-      reply.receive(answer);
+      finish(answer);
       return null;
     }
     SegmentPage page = SegmentPage.of(array);
-    found.addAll(page.keys());
-    foundBytes += ReplyWriter.sizeOf(page.found());
-    if (foundBytes > REPLY_BYTES_MAX) {
-      reply.receive(
-          Reply.failure(
-              ErrorCode.ERR,
-              "matching keys exceed " + REPLY_BYTES_MAX + " bytes; use SCAN instead"));
+    page.keys().forEach(found::add);
+    long bytes = found.heapBytes();
+    if (bytes > Math.max(FREE_BYTES, shareBytes) && !growShare(bytes, pattern)) {
       return null;
     }
     if (page.isLast() && ++at == segments.length) {
-      reply.receive(new Reply.Array(found));
+      finish(new Reply.Array(found.toList()));
       return null;
     }
     return question(page.nextPlace(), pattern);
+  }
+
+  /** Returns false if this walk ends, with an error or to start again. */
+  private boolean growShare(long bytes, byte[] pattern) {
+    if (bytes > memory.bytesMax()) {
+      finish(
+          Reply.failure(
+              ErrorCode.ERR,
+              "matching keys exceed "
+                  + memory.bytesMax()
+                  + " bytes (large-request-memory); use SCAN instead"));
+      return false;
+    }
+    if (memory.tryGrow(bytes - shareBytes)) {
+      shareBytes = bytes;
+      return true;
+    }
+    memory.release(shareBytes);
+    found = new ReplyBuffer();
+    // Segments hold about equally many keys.
+    shareBytes =
+        Math.min(memory.bytesMax(), Math.max(2 * bytes, bytes / (at + 1) * segments.length));
+    at = 0;
+    memory.acquire(shareBytes, () -> caller.runLater(() -> start(pattern)));
+    return false;
+  }
+
+  /** The connection counts a large reply itself. */
+  private void finish(Reply answer) {
+    reply.receive(answer);
+    memory.release(shareBytes);
   }
 }

@@ -36,7 +36,7 @@ public record SpanningCommands(
     boolean mayBeStale = reads && caller.levels().read() == ReadLevel.ONE;
     if (caller.ordering() == Ordering.STRICT && level.hasDataTypes() && !mayBeStale) {
       runAtomically(arguments, caller, reply);
-    } else if (reads && !mayBeStale && level.current() >= FeatureLevel.ELASTIC) {
+    } else if (reads && level.current() >= FeatureLevel.ELASTIC) {
       new SpanningRead(this, command, split, arguments, caller, reply).start();
     } else {
       SplitReply merged = new SplitReply(command, split, reply);

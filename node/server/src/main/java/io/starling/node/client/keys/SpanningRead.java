@@ -3,14 +3,17 @@ package io.starling.node.client.keys;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope.Split;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.transaction.CheckedReads;
 import io.starling.node.routing.Levels;
+import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.Transaction;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,6 +28,9 @@ import java.util.function.Consumer;
  * <p>A part can miss a transaction only if it is read before the transaction has locked its keys.
  * So if every transaction that some part saw held all its locks before the read began, no part has
  * missed one. Each part's quiet time shows that. Otherwise the keys are read again behind fences.
+ *
+ * <p>If a part or the merged reply is too large, the whole command runs as a transaction. A read at
+ * level {@code one} takes this path only for that reason: it checks nothing.
  */
 final class SpanningRead implements ReplyReceiver {
   /** The elapsed time counts one part in so many more, because clocks differ in rate. */
@@ -44,6 +50,7 @@ final class SpanningRead implements ReplyReceiver {
   private final ReplyReceiver client;
   private final List<Runnable> finishers = new ArrayList<>();
   private final long startedNanos;
+  private final boolean mayBeStale;
   private long quietNanos = Long.MAX_VALUE;
 
   SpanningRead(
@@ -59,6 +66,7 @@ final class SpanningRead implements ReplyReceiver {
     this.arguments = arguments;
     this.caller = caller;
     this.levels = caller.levels();
+    this.mayBeStale = levels.read() == ReadLevel.ONE;
     this.connection = caller.orderOf(command);
     this.context = caller.context();
     this.client = client;
@@ -66,9 +74,20 @@ final class SpanningRead implements ReplyReceiver {
   }
 
   void start() {
-    SplitReply merged = new SplitReply(command, split, this);
+    SplitReply merged = SplitReply.outgrowing(command, split, this);
     Collection<SplitReply.Part> parts = merged.plan(arguments, node.layout(), caller::accesses);
     if (!merged.accepts(parts)) {
+      return;
+    }
+    if (mayBeStale) {
+      for (SplitReply.Part part : parts) {
+        caller
+            .router()
+            .submitRepeatable(
+                part.request(arguments.getFirst(), levels, connection, context),
+                part,
+                finishers::add);
+      }
       return;
     }
     byte[] name = CheckedReads.nameOf(command);
@@ -138,18 +157,43 @@ final class SpanningRead implements ReplyReceiver {
 
   /**
    * As another connection, because a later request of this one may be waiting for a transaction
-   * that waits for the fences. The first round has reserved the room for the reply.
+   * that waits for the fences. The first round has reserved the room for the reply. A part under
+   * the command's own name could become a large request, which would wait for these fences.
    */
   private void readAgain(Consumer<Reply> result) {
-    SplitReply merged = new SplitReply(command, split, result::accept);
+    SplitReply merged = SplitReply.outgrowing(command, split, result::accept);
+    byte[] name = CheckedReads.nameOf(command);
     for (SplitReply.Part part : merged.plan(arguments, node.layout(), segment -> {})) {
       node.router()
           .submit(
-              part.request(arguments.getFirst(), levels, connection | SECOND_ROUND, context), part);
+              part.request(name, levels, connection | SECOND_ROUND, context),
+              new CheckedPart(part));
     }
   }
 
   private void finish(Reply reply) {
+    if (Outgrown.is(reply)) {
+      runWhole();
+    } else {
+      answer(reply);
+    }
+  }
+
+  /**
+   * A large reply that waited behind an earlier request would hold memory which that one may need.
+   */
+  private void runWhole() {
+    if (client.stepAside()) {
+      node.transactions()
+          .run(
+              new Transaction(arguments, context, levels.write()),
+              (reply, segments) -> answer(reply));
+    } else {
+      caller.runLater(this::runWhole);
+    }
+  }
+
+  private void answer(Reply reply) {
     finishers.forEach(Runnable::run);
     client.receive(reply);
   }

@@ -4,6 +4,7 @@ import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope.Split;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.ErrorCode;
@@ -29,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * number of parts is bounded by that of the segments, and of the keys.
  */
 final class SplitReply {
+  private static final long MERGED_BYTES_MAX = 64L << 20;
   private static final Reply TOO_LARGE =
       Reply.failure(
-          ErrorCode.ERR,
-          "the values exceed " + KeysSearch.REPLY_BYTES_MAX + " bytes; ask for fewer keys");
+          ErrorCode.ERR, "the values exceed " + MERGED_BYTES_MAX + " bytes; ask for fewer keys");
 
   /** So that a run of such keys stays small. */
   private static final int SHORT_KEY_BYTES_MAX = 512;
@@ -40,6 +41,8 @@ final class SplitReply {
   private final Command command;
   private final Split split;
   private final ReplyReceiver whole;
+  private final long bytesMax;
+  private final Reply tooLarge;
   private final PartFailures failures = new PartFailures();
   private Reply[] inOrder = {};
   private long sum;
@@ -48,9 +51,21 @@ final class SplitReply {
   private int partCount;
 
   SplitReply(Command command, Split split, ReplyReceiver whole) {
+    this(command, split, whole, MERGED_BYTES_MAX, TOO_LARGE);
+  }
+
+  private SplitReply(
+      Command command, Split split, ReplyReceiver whole, long bytesMax, Reply tooLarge) {
     this.command = command;
     this.split = split;
     this.whole = whole;
+    this.bytesMax = bytesMax;
+    this.tooLarge = tooLarge;
+  }
+
+  /** One that answers {@link Outgrown#REPLY} beyond the size of a segment's reply. */
+  static SplitReply outgrowing(Command command, Split split, ReplyReceiver whole) {
+    return new SplitReply(command, split, whole, Limits.REPLY_BYTES_MAX, Outgrown.REPLY);
   }
 
   /** The parts, in the order of their segments; each must be sent once. */
@@ -103,7 +118,7 @@ final class SplitReply {
       case SUM -> sum += ((Reply.Number) reply).value();
       case IN_ORDER -> {
         bytes += ReplyWriter.sizeOf(reply);
-        if (bytes > KeysSearch.REPLY_BYTES_MAX) {
+        if (bytes > bytesMax) {
           inOrder = new Reply[0];
           return;
         }
@@ -122,8 +137,7 @@ final class SplitReply {
     }
     return switch (split) {
       case SUM -> Reply.number(sum);
-      case IN_ORDER ->
-          bytes > KeysSearch.REPLY_BYTES_MAX ? TOO_LARGE : new Reply.Array(Arrays.asList(inOrder));
+      case IN_ORDER -> bytes > bytesMax ? tooLarge : new Reply.Array(Arrays.asList(inOrder));
       case ALL_OK, REFUSED -> Reply.OK;
     };
   }
@@ -186,7 +200,7 @@ final class SplitReply {
     /** The first large part reserves for all, as if they were alike. */
     @Override
     public boolean reserve(long replyBytes) {
-      return whole.reserve(Math.min(replyBytes * partCount, KeysSearch.REPLY_BYTES_MAX));
+      return whole.reserve(Math.min(replyBytes * partCount, bytesMax));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.id.SegmentLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class WholeKeyspace {
   private final KeyRouting routing;
   private final RandomGenerator random;
   private final NodeLevel level;
+  private final RequestMemory memory;
 
   /**
    * The keyspace as one port shows it.
@@ -42,7 +44,9 @@ public final class WholeKeyspace {
       SegmentLayout layout,
       KeyRouting routing,
       RandomGenerator random,
-      NodeLevel level) {
+      NodeLevel level,
+      RequestMemory memory) {
+    this.memory = memory;
     this.level = level;
     this.router = router;
     this.layout = layout;
@@ -59,7 +63,7 @@ public final class WholeKeyspace {
           case SCAN -> () -> scan(arguments, caller, reply);
           case KEYS ->
               () ->
-                  new KeysSearch(selected, coveredSegments(), levels, reply)
+                  new KeysSearch(selected, coveredSegments(), caller, memory, reply)
                       .start(arguments.get(1));
           case RANDOM_KEY ->
               () -> new RandomKeySearch(selected, coveredSegments(), levels, reply).start(random);

@@ -9,7 +9,13 @@ import java.util.Optional;
  * ago: it then has the event loop look again.
  */
 public final class ConnectionClock {
-  /** Time to complete a request whose first bytes have come. */
+  /** Input of this size counts as progress. */
+  static final int PROGRESS_BYTES = 1 << 20;
+
+  /** Time without progress for a client that holds memory for which others wait. */
+  static final Duration CONGESTED_TIMEOUT = Duration.ofSeconds(10);
+
+  /** Time to complete a request whose first bytes have come, or to make progress. */
   static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(60);
 
   /** Time for which a client may leave its output unread. */
@@ -17,6 +23,8 @@ public final class ConnectionClock {
 
   private final long openedNanos;
   private long heardNanos;
+  private long progressNanos;
+  private long bytesSinceProgress;
   private boolean inRequest;
   private long requestSinceNanos;
   private boolean stalled;
@@ -25,12 +33,33 @@ public final class ConnectionClock {
 
   public ConnectionClock(long nowNanos) {
     openedNanos = nowNanos;
+    progressNanos = nowNanos;
     heardNanos = nowNanos;
   }
 
   /** Bytes arrived. */
+  public void received(long nowNanos, int bytes) {
+    heardNanos = nowNanos;
+    bytesSinceProgress += bytes;
+    if (bytesSinceProgress >= PROGRESS_BYTES) {
+      bytesSinceProgress = 0;
+      progressNanos = nowNanos;
+    }
+  }
+
+  /** The client has waited for the node until now, so it has not been idle. */
   public void heard(long nowNanos) {
     heardNanos = nowNanos;
+  }
+
+  /** The node has not taken input until now, so the client has not been slow. */
+  public void excuse(long nowNanos) {
+    progressNanos = nowNanos;
+  }
+
+  /** Whether it is too slow to keep memory for which others wait. */
+  public boolean isTooSlow(long nowNanos) {
+    return exceeds(nowNanos - progressNanos, CONGESTED_TIMEOUT);
   }
 
   /** When bytes last arrived. */
@@ -77,10 +106,12 @@ public final class ConnectionClock {
    * @param idleTimeout zero: silence is no reason
    */
   public Optional<String> overdue(long nowNanos, Duration idleTimeout) {
-    if (inRequest && exceeds(nowNanos - requestSinceNanos, REQUEST_TIMEOUT)) {
+    long sinceProgress = nowNanos - progressNanos;
+    if (inRequest
+        && exceeds(Math.min(sinceProgress, nowNanos - requestSinceNanos), REQUEST_TIMEOUT)) {
       return Optional.of("request still incomplete after " + REQUEST_TIMEOUT);
     }
-    if (stalled && exceeds(nowNanos - stalledSinceNanos, STALL_TIMEOUT)) {
+    if (stalled && exceeds(Math.min(sinceProgress, nowNanos - stalledSinceNanos), STALL_TIMEOUT)) {
       return Optional.of("replies were not read for " + STALL_TIMEOUT);
     }
     if (!idleTimeout.isZero() && exceeds(nowNanos - heardNanos, idleTimeout)) {

@@ -24,7 +24,8 @@ public record ConnectionSettings(
     Levels levels,
     Ordering ordering,
     LatencySettings latency) {
-  private static final int ARGUMENT_COUNT_MAX = 1024 * 1024;
+  /** Without large requests, and of a command that no segment evaluates. */
+  public static final int ARGUMENT_COUNT_MAX = 1024 * 1024;
 
   /** Settings of which the limits of requests follow from those of clients. */
   public static ConnectionSettings of(
@@ -46,9 +47,23 @@ public record ConnectionSettings(
 
   /** The same with other limits. */
   public ConnectionSettings withLimits(ClientLimits changed) {
-    return of(changed, credentials, protectedMode, levels)
-        .withOrdering(ordering)
-        .withLatency(latency);
+    return with(changed, requests.argumentCountMax(), requests.argumentLengthMax());
+  }
+
+  /** The same for feature level 3, with the value of {@code proto-max-bulk-len}. */
+  public ConnectionSettings withLargeRequests(int argumentLengthMax) {
+    return with(limits, Integer.MAX_VALUE, argumentLengthMax);
+  }
+
+  public boolean takesLargeRequests() {
+    return requests.argumentCountMax() > ARGUMENT_COUNT_MAX;
+  }
+
+  private ConnectionSettings with(ClientLimits changed, int countMax, int lengthMax) {
+    RequestLimits requested =
+        RequestLimits.authenticated(countMax, lengthMax, changed.queryBufferBytes());
+    return new ConnectionSettings(
+        changed, requested, credentials, protectedMode, levels, ordering, latency);
   }
 
   ConnectionSettings withProtectedMode(boolean changed) {

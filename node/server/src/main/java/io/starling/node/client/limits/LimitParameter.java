@@ -53,7 +53,7 @@ record LimitParameter(
               "client-query-buffer-limit",
               limits -> Long.toString(limits.queryBufferBytes()),
               LimitParameter::bytes,
-              "argument must be a memory value of 16mb to 1gb",
+              "argument must be a memory value of 16mb to 4gb",
               ClientLimits::withQueryBufferBytes),
           new LimitParameter(
               "client-output-buffer-limit",

@@ -1,5 +1,6 @@
 package io.starling.node.client.limits;
 
+import io.starling.node.transaction.RequestMemory;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -7,7 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * arrived whole, requests in flight, replies that were not read. Any thread.
  *
  * <p>Connections that hold little are not counted, so that most never touch what all share: there
- * are at most {@code maxclients} of them.
+ * are at most {@code maxclients} of them. The arguments of large requests and large replies have
+ * budgets of their own.
  */
 public final class MemoryBudget {
   /** Bytes of a connection that do not count. */
@@ -20,15 +22,24 @@ public final class MemoryBudget {
   private final TransferQuota requests =
       new TransferQuota(TRANSFER_BYTES_MAX, this::hasRoomForTransfer);
   private final TransferQuota replies =
-      new TransferQuota(TRANSFER_BYTES_MAX, this::hasRoomForTransfer);
+      new TransferQuota(TRANSFER_BYTES_MAX, this::hasRoomForReply);
+  private final ArgumentMemory arguments;
+  private final RequestMemory largeRequests;
 
-  public MemoryBudget(long bytesMax) {
-    this.bytesMax = bytesMax;
+  /** Takes a quarter of the heap for buffers, and three tenths for arguments. */
+  public MemoryBudget(long heapBytes, RequestMemory largeRequests) {
+    this.bytesMax = heapBytes / 4;
+    this.arguments = new ArgumentMemory(heapBytes / 10 * 3);
+    this.largeRequests = largeRequests;
   }
 
-  /** A part of the memory that this process may use at most. */
-  public static MemoryBudget ofThisProcess() {
-    return new MemoryBudget(Runtime.getRuntime().maxMemory() / 4);
+  public ArgumentMemory arguments() {
+    return arguments;
+  }
+
+  /** Where large replies count until they are sent. */
+  public RequestMemory largeRequests() {
+    return largeRequests;
   }
 
   /** The quota for large requests, from their first bytes until they are answered. */
@@ -45,10 +56,16 @@ public final class MemoryBudget {
   public void tick() {
     requests.tick();
     replies.tick();
+    arguments.tick();
   }
 
   private boolean hasRoomForTransfer() {
     return held.get() < bytesMax / 4 * 3;
+  }
+
+  /** A large reply that an event loop has made did not queue for its memory. */
+  private boolean hasRoomForReply() {
+    return hasRoomForTransfer() && largeRequests.usedBytes() <= largeRequests.bytesMax();
   }
 
   /** Whether input that cannot be processed yet may be buffered; it leaves room for transfers. */

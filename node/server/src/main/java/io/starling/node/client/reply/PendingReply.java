@@ -1,9 +1,11 @@
 package io.starling.node.client.reply;
 
+import io.starling.node.client.limits.ArgumentMemory.Reservation;
 import io.starling.node.client.limits.TransferQuota.Permit;
 import io.starling.node.client.stats.CommandRecorder;
 import io.starling.node.command.Command;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.resp.RequestDecoder;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
@@ -23,6 +25,8 @@ public final class PendingReply extends Place implements ReplyReceiver {
   private final int keyCount;
   private final long sequence;
   private @Nullable Permit permit;
+  private @Nullable Reservation reservation;
+  private boolean blocked;
   private @Nullable Reply reply;
   private RespVersion version = RespVersion.RESP2;
   private boolean queued;
@@ -50,8 +54,8 @@ public final class PendingReply extends Place implements ReplyReceiver {
       throw new IllegalStateException("request answered twice: " + reply + " and " + answer);
     }
     reply = answer;
-    if (permit != null) {
-      permit.release();
+    if (permit != null || reservation != null) {
+      release();
     }
     if (queued) {
       stream.answered(this);
@@ -65,6 +69,10 @@ public final class PendingReply extends Place implements ReplyReceiver {
 
   @Override
   public boolean reserve(long replyBytes) {
+    Permit held = permit;
+    if (replyBytes < 0 && held != null) {
+      held.release();
+    }
     return stream.reservations().reserve(sequence, replyBytes);
   }
 
@@ -76,12 +84,37 @@ public final class PendingReply extends Place implements ReplyReceiver {
     }
   }
 
+  /** Keeps the memory of a large request until it is answered. */
+  public void hold(Reservation arguments) {
+    reservation = arguments;
+    if (reply != null) {
+      release();
+    }
+  }
+
+  /** It may be blocked for any time, so its arguments now count among the connection's buffers. */
   void restart(long nowNanos) {
     arrivedNanos = nowNanos;
+    stream.unreserve(reservedBytes());
+    blocked = true;
+    release();
+  }
+
+  /** Ends the permit and the reservation. */
+  void release() {
     if (permit != null) {
       permit.release();
       permit = null;
     }
+    if (reservation != null) {
+      reservation.release();
+      reservation = null;
+    }
+  }
+
+  /** The part of {@link #requestBytes} for which memory was reserved. */
+  long reservedBytes() {
+    return requestBytes > RequestDecoder.FREE_BYTES && !blocked ? requestBytes : 0;
   }
 
   int keyCount() {
@@ -112,7 +145,7 @@ public final class PendingReply extends Place implements ReplyReceiver {
     recorder.completed(command, arguments, reply, arrivedNanos);
   }
 
-  long requestBytes() {
+  public long requestBytes() {
     return requestBytes;
   }
 

@@ -107,7 +107,9 @@ public final class PendingRun extends Place implements RunReceiver {
   private long bytesOf(long replies) {
     long bytes = 0;
     for (long left = replies; left != 0; left &= left - 1) {
-      bytes += ReplyWriter.sizeOf(run.reply(Long.numberOfTrailingZeros(left)));
+      bytes +=
+          ReplyOutput.unreadBytesOf(
+              ReplyWriter.sizeOf(run.reply(Long.numberOfTrailingZeros(left))));
     }
     return bytes;
   }

@@ -34,10 +34,17 @@ final class ReplyReservations {
     this.writable = writable;
   }
 
-  /** Whether the reply with this number may be made now. */
+  /** Whether the reply with this number may be made now. A negative size gives its room back. */
   synchronized boolean reserve(long sequence, long bytes) {
     if (closed) {
       return true;
+    }
+    if (bytes < 0) {
+      Permit given = remove(sequence);
+      if (given != null) {
+        given.release();
+      }
+      return sequence == nextToWrite.get() && writable.getAsBoolean();
     }
     Reservation held = bySequence.get(sequence);
     if (held != null) {

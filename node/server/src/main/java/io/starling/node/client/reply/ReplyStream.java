@@ -2,14 +2,14 @@ package io.starling.node.client.reply;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.ChannelPromise;
+import io.starling.node.client.limits.ArgumentMemory;
+import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.RequestWindows;
-import io.starling.node.client.limits.TransferQuota;
 import io.starling.node.client.limits.TransferQuota.Permit;
 import io.starling.node.client.stats.CommandRecorder;
 import io.starling.node.client.stats.MonitorQueue;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.resp.ReplyEncoder;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.resp.ShortReplies;
@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Bounds: {@link #isFull} tells to stop reading requests, so at most {@link #WAITING_MAX}
  * replies wait, and fewer where requests are large, or replies have been: those to come are taken
- * to be as large as the latest ones. Output beyond the hard limit closes the connection.
+ * to be as large as the latest ones. Output beyond the hard limit closes the connection; a large
+ * reply is sent in pieces by {@link ReplyOutput}, and does not count.
  */
 public final class ReplyStream {
   /** Replies that may wait; as many requests of one connection are in flight. */
@@ -43,8 +44,7 @@ public final class ReplyStream {
   private static final long REPLY_BYTES_AT_FIRST = IN_FLIGHT_BYTES_MAX / 8;
 
   private static final int RESUME_WAITING = WAITING_MAX / 2;
-  private static final int CHUNK_BYTES = 64 * 1024;
-  private static final int BUFFER_BYTES_MIN = 256;
+  private static final int CHUNK_BYTES = ReplyOutput.CHUNK_BYTES;
 
   private final ChannelHandlerContext context;
   private final Listener listener;
@@ -53,19 +53,20 @@ public final class ReplyStream {
   private final ReplyReservations reservations;
   private final CommandRecorder recorder;
   private final LoopReplies loop;
+  private final ReplyOutput output;
   private final ArrayDeque<Place> waiting = new ArrayDeque<>();
   private int waitingCount;
-  private @Nullable ByteBuf out;
+
   private long queuedBytes;
   private long nextSequence;
   private long replyBytesExpected = REPLY_BYTES_AT_FIRST;
-  private long writtenBytes;
-  private long handedOverBytes;
-  private long takenBytes;
-  private int expectedBytes = BUFFER_BYTES_MIN;
+
+  /** Of the requests in the window, the bytes that count in the {@link ArgumentMemory}. */
+  private long reservedBytes;
+
   private long mutedBelowSequence;
   private boolean full;
-  private boolean unflushed;
+
   private boolean released;
 
   /** The connection, told of what happens here. */
@@ -105,13 +106,16 @@ public final class ReplyStream {
       Listener listener,
       LongSupplier bytesMax,
       RequestWindows.Window window,
-      TransferQuota quota,
+      MemoryBudget memory,
       CommandRecorder recorder,
       LoopReplies loop) {
     this.loop = loop;
     this.recorder = recorder;
     this.window = window;
-    this.reservations = new ReplyReservations(quota, context.channel()::isWritable);
+    this.output =
+        new ReplyOutput(
+            context, memory.largeRequests(), loop.beforeOutput(), () -> listener.onProgress(null));
+    this.reservations = new ReplyReservations(memory.replies(), output::isWritable);
     this.context = context;
     this.listener = listener;
     this.bytesMax = bytesMax;
@@ -143,12 +147,13 @@ public final class ReplyStream {
       return;
     }
     if (reply != null) {
-      queuedBytes += ReplyWriter.sizeOf(reply);
+      queuedBytes += ReplyOutput.unreadBytesOf(ReplyWriter.sizeOf(reply));
     }
     pending.enqueue();
     waiting.add(pending);
     waitingCount++;
     window.add(pending.keyCount(), pending.requestBytes());
+    reservedBytes += pending.reservedBytes();
     // What a client has just written it may well read next.
     replyBytesExpected = Math.max(replyBytesExpected, pending.requestBytes());
   }
@@ -215,7 +220,7 @@ public final class ReplyStream {
     if (waiting.peek() == pending) {
       writeHead(pending, size);
       writeReady();
-    } else if (!enqueue(size)) {
+    } else if (!enqueue(ReplyOutput.unreadBytesOf(size))) {
       return;
     }
     listener.onProgress(pending);
@@ -225,6 +230,7 @@ public final class ReplyStream {
     waiting.remove();
     waitingCount--;
     window.remove(head.keyCount(), head.requestBytes());
+    reservedBytes -= head.reservedBytes();
     write(answerOf(head), size, head);
   }
 
@@ -235,7 +241,7 @@ public final class ReplyStream {
       Place head = waiting.peek();
       if (head instanceof PendingReply one && one.reply() != null) {
         long size = ReplyWriter.sizeOf(answerOf(one));
-        queuedBytes -= size;
+        queuedBytes -= ReplyOutput.unreadBytesOf(size);
         writeHead(one, size);
       } else {
         goesOn = head instanceof PendingRun run && writeReady(run);
@@ -274,7 +280,7 @@ public final class ReplyStream {
 
   /** Writes the next replies to a run while they are short; false if the first is not. */
   private boolean writeShort(PendingRun pending, int ready) {
-    ByteBuf buffer = buffer();
+    ByteBuf buffer = output.buffer();
     int from = pending.written();
     int end = loop.encoder().write(pending.run().replies(), from, ready, pending.version(), buffer);
     if (end > from) {
@@ -305,11 +311,19 @@ public final class ReplyStream {
     if (released) {
       return;
     }
-    if (mayBeLarge(reply) && size + pendingBytes() > bytesMax.getAsLong()) {
+    if (size > ReplyOutput.WHOLE_BYTES_MAX && version != null) {
+      output.addLarge(new ReplyEncoder(reply, version), size, reservations.written(sequence));
+      listener.onWritten(reply);
+      if (pendingBytes() > bytesMax.getAsLong()) {
+        listener.onOverflow();
+      }
+      return;
+    }
+    if (version != null && mayBeLarge(reply) && size + pendingBytes() > bytesMax.getAsLong()) {
       listener.onOverflow();
       return;
     }
-    ByteBuf buffer = buffer();
+    ByteBuf buffer = output.buffer();
     if (version != null) {
       ReplyWriter.write(reply, version, buffer);
     }
@@ -320,9 +334,9 @@ public final class ReplyStream {
   private void written(long sequence, ByteBuf buffer) {
     Permit permit = reservations.written(sequence);
     if (permit != null) {
-      handOver(context.newPromise().addListener(sent -> permit.release()));
+      output.handOver(context.newPromise().addListener(sent -> permit.release()));
     } else if (buffer.readableBytes() >= CHUNK_BYTES) {
-      handOver(context.voidPromise());
+      output.handOver(context.voidPromise());
     }
   }
 
@@ -334,34 +348,10 @@ public final class ReplyStream {
             || reply instanceof Reply.Aggregate;
   }
 
-  private ByteBuf buffer() {
-    ByteBuf buffer = out;
-    if (buffer == null) {
-      buffer = context.alloc().directBuffer(expectedBytes);
-      out = buffer;
-    }
-    return buffer;
-  }
-
-  private void handOver(ChannelPromise sent) {
-    ByteBuf buffer = out;
-    if (buffer != null) {
-      loop.beforeOutput().run();
-      out = null;
-      int bytes = buffer.readableBytes();
-      writtenBytes += bytes;
-      handedOverBytes += bytes;
-      // The next batch is about as large as this one.
-      expectedBytes = Math.clamp(Integer.highestOneBit(bytes) * 2L, BUFFER_BYTES_MIN, CHUNK_BYTES);
-      context.write(buffer, sent);
-      unflushed = true;
-    }
-  }
-
   /** Writes MONITOR output, unless a reply is due first or the client is not reading. */
   public void push(MonitorQueue monitor) {
-    if (!released && waiting.isEmpty() && context.channel().isWritable()) {
-      monitor.writeTo(buffer());
+    if (!released && waiting.isEmpty() && output.isWritable()) {
+      monitor.writeTo(output.buffer());
     }
   }
 
@@ -370,9 +360,9 @@ public final class ReplyStream {
     if (ReplyWriter.sizeOf(message) + pendingBytes() > bytesMax.getAsLong()) {
       listener.onOverflow();
     } else if (!released) {
-      ReplyWriter.write(message, version, buffer());
-      if (buffer().readableBytes() >= CHUNK_BYTES) {
-        handOver(context.voidPromise());
+      ReplyWriter.write(message, version, output.buffer());
+      if (output.buffer().readableBytes() >= CHUNK_BYTES) {
+        output.handOver(context.voidPromise());
       }
     }
   }
@@ -384,8 +374,8 @@ public final class ReplyStream {
       return;
     }
     ((PendingReply) waiting.element()).mute();
-    buffer().writeBytes(bytes);
-    handOver(context.newPromise().addListener(write -> sent.accept(write.isSuccess())));
+    output.buffer().writeBytes(bytes);
+    output.handOver(context.newPromise().addListener(write -> sent.accept(write.isSuccess())));
     flush();
   }
 
@@ -401,11 +391,7 @@ public final class ReplyStream {
 
   /** Sends what was written. */
   public void flush() {
-    handOver(context.voidPromise());
-    if (unflushed) {
-      unflushed = false;
-      context.flush();
-    }
+    output.flush();
   }
 
   /** Counts how long the replies took that were flushed since the last call. */
@@ -419,9 +405,19 @@ public final class ReplyStream {
     window.suspend(suspended);
   }
 
-  /** Whether no reply is to come. */
+  /** Whether no reply is to come, or partly written. */
   public boolean isIdle() {
-    return waiting.isEmpty();
+    return waiting.isEmpty() && !output.isStreaming();
+  }
+
+  /** Whether short replies can be written although the client does not read. */
+  public boolean hasRoomForUnread() {
+    return isIdle() && pendingBytes() < bytesMax.getAsLong() / 3;
+  }
+
+  /** A request that stays in the window has given up its reservation. */
+  void unreserve(long bytes) {
+    reservedBytes -= released ? 0 : bytes;
   }
 
   /** Whether all replies before this one have been written. */
@@ -441,40 +437,29 @@ public final class ReplyStream {
         waitingCount >= waitingLimit
             || window.isFull()
             || waitingCount * replyBytesExpected >= IN_FLIGHT_BYTES_MAX
-            || !context.channel().isWritable()
-            || unhandedBytes() >= PAUSE_BYTES;
+            || !output.isWritable()
+            || queuedBytes + output.bufferedBytes() >= PAUSE_BYTES;
     return full;
   }
 
-  private long unhandedBytes() {
-    ByteBuf buffer = out;
-    return queuedBytes + (buffer == null ? 0 : buffer.readableBytes());
-  }
-
-  /** Output that the client has not taken yet, in bytes. */
-  long pendingBytes() {
-    ChannelOutboundBuffer sending = context.channel().unsafe().outboundBuffer();
-    return unhandedBytes() + (sending == null ? 0 : sending.totalPendingWriteBytes());
+  /** Output that the client has not taken yet, in bytes; without the large reply being sent. */
+  private long pendingBytes() {
+    return queuedBytes + output.pendingBytes();
   }
 
   /** Memory of requests in flight and of output that the client has not taken yet, in bytes. */
   public long heldBytes() {
-    return window.bytes() + pendingBytes();
+    return window.bytes() - reservedBytes + pendingBytes();
   }
 
   /** Output that the client has taken since the beginning, in bytes; about, but it only grows. */
   public long takenBytes() {
-    ChannelOutboundBuffer sending = context.channel().unsafe().outboundBuffer();
-    long left = sending == null ? 0 : sending.totalPendingWriteBytes() - sending.currentProgress();
-    takenBytes = Math.max(takenBytes, handedOverBytes - left);
-    return takenBytes;
+    return output.takenBytes();
   }
 
   /** Output since the last call, in bytes. */
   public long takeWrittenBytes() {
-    long bytes = writtenBytes;
-    writtenBytes = 0;
-    return bytes;
+    return output.takeWrittenBytes();
   }
 
   /** Forgets what was not sent, and what is still to come; the connection is gone. */
@@ -485,10 +470,7 @@ public final class ReplyStream {
     waitingCount = 0;
     window.clear();
     reservations.close();
-    ByteBuf buffer = out;
-    out = null;
-    if (buffer != null) {
-      buffer.release();
-    }
+    reservedBytes = 0;
+    output.release();
   }
 }

@@ -65,6 +65,14 @@ public final class RequestBarrier {
     }
   }
 
+  /** The connection is gone: a request that has not begun never will. */
+  public void release() {
+    if (postponed != null && heldFor != null) {
+      postponed = null;
+      heldFor.release();
+    }
+  }
+
   private boolean heldIsNext() {
     return heldFor != null && replies.isNext(heldFor);
   }

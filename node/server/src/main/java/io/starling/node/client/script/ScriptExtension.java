@@ -14,10 +14,10 @@ import io.starling.node.command.engine.Digest;
 import io.starling.node.command.engine.ScriptEngine;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.Trait;
+import io.starling.node.resp.ArgumentList;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.script.Scripting;
 import io.starling.storage.id.SegmentLayout;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -116,9 +116,10 @@ public final class ScriptExtension implements ConnectionExtension {
     if (source == null) {
       return arguments;
     }
-    List<byte[]> eval = new ArrayList<>(arguments);
-    eval.set(0, Ascii.spells(arguments.getFirst(), "evalsha") ? EVAL : EVAL_RO);
-    eval.set(1, source);
+    List<byte[]> eval = new ArgumentList();
+    eval.add(Ascii.spells(arguments.getFirst(), "evalsha") ? EVAL : EVAL_RO);
+    eval.add(source);
+    eval.addAll(arguments.subList(2, arguments.size()));
     return eval;
   }
 }

@@ -49,6 +49,10 @@ final class ScriptRouting {
     if (command.isWritingScript()) {
       connection.session().noteWrite();
     }
+    if (across.isLarge(connection, arguments)) {
+      across.runLarge(connection, command, arguments, reply);
+      return;
+    }
     byte[] firstKey = command.keys().firstKey(arguments);
     if (firstKey == null) {
       runKeyless(connection, command, arguments, reply);

@@ -2,6 +2,7 @@ package io.starling.node.client.stats;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
+import io.starling.node.resp.RequestLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,7 +29,13 @@ public final class MonitorFeed {
     if (command.is(CommandFlag.ADMIN)) {
       return;
     }
-    List<byte[]> shown = Redaction.apply(command, arguments);
+    // A copy, since the arguments may be a part of a large transaction.
+    List<byte[]> shown =
+        Redaction.apply(
+            command,
+            RequestLimits.isLarge(arguments)
+                ? SlowLog.abbreviate(arguments)
+                : List.copyOf(arguments));
     long bytes = EVENT_OVERHEAD_BYTES;
     for (byte[] argument : shown) {
       bytes += argument.length + ARGUMENT_OVERHEAD_BYTES;

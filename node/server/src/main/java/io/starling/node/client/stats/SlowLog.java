@@ -31,7 +31,8 @@ public final class SlowLog {
                 Reply.number(nextId++),
                 Reply.number(Instant.now().getEpochSecond()),
                 Reply.number(micros),
-                truncateAll(arguments),
+                new Reply.Array(
+                    abbreviate(arguments).stream().<Reply>map(Reply.Bulk::new).toList()),
                 Reply.Bulk.of(client.address()),
                 Reply.Bulk.of(client.name())));
     entries.addFirst(entry);
@@ -55,16 +56,17 @@ public final class SlowLog {
     bytes = 0;
   }
 
-  private static Reply truncateAll(List<byte[]> arguments) {
+  /** The first arguments, each cut to its first bytes, and what is left out. */
+  static List<byte[]> abbreviate(List<byte[]> arguments) {
     int kept = arguments.size() > ARGUMENTS_MAX ? ARGUMENTS_MAX - 1 : arguments.size();
-    List<Reply> shown = new ArrayList<>(kept + 1);
+    List<byte[]> shown = new ArrayList<>(kept + 1);
     for (int i = 0; i < kept; i++) {
-      shown.add(new Reply.Bulk(truncate(arguments.get(i))));
+      shown.add(truncate(arguments.get(i)));
     }
     if (kept < arguments.size()) {
-      shown.add(Reply.Bulk.of("... (" + (arguments.size() - kept) + " more arguments)"));
+      shown.add(("... (" + (arguments.size() - kept) + " more arguments)").getBytes(ISO_8859_1));
     }
-    return new Reply.Array(shown);
+    return shown;
   }
 
   private static byte[] truncate(byte[] argument) {

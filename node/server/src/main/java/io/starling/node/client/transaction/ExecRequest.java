@@ -1,12 +1,13 @@
 package io.starling.node.client.transaction;
 
+import io.starling.node.client.connection.CommandQueue;
 import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.client.keys.SlotWitnesses;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.storage.id.SegmentLayout;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.SortedMap;
@@ -15,38 +16,51 @@ import java.util.SortedMap;
 final class ExecRequest {
   private final SegmentLayout layout;
   private final SortedMap<Integer, String> watches;
-  private final List<List<byte[]>> commands = new ArrayList<>();
-  private final List<byte[]> keys = new ArrayList<>();
+  private final ExecWords words;
+  private final SlotWitnesses keys = new SlotWitnesses();
+  private final boolean locatesKeys;
   private final BitSet segments = new BitSet();
   private Access access = Access.READ;
   private boolean mayUseOtherKeys;
 
   /**
    * @param watches tokens by segment
+   * @param locatesKeys false if it runs across segments wherever its keys are
    */
-  ExecRequest(SegmentLayout layout, SortedMap<Integer, String> watches) {
+  ExecRequest(
+      SegmentLayout layout,
+      CommandQueue queue,
+      SortedMap<Integer, String> watches,
+      boolean locatesKeys) {
     this.layout = layout;
     this.watches = watches;
+    this.words = new ExecWords(queue);
+    this.locatesKeys = locatesKeys;
     watches.keySet().forEach(segments::set);
   }
 
-  void add(Command command, List<byte[]> arguments) {
-    commands.add(arguments);
+  /**
+   * Adds the command at an index of the queue, perhaps with other arguments than the queued ones.
+   */
+  @SuppressWarnings("ReferenceEquality") // Comparing the words would cost as much as rewriting.
+  void add(int index, Command command, List<byte[]> queued, List<byte[]> arguments) {
+    if (arguments == queued) {
+      words.add(index, queued.size());
+    } else {
+      words.addRewritten(index, arguments);
+    }
     access = access.and(Access.of(command));
     mayUseOtherKeys |=
         layout.segmentCount() > 1 && CrossSegment.mayUseOtherKeys(command, arguments);
     if (command.scope() instanceof ExecutionScope.ByEverySegment) {
       segments.set(0, layout.segmentCount());
-    } else if (command.scope() instanceof ExecutionScope.BySegment) {
-      for (byte[] key : command.keys().keysOf(arguments)) {
-        keys.add(key);
-        segments.set(layout.segmentOfKey(key));
-      }
+    } else if (command.scope() instanceof ExecutionScope.BySegment && locatesKeys) {
+      keys.add(command, arguments, slot -> segments.set(layout.segmentOfSlot(slot)));
     }
   }
 
   boolean spansSegments() {
-    return segments.cardinality() > 1;
+    return !locatesKeys || segments.cardinality() > 1;
   }
 
   boolean mayUseOtherKeys() {
@@ -58,8 +72,9 @@ final class ExecRequest {
     return Math.max(0, segments.nextSetBit(0));
   }
 
+  /** Those that decide whether all are in one slot. */
   List<byte[]> keys() {
-    return keys;
+    return keys.keys();
   }
 
   Access access() {
@@ -71,11 +86,10 @@ final class ExecRequest {
   }
 
   List<byte[]> forSegment() {
-    return TransactionRequests.exec(
-        watches.getOrDefault(segment(), TransactionRequests.NO_TOKEN), access, commands);
+    return words.toRequest(watches.getOrDefault(segment(), TransactionRequests.NO_TOKEN), access);
   }
 
   List<byte[]> forDriver() {
-    return TransactionRequests.exec(TransactionRequests.NO_TOKEN, access, commands);
+    return words.toRequest(TransactionRequests.NO_TOKEN, access);
   }
 }

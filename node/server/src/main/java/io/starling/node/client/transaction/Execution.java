@@ -6,6 +6,7 @@ import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.Interceptor;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.connection.QueuedDispatch;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope;
@@ -13,85 +14,81 @@ import io.starling.node.command.ForeignKey;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.reply.ReplyBuffer;
 import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.NestedCommands;
 import io.starling.node.resp.ReplyWriter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One EXEC. All that a segment can evaluate goes there as one request, or becomes one transaction
  * across segments. If that succeeds, the commands that need the connection run in their order, and
- * the replies are merged.
+ * the replies are merged. Each pass over a long queue takes several turns of the loop.
  */
 final class Execution implements ReplyReceiver {
-  /**
-   * @param refusal its reply if it has failed the checks at EXEC
-   * @param remote whether the segment evaluates it
-   * @param local whether the connection does; SELECT is evaluated by both
-   */
-  private record Step(
-      Command command,
-      List<byte[]> arguments,
-      @Nullable Reply refusal,
-      boolean remote,
-      boolean local) {}
+  /** Flags of a step: the segment evaluates it, or the connection. SELECT has both. */
+  private static final int REMOTE = 1;
+
+  private static final int LOCAL = 2;
 
   /** Connection commands have no work budget, so the loop serves others after this many. */
   private static final int LOCAL_STEPS_PER_TURN = 64;
 
+  /** A few milliseconds of any pass. */
+  private static final int STEPS_PER_TURN = 8_192;
+
   private final Connection connection;
+  private final QueuedDispatch dispatch;
   private final CrossSegment across;
+  private final CommandQueue queue;
   private final @Nullable ClientWatch watch;
   private final ReplyReceiver receiver;
   private final long arrivedNanos;
-  private final boolean needsSegment;
-  private final Iterator<CommandQueue.Queued> unplanned;
-  private final List<Step> steps = new ArrayList<>();
-  private final List<Reply> replies = new ArrayList<>();
-  private Iterator<Reply> fromSegment = Collections.emptyIterator();
+
+  /** The flags of each command; none if it has failed the checks at EXEC. */
+  private final byte[] steps;
+
+  /** The replies to those that have failed them, in order. */
+  private final Queue<Reply> refusals = new ArrayDeque<>(0);
+
+  /** Null if no command needs a segment. */
+  private @Nullable ExecRequest request;
+
+  private List<Reply> fromSegment = List.of();
+
+  /** Null as long as all replies are those of the segment. */
+  private @Nullable ReplyBuffer merged;
+
   private long localReplyBytes;
+  private int planned;
+  private int announced;
   private int started;
+  private int completed;
+  private int taken;
   private boolean merging;
   private boolean paused;
 
   Execution(
       Connection connection,
       CrossSegment across,
-      List<CommandQueue.Queued> commands,
+      CommandQueue queue,
       @Nullable ClientWatch watch,
       ReplyReceiver receiver) {
     this.connection = connection;
+    this.dispatch = connection.queued();
     this.across = across;
+    this.queue = queue;
     this.watch = watch;
     this.receiver = receiver;
     this.arrivedNanos = connection.clock().heardNanos();
-    this.needsSegment =
-        watch != null
-            || commands.stream()
-                .anyMatch(
-                    queued -> !(queued.command().scope() instanceof ExecutionScope.ByConnection));
-    this.unplanned = commands.iterator();
-  }
-
-  private Step plan(Command command, List<byte[]> arguments) {
-    Reply refusal = connection.queued().refusal(command, arguments);
-    boolean selects = command.has(Trait.SELECT);
-    boolean remote =
-        refusal == null
-            && needsSegment
-            && NestedCommands.EVALUATOR.supports(command)
-            && !(selects && connection.mode() == PortMode.CLUSTER);
-    boolean local = refusal == null && (selects || !remote);
-    return new Step(command, arguments, refusal, remote, local);
+    this.steps = new byte[queue.size()];
   }
 
   static Reply aborted(Reply cause) {
@@ -103,125 +100,168 @@ final class Execution implements ReplyReceiver {
         : cause;
   }
 
-  /** Checks the commands again, over several turns of the loop if that is costly, and runs them. */
+  /** Checks the commands again, and runs them. */
   void start(SegmentLayout layout) {
+    if (needsSegment()) {
+      boolean goesAcross =
+          queue.messageBytes() > Limits.REQUEST_BYTES_MAX && across.isAvailable(connection);
+      request =
+          new ExecRequest(
+              layout,
+              queue,
+              watch == null ? Collections.emptySortedMap() : watch.tokens(),
+              !goesAcross);
+    }
+    plan();
+  }
+
+  private boolean needsSegment() {
+    for (int i = 0; i < queue.size(); i++) {
+      if (!(queue.command(i).scope() instanceof ExecutionScope.ByConnection)) {
+        return true;
+      }
+    }
+    return watch != null;
+  }
+
+  private void plan() {
     long workBefore = connection.work().units();
-    while (unplanned.hasNext()) {
-      if (connection.work().fillsTurnSince(workBefore)) {
-        paused = true;
-        connection.holdUntilAnswered();
-        Future<?> unused =
-            connection.loop().schedule(() -> resume(layout), 0, TimeUnit.NANOSECONDS);
+    for (int left = STEPS_PER_TURN; planned < steps.length; planned++) {
+      if (left-- == 0 || connection.work().fillsTurnSince(workBefore)) {
+        pause(this::plan);
         return;
       }
-      CommandQueue.Queued queued = unplanned.next();
-      Step step = plan(queued.command(), queued.arguments());
-      Reply refusal = step.refusal();
-      if (paused && refusal != null) {
+      Command command = queue.command(planned);
+      List<byte[]> arguments = queue.arguments(planned);
+      Reply refusal = dispatch.refusal(command, arguments);
+      if (refusal == null) {
+        steps[planned] = plan(command, arguments);
+      } else if (paused) {
         // The earlier commands may have passed under other permissions.
         fail(aborted(refusal));
         return;
+      } else {
+        refusals.add(refusal);
       }
-      steps.add(step);
+      if (steps[planned] != REMOTE && merged == null) {
+        merged = new ReplyBuffer();
+      }
     }
-
-    if (needsSegment) {
-      send(layout);
-    } else {
+    Reply refusal = request == null ? null : refusal(request);
+    if (refusal == null) {
       announce();
-      merge();
-    }
-  }
-
-  private void resume(SegmentLayout layout) {
-    if (connection.isOpen()) {
-      start(layout);
     } else {
-      fail(aborted(Arguments.error("the connection was closed")));
-    }
-  }
-
-  private void send(SegmentLayout layout) {
-    ExecRequest request =
-        new ExecRequest(layout, watch == null ? Collections.emptySortedMap() : watch.tokens());
-    for (Step step : steps) {
-      if (step.remote()) {
-        request.add(step.command(), connection.queued().rewrite(step.command(), step.arguments()));
-      }
-    }
-    Reply refusal = refusal(request);
-    if (refusal != null) {
       fail(refusal);
-      return;
     }
-    announce();
-    if (request.spansSegments()) {
-      runAcrossSegments(request);
-      return;
-    }
-    boolean mayLeave = request.mayUseOtherKeys() && across.isAvailable(connection);
-    if (mayLeave) {
-      connection.holdUntilAnswered();
-    }
-    connection.session().accesses(request.segment());
-    connection
-        .session()
-        .router()
-        .submit(
-            connection.session().requestToPrimary(request.segment(), request.forSegment()),
-            new Interceptor(
-                this,
-                reply -> {
-                  if (mayLeave && ForeignKey.is(reply)) {
-                    runAcrossSegments(request);
-                  } else {
-                    receive(reply);
-                  }
-                }));
   }
 
-  private void runAcrossSegments(ExecRequest request) {
-    across.run(
-        connection,
-        request.forDriver(),
-        request.watches(),
-        reply -> {
-          if (watch != null) {
-            watch.cancel();
+  private byte plan(Command command, List<byte[]> arguments) {
+    boolean selects = command.has(Trait.SELECT);
+    if (request == null
+        || !NestedCommands.EVALUATOR.supports(command)
+        || (selects && connection.mode() == PortMode.CLUSTER)) {
+      return LOCAL;
+    }
+    request.add(planned, command, arguments, dispatch.rewrite(command, arguments));
+    return (byte) (selects ? REMOTE | LOCAL : REMOTE);
+  }
+
+  /** Goes on in a later turn. Only before anything has run. */
+  private void pause(Runnable goOn) {
+    paused = true;
+    connection.holdUntilAnswered();
+    connection.schedule(
+        () -> {
+          if (connection.isOpen()) {
+            goOn.run();
+          } else {
+            fail(aborted(Arguments.error("the connection was closed")));
           }
-          receive(reply);
-        });
+        },
+        Duration.ZERO);
   }
 
-  private @Nullable Reply refusal(ExecRequest request) {
+  private @Nullable Reply refusal(ExecRequest remote) {
     if (!across.isAvailable(connection)) {
-      Reply misrouted = connection.misrouting(request.keys(), request.access());
-      if (misrouted != null || request.spansSegments()) {
+      Reply misrouted = connection.misrouting(remote.keys(), remote.access());
+      if (misrouted != null || remote.spansSegments()) {
         return misrouted == null ? KeyRouting.CROSS_SLOT : misrouted;
       }
     }
     if (watch != null && watch.isBroken()) {
       return Reply.NIL_ARRAY;
     }
-    Reply tooLarge = Limits.refusal(request.forSegment());
+    Reply tooLarge =
+        connection.settings().takesLargeRequests() ? null : Limits.refusal(remote.forSegment());
     return tooLarge == null ? null : aborted(tooLarge);
   }
 
   private void announce() {
-    for (Step step : steps) {
-      if (step.local()) {
+    for (int left = STEPS_PER_TURN; announced < steps.length; announced++) {
+      if (left-- == 0) {
+        pause(this::announce);
+        return;
+      }
+      if ((steps[announced] & LOCAL) != 0) {
         connection.holdUntilAnswered();
       }
-      if (step.refusal() == null) {
-        connection.queued().started(step.command(), step.arguments());
+      if (steps[announced] != 0) {
+        dispatch.started(queue.command(announced), queue.arguments(announced));
       }
     }
+    if (request == null) {
+      merge();
+    } else {
+      send(request);
+    }
+  }
+
+  private void send(ExecRequest remote) {
+    List<byte[]> arguments = remote.spansSegments() ? null : remote.forSegment();
+    if (arguments == null || across.isLarge(connection, arguments)) {
+      runAcrossSegments(remote);
+      return;
+    }
+    boolean mayLeave = remote.mayUseOtherKeys() && across.isAvailable(connection);
+    if (mayLeave) {
+      connection.holdUntilAnswered();
+    }
+    connection.session().accesses(remote.segment());
+    connection
+        .session()
+        .router()
+        .submit(
+            connection.session().requestToPrimary(remote.segment(), arguments),
+            new Interceptor(
+                this,
+                reply -> {
+                  if (mayLeave && ForeignKey.is(reply)) {
+                    runAcrossSegments(remote);
+                  } else {
+                    receive(reply);
+                  }
+                }));
+  }
+
+  private void runAcrossSegments(ExecRequest remote) {
+    across.run(
+        connection,
+        remote.forDriver(),
+        remote.watches(),
+        new Interceptor(
+            this,
+            reply -> {
+              if (watch != null) {
+                watch.cancel();
+              }
+              receive(reply);
+            }));
   }
 
   @Override
   public void receive(Reply reply) {
     if (reply instanceof Reply.Array(List<Reply> items)) {
-      fromSegment = items.iterator();
+      fromSegment = items;
       merge();
     } else if (reply instanceof Reply.Failure failure) {
       // The others keep their codes, by which clients decide whether to retry.
@@ -254,41 +294,48 @@ final class Execution implements ReplyReceiver {
     }
     merging = true;
     int localSteps = 0;
-    while (started == replies.size() && started < steps.size()) {
-      if (steps.get(started).local() && ++localSteps > LOCAL_STEPS_PER_TURN) {
+    int left = STEPS_PER_TURN;
+    while (started == completed && started < steps.length) {
+      if (left-- == 0 || ((steps[started] & LOCAL) != 0 && ++localSteps > LOCAL_STEPS_PER_TURN)) {
+        connection.flushStatistics();
         connection.schedule(this::merge, Duration.ZERO);
         break;
       }
-      run(steps.get(started++));
+      run(started++);
     }
     merging = false;
-    if (replies.size() == steps.size()) {
-      receiver.receive(new Reply.Array(replies));
+    if (completed == steps.length) {
+      receiver.receive(new Reply.Array(merged == null ? fromSegment : merged.toList()));
     }
   }
 
-  private void run(Step step) {
-    Reply known = step.remote() ? fromSegment.next() : step.refusal();
-    if (known != null && !step.local()) {
-      completed(step, known);
+  private void run(int index) {
+    int step = steps[index];
+    Command command = queue.command(index);
+    List<byte[]> arguments = queue.arguments(index);
+    Reply known = step == 0 ? refusals.remove() : step == LOCAL ? null : fromSegment.get(taken++);
+    if (known != null && (step & LOCAL) == 0) {
+      complete(command, arguments, known);
     } else if (known == null && localReplyBytes > Limits.REPLY_BYTES_MAX) {
-      completed(step, Arguments.error("not run: the transaction's reply is too large"));
+      complete(
+          command, arguments, Arguments.error("not run: the transaction's reply is too large"));
     } else {
-      connection
-          .queued()
-          .run(
-              step.command(),
-              step.arguments(),
-              reply -> {
-                localReplyBytes += ReplyWriter.sizeOf(reply);
-                completed(step, reply);
-                merge();
-              });
+      dispatch.run(
+          command,
+          arguments,
+          reply -> {
+            localReplyBytes += ReplyWriter.sizeOf(reply);
+            complete(command, arguments, reply);
+            merge();
+          });
     }
   }
 
-  private void completed(Step step, Reply reply) {
-    replies.add(reply);
-    connection.queued().completed(step.command(), step.arguments(), reply, arrivedNanos);
+  private void complete(Command command, List<byte[]> arguments, Reply reply) {
+    completed++;
+    if (merged != null) {
+      merged.add(reply);
+    }
+    dispatch.completed(command, arguments, reply, arrivedNanos);
   }
 }

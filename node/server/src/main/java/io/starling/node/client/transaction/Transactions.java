@@ -8,8 +8,10 @@ import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.connection.RequestSizes;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.keys.KeyRouting;
+import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
@@ -40,12 +42,19 @@ public final class Transactions implements ConnectionExtension {
   private final CrossSegment across;
   private final ClusterView cluster;
   private final BooleanSupplier outOfMemory;
+  private final long heapBytesMax;
 
   /**
    * @param outOfMemory whether this node is over its limit and evicts nothing
+   * @param heapBytesMax the memory that one transaction can get
    */
   public Transactions(
-      SegmentRouter router, CrossSegment across, ClusterView cluster, BooleanSupplier outOfMemory) {
+      SegmentRouter router,
+      CrossSegment across,
+      ClusterView cluster,
+      BooleanSupplier outOfMemory,
+      long heapBytesMax) {
+    this.heapBytesMax = heapBytesMax;
     this.router = router;
     this.across = across;
     this.cluster = cluster;
@@ -89,7 +98,22 @@ public final class Transactions implements ConnectionExtension {
     if (refusal != null) {
       return refusal;
     }
-    return queue.add(command, arguments) ? QUEUED : FULL;
+    queue.add(command, arguments);
+    ConnectionSettings settings = connection.settings();
+    if (queue.bytes() > heapBytesMax) {
+      return RequestSizes.beyondHeap(heapBytesMax);
+    }
+    if (!settings.takesLargeRequests()) {
+      return queue.size() <= CommandQueue.COMMANDS_MAX
+              && queue.messageBytes() <= Limits.REQUEST_BYTES_MAX
+          ? QUEUED
+          : FULL;
+    }
+    long bytesMax = settings.limits().queryBufferBytes();
+    return queue.bytes() <= bytesMax
+        ? QUEUED
+        : Arguments.error(
+            "a transaction is limited to " + bytesMax + " bytes (client-query-buffer-limit)");
   }
 
   private @Nullable Reply refusal(Connection connection, Command command, List<byte[]> arguments) {
@@ -183,7 +207,7 @@ public final class Transactions implements ConnectionExtension {
       reply.receive(
           Reply.failure(ErrorCode.EXECABORT, "Transaction discarded because of previous errors."));
     } else {
-      new Execution(connection, across, queue.commands(), ClientWatch.take(connection), reply)
+      new Execution(connection, across, queue, ClientWatch.take(connection), reply)
           .start(cluster.layout());
     }
   }

@@ -3,12 +3,13 @@ package io.starling.node.client.limits;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.node.transaction.RequestMemory;
 import org.junit.jupiter.api.Test;
 
 class MemoryBudgetTest {
   private static final long MANY = 10 << 20;
 
-  private final MemoryBudget budget = new MemoryBudget(2 * MANY);
+  private final MemoryBudget budget = new MemoryBudget(8 * MANY, new RequestMemory(MANY));
 
   @Test
   void refusesWhoTakesMoreWhenAllIsTaken() {
