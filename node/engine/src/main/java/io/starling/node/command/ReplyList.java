@@ -72,7 +72,7 @@ public final class ReplyList {
     return new Reply.Aggregate(kind, toList());
   }
 
-  private List<Reply> toList() {
+  public List<Reply> toList() {
     return reversed ? items.toList().reversed() : items.toList();
   }
 }

@@ -1,7 +1,9 @@
 package io.starling.node.command;
 
+import io.starling.node.command.paged.PageExtent;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /** Pages in a map, tiny by default so that a few elements cause splits and merges. */
@@ -27,6 +29,15 @@ public final class FakePages implements Pages {
 
   public long storedBytes() {
     return pages.values().stream().mapToLong(page -> page.length).sum();
+  }
+
+  PageExtent extentOf(long file, int lastPage) {
+    LongSummaryStatistics lengths =
+        pages.entrySet().stream()
+            .filter(page -> page.getKey() >>> 32 == file)
+            .mapToLong(page -> page.getValue().length)
+            .summaryStatistics();
+    return new PageExtent(file, lastPage, (int) lengths.getCount(), lengths.getSum());
   }
 
   public long reads() {

@@ -1,6 +1,9 @@
 package io.starling.node.command;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.starling.node.command.SegmentView.ScanStep;
+import io.starling.node.command.paged.PageExtent;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.storage.entry.Entry;
@@ -61,6 +64,15 @@ public final class FakeSegment implements SegmentView {
   @Override
   public long quietNanos(List<byte[]> keys) {
     return quietNanos;
+  }
+
+  /** Checks that the head of a key counts exactly the pages of its file. */
+  public void assertPagesAreCounted(String key) {
+    Entry head = get(Key.of(key));
+    if (head != null && head.header().isPaged()) {
+      PageExtent extent = PageExtent.ofHead(head.value());
+      assertEquals(pages.extentOf(extent.file(), extent.lastPage()), extent);
+    }
   }
 
   int changeCount() {

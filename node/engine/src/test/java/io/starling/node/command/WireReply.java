@@ -4,8 +4,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** A reply as it was sent, with its RESP type. Aggregates have items, all others a text. */
@@ -50,8 +50,9 @@ public record WireReply(char type, String text, List<WireReply> items) {
         text,
         IntStream.range(0, items.size() / width)
             .mapToObj(group -> items.subList(group * width, (group + 1) * width))
-            .sorted(Comparator.comparing(List::toString))
-            .flatMap(List::stream)
+            .map(group -> Map.entry(group.toString(), group))
+            .sorted(Map.Entry.comparingByKey())
+            .flatMap(group -> group.getValue().stream())
             .toList());
   }
 

@@ -133,6 +133,7 @@ public final class DumpCommands {
   }
 
   private static void load(SegmentView view, Key key, byte[] payload, long deadline) {
+    view.expectWork(payload.length / BYTES_PER_UNIT);
     try {
       RdbInput in = ValueLoader.admitLongElements(view, DumpPayload.open(payload, view::charge));
       ValueLoader loader = new ValueLoader(view, key);

@@ -18,14 +18,12 @@ import io.starling.node.rdb.ValuePart.StreamItem;
 import io.starling.node.rdb.ValuePart.StreamNode;
 import io.starling.node.rdb.ValuePart.StreamState;
 import io.starling.storage.entry.ValueType;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Visits a stored stream. Each of its runs becomes a node. */
 final class StoredStream {
-  private static final int PENDING_STEP = 256;
 
   private final StreamValue stream;
   private final Consumer<ValuePart> visitor;
@@ -72,7 +70,7 @@ final class StoredStream {
             group.pending().size(),
             consumers));
     pending(
-        rank,
+        group,
         null,
         entry -> new Delivery(name, id(entry.id()), entry.deliveredAtMillis(), entry.deliveries()));
     for (int i = 0; i < consumers; i++) {
@@ -80,21 +78,18 @@ final class StoredStream {
       visitor.accept(
           new GroupMember(
               name, consumer.name(), consumer.seenAtMillis(), group.pending().countOf(consumer)));
-      pending(rank, consumer, entry -> new Ownership(name, consumer.name(), id(entry.id())));
+      pending(group, consumer, entry -> new Ownership(name, consumer.name(), id(entry.id())));
     }
   }
 
   private void pending(
-      int groupRank, @Nullable GroupConsumer owner, Function<PendingEntry, ValuePart> toPart) {
-    IdRange rest = IdRange.ALL;
-    while (true) {
-      List<PendingEntry> step = stream.groupAt(groupRank).pending().list(owner, rest, PENDING_STEP);
-      step.forEach(entry -> visitor.accept(toPart.apply(entry)));
-      if (step.size() < PENDING_STEP || step.getLast().id().equals(StreamId.MAX)) {
-        return;
-      }
-      rest = IdRange.after(step.getLast().id());
-    }
+      ConsumerGroup group,
+      @Nullable GroupConsumer owner,
+      Function<PendingEntry, ValuePart> toPart) {
+    group
+        .pending()
+        .scan(owner, IdRange.ALL, Long.MAX_VALUE)
+        .forEach(entry -> visitor.accept(toPart.apply(entry)));
   }
 
   private static ItemId id(StreamId id) {

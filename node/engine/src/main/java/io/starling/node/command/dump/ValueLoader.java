@@ -4,13 +4,16 @@ import io.starling.node.command.HeldBytes;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.bulk.MemberTable;
 import io.starling.node.command.list.ListValue;
 import io.starling.node.command.paged.Dictionary;
+import io.starling.node.command.paged.DictionaryBatch;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
 import io.starling.node.command.stream.value.StreamValue;
 import io.starling.node.command.string.StringValue;
 import io.starling.node.command.zset.SortedSetValue;
+import io.starling.node.command.zset.SortedSetWriter;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbInput;
 import io.starling.node.rdb.ValuePart;
@@ -57,6 +60,13 @@ public final class ValueLoader implements Consumer<ValuePart> {
   private @Nullable SortedSetValue sortedSet;
   private @Nullable StreamLoader stream;
   private @Nullable StringValue string;
+  private @Nullable DictionaryBatch batch;
+
+  /** The size that the dictionary has after the batch, unless it has a duplicate. */
+  private long expectedSize;
+
+  /** The members of a sorted set that was empty. They are stored at the end. */
+  private @Nullable MemberTable members;
 
   /** Continues the key's value, unless the first part is a {@link Start}, which deletes it. */
   public ValueLoader(SegmentView view, Key key) {
@@ -84,10 +94,7 @@ public final class ValueLoader implements Consumer<ValuePart> {
       case Start start -> start(start);
       case StringRange range -> write(range);
       case Element element -> add(element.bytes());
-      case HashField field ->
-          RdbException.require(
-              new Dictionary(collection(ValueType.HASH)).put(field.name(), field.value()),
-              "a hash has a field twice");
+      case HashField field -> put(ValueType.HASH, field.name(), field.value());
       case ValuePart.FieldValue later -> fill(later);
       case Scored scored -> add(scored);
       case StreamNode node -> stream();
@@ -109,6 +116,11 @@ public final class ValueLoader implements Consumer<ValuePart> {
    * @return whether the key exists
    */
   public boolean save(long expireAtMillis) {
+    finishBatch();
+    if (sortedSet != null && members != null) {
+      SortedSetWriter.fill(sortedSet, members.toBuffer());
+      members = null;
+    }
     if (collection != null) {
       collection.save();
     } else if (stream != null) {
@@ -161,13 +173,32 @@ public final class ValueLoader implements Consumer<ValuePart> {
       ListValue list = new ListValue(collection(ValueType.LIST));
       list.insert(list.size(), element);
     } else {
+      put(ValueType.SET, element, Tree.EMPTY);
+    }
+  }
+
+  private void put(ValueType wanted, byte[] name, byte[] value) {
+    PagedValue target = collection(wanted);
+    if (batch == null) {
+      batch = new DictionaryBatch(new Dictionary(target));
+      expectedSize = target.size();
+    }
+    batch.put(name, value);
+    expectedSize++;
+  }
+
+  private void finishBatch() {
+    if (batch != null && collection != null) {
+      batch.finish();
+      batch = null;
       RdbException.require(
-          new Dictionary(collection(ValueType.SET)).put(element, Tree.EMPTY),
-          "a set has a member twice");
+          collection.size() == expectedSize,
+          type == ValueType.SET ? "a set has a member twice" : "a hash has a field twice");
     }
   }
 
   private void fill(ValuePart.FieldValue later) {
+    finishBatch();
     Dictionary hash = new Dictionary(collection(ValueType.HASH));
     List<byte[]> names = new ArrayList<>();
     long unused =
@@ -185,10 +216,16 @@ public final class ValueLoader implements Consumer<ValuePart> {
   private void add(Scored scored) {
     if (sortedSet == null) {
       sortedSet = new SortedSetValue(collection(ValueType.ZSET));
+      members = sortedSet.size() == 0 ? new MemberTable(view) : null;
     }
     RdbException.require(
-        Double.isNaN(sortedSet.score(scored.member())), "a sorted set has a member twice");
-    sortedSet.add(scored.member(), scored.score());
+        members != null
+            ? members.addIfAbsent(scored.member(), scored.score()) == MemberTable.ABSENT
+            : Double.isNaN(sortedSet.score(scored.member())),
+        "a sorted set has a member twice");
+    if (members == null) {
+      sortedSet.add(scored.member(), scored.score());
+    }
   }
 
   private PagedValue collection(ValueType wanted) {

@@ -5,37 +5,45 @@ import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.bulk.ItemBuffer;
+import io.starling.node.command.bulk.SortedIndexes;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.zset.SortedSetValue;
+import io.starling.node.command.zset.SortedSetWriter;
 import io.starling.storage.entry.Key;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** The matches of one search, and the options that order, limit and show them. */
 final class SearchResults {
   private static final int DISTANCE_UNITS = 2;
-  private static final int SORT_UNITS = 3;
+
   private static final int DETAIL_BYTES = 128;
-  private static final Comparator<Match> NEAREST_FIRST =
-      Comparator.comparingDouble(Match::distance);
 
   private record Match(byte[] member, double score, double distance) {}
 
   private final SegmentView view;
-  private final List<Match> matches = new ArrayList<>();
+
+  /** The score of each in eight bytes, then its member; and its distance. */
+  private final ItemBuffer matches;
+
   private boolean withDistance;
   private boolean withHash;
   private boolean withPosition;
   private boolean any;
-  private @Nullable Comparator<Match> order;
+  private boolean sorted;
+  private boolean farthestFirst;
 
   /** 0 for no limit. */
   private long count;
 
   SearchResults(SegmentView view) {
     this.view = view;
+    this.matches = new ItemBuffer(view);
   }
 
   /** Reads one option; any other is a syntax error. */
@@ -49,9 +57,11 @@ final class SearchResults {
     } else if (reader.take("any")) {
       any = true;
     } else if (reader.take("asc")) {
-      order = NEAREST_FIRST;
+      sorted = true;
+      farthestFirst = false;
     } else if (reader.take("desc")) {
-      order = NEAREST_FIRST.reversed();
+      sorted = true;
+      farthestFirst = true;
     } else if (reader.take("count")) {
       count = Integers.parse(reader.next());
       if (count <= 0) {
@@ -84,37 +94,62 @@ final class SearchResults {
             view.charge(DISTANCE_UNITS);
             double distance = area.distanceWithin(center, GeoCell.ofScore(score).center());
             if (!Double.isNaN(distance)) {
-              matches.add(new Match(member, score, distance));
+              matches.add(
+                  ByteBuffer.allocate(Double.BYTES).putDouble(score).array(),
+                  member,
+                  Double.doubleToRawLongBits(distance));
             }
             return true;
           });
     }
-    if (order != null || (count > 0 && !any)) {
-      view.charge((long) SORT_UNITS * matches.size());
-      matches.sort(order == null ? NEAREST_FIRST : order);
-    }
-    if (count > 0 && count < matches.size()) {
-      matches.subList((int) count, matches.size()).clear();
+  }
+
+  /** Visits the matches within the limit, in their final order. */
+  private void forEach(Consumer<Match> visitor) {
+    double sign = farthestFirst ? -1 : 1;
+    int shown = count > 0 ? (int) Math.min(count, matches.size()) : matches.size();
+    IntConsumer show =
+        index ->
+            visitor.accept(
+                new Match(
+                    matches.bytes(index, Double.BYTES, matches.length(index)),
+                    ByteBuffer.wrap(matches.bytes(index, 0, Double.BYTES)).getDouble(),
+                    matches.score(index)));
+    if (sorted || (count > 0 && !any)) {
+      new SortedIndexes(
+              view,
+              matches.size(),
+              index -> SortedIndexes.prefixOf(sign * matches.score(index)),
+              (one, other) ->
+                  Double.compare(sign * matches.score(one), sign * matches.score(other)))
+          .forEach(0, shown, show);
+    } else {
+      IntStream.range(0, shown).forEach(show);
     }
   }
 
   Reply store(Key key, boolean distancesAsScores, String event) {
     SortedSetValue target = SortedSetValue.replacing(view, key);
-    matches.forEach(
-        match -> target.add(match.member(), distancesAsScores ? match.distance() : match.score()));
+    ItemBuffer members = new ItemBuffer(view);
+    forEach(
+        match ->
+            members.addScored(
+                match.member(), distancesAsScores ? match.distance() : match.score()));
+    SortedSetWriter.fill(target, members);
     target.save(view, event);
     return Reply.number(target.size());
   }
 
   Reply toReply() {
     ReplyList items = new ReplyList(view);
-    for (Match match : matches) {
-      if (hasDetails()) {
-        items.add(details(match), match.member().length + DETAIL_BYTES);
-      } else {
-        items.add(match.member());
-      }
-    }
+    forEach(
+        match -> {
+          if (hasDetails()) {
+            items.add(details(match), match.member().length + DETAIL_BYTES);
+          } else {
+            items.add(match.member());
+          }
+        });
     return items.toArray();
   }
 

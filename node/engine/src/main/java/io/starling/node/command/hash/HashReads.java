@@ -77,6 +77,7 @@ final class HashReads {
     ranks.forEach(
         view,
         hash.size(),
+        /* mayAscend= */ true,
         rank -> {
           Cursor field = hash.at(rank);
           items.add(hash.keyAt(field));

@@ -8,7 +8,9 @@ import io.starling.node.command.argument.FloatText;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.paged.Dictionary;
+import io.starling.node.command.paged.DictionaryBatch;
 import io.starling.node.command.paged.PagedValue;
+import io.starling.node.command.paged.TreeBatch;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
@@ -33,8 +35,17 @@ final class HashWrites {
     }
     Dictionary hash = open(view, arguments);
     int before = hash.size();
-    for (int i = 2; i < arguments.size(); i += 2) {
-      hash.put(arguments.get(i), arguments.get(i + 1));
+    if (arguments.size() < 2 * TreeBatch.WORTHWHILE) {
+      for (int i = 2; i < arguments.size(); i += 2) {
+        hash.put(arguments.get(i), arguments.get(i + 1));
+      }
+    } else {
+      view.expectWork(arguments.size());
+      DictionaryBatch batch = new DictionaryBatch(hash);
+      for (int i = 2; i < arguments.size(); i += 2) {
+        batch.put(arguments.get(i), arguments.get(i + 1));
+      }
+      batch.finish();
     }
     hash.value().saveOrDelete(EventClass.HASH, "hset");
     return hash.size() - before;

@@ -30,11 +30,11 @@ final class ListEdits {
   static Reply linsert(SegmentView view, List<byte[]> arguments) {
     boolean before = MultiPop.isLow(arguments.get(2), "before", "after");
     ListValue list = ListValue.open(view, Key.of(arguments.get(1)));
-    List<Integer> pivot = list.indexesOf(arguments.get(3), ListEnd.LEFT, 1, list.size());
-    if (pivot.isEmpty()) {
+    int pivot = list.indexOf(arguments.get(3));
+    if (pivot < 0) {
       return Reply.number(list.size() == 0 ? 0 : -1);
     }
-    list.insert(pivot.getFirst() + (before ? 0 : 1), arguments.get(4));
+    list.insert(pivot + (before ? 0 : 1), arguments.get(4));
     list.save("linsert");
     return Reply.number(list.size());
   }
@@ -42,29 +42,25 @@ final class ListEdits {
   static Reply lrem(SegmentView view, List<byte[]> arguments) {
     long count = Math.max(-Long.MAX_VALUE, Integers.parse(arguments.get(2)));
     ListValue list = ListValue.open(view, Key.of(arguments.get(1)));
-    List<Integer> indexes =
-        list.indexesOf(
+    if (count == 0) {
+      view.expectWork(list.size());
+    }
+    int removed =
+        list.removeEqual(
             arguments.get(3),
             count < 0 ? ListEnd.RIGHT : ListEnd.LEFT,
-            count == 0 ? list.size() : Math.abs(count),
-            list.size());
-    for (int index : count < 0 ? indexes : indexes.reversed()) {
-      list.removeRange(index, 1);
-    }
-    if (!indexes.isEmpty()) {
+            count == 0 ? list.size() : Math.abs(count));
+    if (removed > 0) {
       list.save("lrem");
     }
-    return Reply.number(indexes.size());
+    return Reply.number(removed);
   }
 
   static Reply ltrim(SegmentView view, List<byte[]> arguments) {
     long start = Integers.parse(arguments.get(2));
     long stop = Integers.parse(arguments.get(3));
     ListValue list = ListValue.open(view, Key.of(arguments.get(1)));
-    RankRange kept = RankRange.of(start, stop, list.size());
-    list.removeRange(0, kept.first());
-    list.removeRange(kept.count(), list.size() - kept.count());
-    list.save("ltrim");
+    list.trimAndSave(RankRange.of(start, stop, list.size()), "ltrim");
     return Reply.OK;
   }
 }

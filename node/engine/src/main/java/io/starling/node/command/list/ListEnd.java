@@ -75,8 +75,7 @@ enum ListEnd {
     if (this == RIGHT) {
       popped.reverse();
     }
-    list.removeRange(first, count);
-    list.save(popName);
+    list.trimAndSave(new RankRange(this == LEFT ? count : 0, list.size() - count), popName);
     return popped.toArray();
   }
 

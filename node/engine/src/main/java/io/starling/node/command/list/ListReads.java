@@ -59,21 +59,22 @@ final class ListReads {
     ListValue list = read(view, arguments);
     long skipped = Math.abs(rank) - 1L;
     long wanted = count == 0 ? list.size() : Math.clamp(count, 1, Integer.MAX_VALUE);
-    List<Reply> indexes =
-        list
-            .indexesOf(
-                arguments.get(2),
-                rank < 0 ? ListEnd.RIGHT : ListEnd.LEFT,
-                skipped + wanted,
-                lengthMax == 0 ? list.size() : lengthMax)
-            .stream()
-            .skip(skipped)
-            .map(Reply::number)
-            .toList();
+    ReplyList indexes = new ReplyList(view);
+    long[] matches = {0};
+    list.findIndexes(
+        arguments.get(2),
+        rank < 0 ? ListEnd.RIGHT : ListEnd.LEFT,
+        lengthMax == 0 ? list.size() : lengthMax,
+        index -> {
+          if (matches[0]++ >= skipped) {
+            indexes.addChecked(Reply.number(index));
+          }
+          return indexes.size() < wanted;
+        });
     if (count != NO_COUNT) {
-      return new Reply.Array(indexes);
+      return indexes.toArray();
     }
-    return indexes.isEmpty() ? Reply.NIL : indexes.getFirst();
+    return indexes.size() == 0 ? Reply.NIL : indexes.toList().getFirst();
   }
 
   private static int parseRank(byte[] text) {

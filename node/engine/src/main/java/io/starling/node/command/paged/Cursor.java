@@ -131,6 +131,28 @@ public final class Cursor {
     cells[0] = cell;
   }
 
+  boolean isInLastLeaf() {
+    for (int height = 1; height < nodes.length; height++) {
+      if (cells[height] < nodes[height].count() - 1) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Whether a search for a key would end in this leaf. */
+  boolean leafCovers(byte[] key) {
+    for (int height = 1; height < nodes.length; height++) {
+      TreeNode node = nodes[height];
+      int cell = cells[height];
+      if ((cell > 0 && node.compare(cell, key, file) > 0)
+          || (cell + 1 < node.count() && node.compare(cell + 1, key, file) <= 0)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   TreeNode node(int height) {
     return nodes[height];
   }

@@ -1,5 +1,6 @@
 package io.starling.node.command.paged;
 
+import io.starling.node.command.HeldBytes;
 import io.starling.storage.entry.Entry;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -101,7 +102,7 @@ public final class Dictionary {
         || !tree.isPacked()
         || key.length + mapped.length > PACKED_ITEM_BYTES_MAX) {
       value.setNumber(0, 1);
-      tree.sortBy(Dictionary::hashed);
+      tree.sortBy(this::hashed);
     }
     return item == null;
   }
@@ -121,7 +122,14 @@ public final class Dictionary {
   /** Returns how many of the keys were there. */
   public int removeAll(List<byte[]> keys) {
     int before = size();
-    keys.forEach(this::remove);
+    if (keys.size() < TreeBatch.WORTHWHILE) {
+      keys.forEach(this::remove);
+    } else {
+      value.view().expectWork(keys.size());
+      DictionaryBatch batch = new DictionaryBatch(this);
+      keys.forEach(batch::remove);
+      batch.finish();
+    }
     return before - size();
   }
 
@@ -157,7 +165,15 @@ public final class Dictionary {
     return (int) Entry.hashValue(key);
   }
 
-  private static byte[] hashed(byte[] key) {
+  /** The tree of a dictionary that {@link #isHashed}. Its keys are {@link #hashed}. */
+  public Tree tree() {
+    return tree;
+  }
+
+  public byte[] hashed(byte[] key) {
+    if (key.length > HeldBytes.STEP) {
+      HeldBytes.checkRoom(value.view(), key.length);
+    }
     byte[] hashed = new byte[Integer.BYTES + key.length];
     BIG_ENDIAN_INT.set(hashed, 0, hashOf(key));
     System.arraycopy(key, 0, hashed, Integer.BYTES, key.length);

@@ -26,6 +26,17 @@ record Field(byte[] bytes, boolean overflows) {
         : overflow(value, 0, file);
   }
 
+  /** What {@link #ofKey} takes in a cell. */
+  static int keyBytes(byte[] key, PageFile file) {
+    int inlineMax = Math.clamp(file.pageBytes() / 4, PREFIX_BYTES, INLINE_KEY_BYTES_MAX);
+    return key.length <= inlineMax ? key.length : REFERENCE_BYTES + PREFIX_BYTES;
+  }
+
+  /** What {@link #ofValue} takes in a cell. */
+  static int valueBytes(byte[] value, PageFile file) {
+    return value.length <= file.pageBytes() / 2 ? value.length : REFERENCE_BYTES;
+  }
+
   private static Field overflow(byte[] content, int prefixBytes, PageFile file) {
 
     ByteBuffer reference =

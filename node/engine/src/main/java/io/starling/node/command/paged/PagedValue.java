@@ -191,6 +191,14 @@ public final class PagedValue {
     }
   }
 
+  /** Deletes a stored collection in O(1), with the events of a removal of all its elements. */
+  public void delete(EventClass eventClass, String event) {
+    view.notify(eventClass, event, key);
+    saveIfPagesChanged();
+    view.delete(key);
+    view.notify(EventClass.GENERIC, "del", key);
+  }
+
   /** A value is freed by what its stored head says. */
   private void saveIfPagesChanged() {
     if (file.awaitsHead()) {

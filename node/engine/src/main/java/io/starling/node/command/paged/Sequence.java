@@ -1,10 +1,10 @@
 package io.starling.node.command.paged;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 
 /**
  * Values by rank, in three trees: a body between two short buffers. The buffers stay in the head
@@ -88,27 +88,51 @@ public final class Sequence {
   }
 
   /**
-   * The ranks of an element, in the order of a search from one end.
+   * Visits the ranks of an element in the order of a search from one end, until the visitor answers
+   * false.
    *
    * @param lengthMax how many elements to compare at most
    */
-  public List<Integer> ranksOf(byte[] element, boolean forward, long countMax, long lengthMax) {
-    List<Integer> ranks = new ArrayList<>();
+  public void findRanks(byte[] element, boolean forward, long lengthMax, IntPredicate visitor) {
     int compared = 0;
-    for (Tree part : forward ? List.of(front, body, back) : List.of(back, body, front)) {
+    for (Tree part : partsFrom(forward)) {
       for (Cursor item = part.at(forward ? 0 : part.size() - 1);
           item.isValid();
           item.move(forward)) {
-        if (compared >= lengthMax || ranks.size() >= countMax) {
-          return ranks;
-        }
-        if (item.valueLength() == element.length && Arrays.equals(item.value(), element)) {
-          ranks.add(forward ? compared : size() - 1 - compared);
+        if (compared >= lengthMax
+            || (item.valueLength() == element.length
+                && Arrays.equals(item.value(), element)
+                && !visitor.test(forward ? compared : size() - 1 - compared))) {
+          return;
         }
         compared++;
       }
     }
-    return ranks;
+  }
+
+  /** Removes an element at most so many times, nearest to one end first. Returns how often. */
+  public int removeEqual(byte[] element, boolean forward, long countMax) {
+    int removed = 0;
+    for (Tree part : partsFrom(forward)) {
+      removed += new TreeEditor(part).removeValues(element, forward, countMax - removed);
+    }
+    return removed;
+  }
+
+  /** The parts of the trees that hold {@code count} existing elements, from a rank on. */
+  public List<TreeSlice> slices(int rank, int count) {
+    return partsFrom(true).stream()
+        .map(
+            part ->
+                new TreeSlice(
+                    part,
+                    Math.clamp(rank - startOf(part), 0, part.size()),
+                    Math.clamp(rank + count - startOf(part), 0, part.size())))
+        .toList();
+  }
+
+  private List<Tree> partsFrom(boolean first) {
+    return first ? List.of(front, body, back) : List.of(back, body, front);
   }
 
   private Tree partOf(int rank) {

@@ -36,6 +36,10 @@ public final class Tree {
     this.size = root.items();
   }
 
+  PageFile file() {
+    return file;
+  }
+
   TreeNode root() {
     return root;
   }
@@ -197,7 +201,7 @@ public final class Tree {
         });
   }
 
-  private Cursor locate(byte[] key) {
+  Cursor locate(byte[] key) {
     return Cursor.atKey(view, file, root, key);
   }
 
@@ -219,7 +223,7 @@ public final class Tree {
   }
 
   /** Stores a changed leaf, and splits, merges and recounts the nodes above it. */
-  private void replaceLeaf(Cursor path, TreeNode leaf) {
+  void replaceLeaf(Cursor path, TreeNode leaf) {
     lastRead = null;
     view.charge(CHANGE_UNITS_PER_NODE * (root.height() + 1L));
     int more = leaf.count() - path.node(0).count();

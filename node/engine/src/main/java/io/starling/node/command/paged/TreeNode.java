@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +28,9 @@ final class TreeNode {
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final VarHandle INT =
       MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+
+  /** The tag and the end offset. */
+  static final int CELL_OVERHEAD_BYTES = 1 + Character.BYTES;
 
   static final TreeNode EMPTY = new TreeNode(new byte[HEADER]);
 
@@ -259,6 +263,23 @@ final class TreeNode {
 
   TreeNode append(TreeNode other) {
     return splice(count, count, other);
+  }
+
+  /** Appends nodes of one cell each, which together add so many bytes. */
+  TreeNode appendCells(List<TreeNode> cells, int addedBytes) {
+    byte[] out = Arrays.copyOf(bytes, bytes.length + addedBytes);
+    int newCount = count + cells.size();
+    int newOffsets = out.length - Character.BYTES * newCount;
+    setChar(out, 1, newCount);
+    System.arraycopy(bytes, offsets, out, newOffsets, Character.BYTES * count);
+    int end = offsets;
+    for (int i = 0; i < cells.size(); i++) {
+      TreeNode cell = cells.get(i);
+      System.arraycopy(cell.bytes, HEADER, out, end, cell.offsets - HEADER);
+      end += cell.offsets - HEADER;
+      setChar(out, newOffsets + Character.BYTES * (count + i), end);
+    }
+    return new TreeNode(out);
   }
 
   TreeNode withFirstKey(Field key) {

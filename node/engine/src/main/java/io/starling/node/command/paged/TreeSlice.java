@@ -3,7 +3,7 @@ package io.starling.node.command.paged;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** The items of a sorted tree from one rank up to, but without, another. */
+/** The items of a tree from one rank up to, but without, another. */
 public record TreeSlice(Tree tree, int from, int to) {
   private static final int REMOVED_MIN = 1_024;
   private static final long COPIED_BYTES_PER_REMOVED = 128;

@@ -9,8 +9,10 @@ import io.starling.node.command.element.ElementScan;
 import io.starling.node.command.element.RandomRanks;
 import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.Dictionary;
+import io.starling.node.command.paged.DictionaryBatch;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
+import io.starling.node.command.paged.TreeBatch;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
@@ -48,10 +50,18 @@ final class SetMembers {
   }
 
   private static int add(Dictionary set, List<byte[]> members) {
-    int added = 0;
-    for (byte[] member : members) {
-      added += set.put(member, Tree.EMPTY) ? 1 : 0;
+    int before = set.size();
+    if (members.size() < TreeBatch.WORTHWHILE) {
+      for (byte[] member : members) {
+        set.put(member, Tree.EMPTY);
+      }
+    } else {
+      set.value().view().expectWork(members.size());
+      DictionaryBatch batch = new DictionaryBatch(set);
+      members.forEach(member -> batch.put(member, Tree.EMPTY));
+      batch.finish();
     }
+    int added = set.size() - before;
     if (added > 0) {
       set.value().saveOrDelete(EventClass.SET, "sadd");
     }
@@ -70,6 +80,9 @@ final class SetMembers {
     boolean counted = hasCount(arguments);
     long count = counted ? Integers.parseCount(arguments.get(2)) : 1;
     Dictionary set = open(view, arguments.get(1));
+    if (Math.min(count, set.size()) > RandomRanks.FEW) {
+      return popMany(view, set, (int) Math.min(count, set.size()));
+    }
     ReplyList popped = new ReplyList(view);
     byte[] last = null;
     while (popped.size() < count && set.size() > 0) {
@@ -82,6 +95,26 @@ final class SetMembers {
       set.value().saveOrDelete(EventClass.SET, "spop");
     }
     return counted ? popped.to(Reply.Aggregate.Kind.SET) : Reply.bulkOrNil(last);
+  }
+
+  private static Reply popMany(SegmentView view, Dictionary set, int count) {
+    ReplyList popped = new ReplyList(view, count);
+    if (count == set.size()) {
+      set.forEachKey(popped::add);
+      set.value().delete(EventClass.SET, "spop");
+      return popped.to(Reply.Aggregate.Kind.SET);
+    }
+    int[] ranks = RandomRanks.ascending(view, set.size(), count);
+    DictionaryBatch batch = new DictionaryBatch(set);
+    // From the top, so that a removal moves none of the remaining ranks.
+    for (int i = count - 1; i >= 0; i--) {
+      byte[] member = set.keyAt(set.at(ranks[i]));
+      popped.add(member);
+      batch.remove(member);
+    }
+    batch.finish();
+    set.value().saveOrDelete(EventClass.SET, "spop");
+    return popped.to(Reply.Aggregate.Kind.SET);
   }
 
   static Reply scard(SegmentView view, List<byte[]> arguments) {
@@ -108,7 +141,8 @@ final class SetMembers {
     RandomRanks ranks = new RandomRanks(Integers.parseNegatable(arguments.get(2)), false);
     Dictionary set = read(view, arguments.get(1));
     ReplyList members = new ReplyList(view);
-    ranks.forEach(view, set.size(), rank -> members.add(set.keyAt(set.at(rank))));
+    ranks.forEach(
+        view, set.size(), /* mayAscend= */ true, rank -> members.add(set.keyAt(set.at(rank))));
     return members.toArray();
   }
 

@@ -7,8 +7,10 @@ import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.bulk.MemberTable;
 import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.Dictionary;
+import io.starling.node.command.paged.DictionaryBatch;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
 import io.starling.node.command.reply.Reply;
@@ -16,9 +18,8 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Consumer;
 
 /** Commands that combine whole sets. */
 enum SetOperation {
@@ -26,7 +27,6 @@ enum SetOperation {
   UNION("sunionstore"),
   DIFFERENCE("sdiffstore");
 
-  private static final int HEAP_SET_UNITS = 2;
   private static final int HASHED_BYTES_PER_UNIT = 128;
 
   private final String event;
@@ -36,20 +36,21 @@ enum SetOperation {
   }
 
   Reply answer(SegmentView view, List<byte[]> arguments) {
-    List<byte[]> members = apply(view, arguments.subList(1, arguments.size()));
-    if (members.size() <= view.services().encoding(EncodingParameter.SET_MAX_INTSET_ENTRIES)) {
-      members = sortedIfIntegers(members);
-    }
-    ReplyList reply = new ReplyList(view);
-    members.forEach(reply::add);
-    return reply.to(Reply.Aggregate.Kind.SET);
+    List<Dictionary> sets = readAll(view, arguments.subList(1, arguments.size()));
+    ReplyList reply = new ReplyList(view, sets.size() == 1 ? sets.getFirst().size() : 0);
+    apply(view, sets, reply::add);
+    return reply.size() <= view.services().encoding(EncodingParameter.SET_MAX_INTSET_ENTRIES)
+        ? sortedIfIntegers(view, reply)
+        : reply.to(Reply.Aggregate.Kind.SET);
   }
 
   Reply store(SegmentView view, List<byte[]> arguments) {
-    List<byte[]> members = apply(view, arguments.subList(2, arguments.size()));
+    List<Dictionary> sets = readAll(view, arguments.subList(2, arguments.size()));
     Dictionary result =
         new Dictionary(PagedValue.replacing(view, Key.of(arguments.get(1)), ValueType.SET));
-    members.forEach(member -> result.put(member, Tree.EMPTY));
+    DictionaryBatch batch = new DictionaryBatch(result);
+    apply(view, sets, member -> batch.put(member, Tree.EMPTY));
+    batch.finish();
     result.value().saveOrDelete(EventClass.SET, event);
     return Reply.number(result.size());
   }
@@ -69,73 +70,98 @@ enum SetOperation {
       limit = Integers.parse(arguments.get(i + 1), 0, Long.MAX_VALUE, "LIMIT can't be negative");
     }
     return Reply.number(
-        intersection(readAll(view, arguments.subList(2, end)), limit == 0 ? Long.MAX_VALUE : limit)
-            .size());
+        intersect(
+            view,
+            readAll(view, arguments.subList(2, end)),
+            limit == 0 ? Long.MAX_VALUE : limit,
+            member -> {}));
   }
 
-  private List<byte[]> apply(SegmentView view, List<byte[]> keys) {
-    List<Dictionary> sets = readAll(view, keys);
-    return switch (this) {
-      case INTERSECTION -> intersection(sets, Long.MAX_VALUE);
-      case UNION -> union(view, sets).stream().map(Key::bytes).toList();
-      case DIFFERENCE -> difference(view, sets).stream().map(Key::bytes).toList();
-    };
+  private void apply(SegmentView view, List<Dictionary> sets, Consumer<byte[]> result) {
+    switch (this) {
+      case INTERSECTION -> intersect(view, sets, Long.MAX_VALUE, result);
+      case UNION -> unite(view, sets, result);
+      case DIFFERENCE -> subtract(view, sets, result);
+    }
   }
 
   private static List<Dictionary> readAll(SegmentView view, List<byte[]> keys) {
     return keys.stream().map(key -> SetMembers.read(view, key)).toList();
   }
 
-  private static List<byte[]> intersection(List<Dictionary> sets, long limit) {
+  /**
+   * Large sets have the same order, so the lookups go through their pages once. Returns the count.
+   */
+  private static int intersect(
+      SegmentView view, List<Dictionary> sets, long limit, Consumer<byte[]> result) {
     List<Dictionary> others = new ArrayList<>(sets);
     others.sort(Comparator.comparingInt(Dictionary::size));
     Dictionary smallest = others.removeFirst();
-    List<byte[]> common = new ArrayList<>();
-    for (Cursor item = smallest.at(0); item.isValid() && common.size() < limit; item.next()) {
+    view.expectWork(Math.min(limit, smallest.size()));
+    int count = 0;
+    for (Cursor item = smallest.at(0); item.isValid() && count < limit; item.next()) {
       byte[] member = smallest.keyAt(item);
       if (others.isEmpty() || others.stream().allMatch(set -> set.contains(member))) {
-        common.add(member);
+        result.accept(member);
+        count++;
       }
     }
-    return common;
+    return count;
   }
 
-  private static Set<Key> union(SegmentView view, List<Dictionary> sets) {
-    Set<Key> members = new LinkedHashSet<>();
-    for (Dictionary set : sets) {
-      view.charge((long) HEAP_SET_UNITS * set.size());
-      set.forEachKey(member -> members.add(Key.of(member)));
+  /** The members of the last set need not be remembered. */
+  private static void unite(SegmentView view, List<Dictionary> sets, Consumer<byte[]> result) {
+    view.expectWork(sets.stream().mapToLong(Dictionary::size).sum());
+    MemberTable seen = new MemberTable(view);
+    for (int i = 0; i < sets.size(); i++) {
+      boolean last = i == sets.size() - 1;
+      sets.get(i)
+          .forEachKey(
+              member -> {
+                if ((last ? seen.find(member) : seen.addIfAbsent(member, 0))
+                    == MemberTable.ABSENT) {
+                  result.accept(member);
+                }
+              });
     }
-    return members;
   }
 
   /** Each subtraction walks the smaller side. */
-  private static Set<Key> difference(SegmentView view, List<Dictionary> sets) {
-    Set<Key> members = union(view, sets.subList(0, 1));
+  private static void subtract(SegmentView view, List<Dictionary> sets, Consumer<byte[]> result) {
+    view.expectWork(sets.getFirst().size());
+    MemberTable members = new MemberTable(view);
+    sets.getFirst().forEachKey(member -> members.addIfAbsent(member, 0));
     for (Dictionary set : sets.subList(1, sets.size())) {
-      if (set.size() < members.size()) {
-        set.forEachKey(member -> members.remove(Key.of(member)));
+      if (set.size() <= members.size()) {
+        set.forEachKey(members::remove);
       } else {
-        members.removeIf(
-            member -> {
-              view.charge(member.length() / HASHED_BYTES_PER_UNIT);
-              return set.contains(member.bytes());
+        members.retain(
+            index -> {
+              byte[] member = members.member(index);
+              view.charge(member.length / HASHED_BYTES_PER_UNIT);
+              return !set.contains(member);
             });
       }
     }
-    return members;
+    members.forEachIndex(index -> result.accept(members.member(index)));
   }
 
   /** Redis returns a small set of integers in ascending order, and applications rely on it. */
-  private static List<byte[]> sortedIfIntegers(List<byte[]> members) {
+  private static Reply sortedIfIntegers(SegmentView view, ReplyList members) {
+    long[] numbers;
     try {
-      return members.stream()
-          .mapToLong(Integers::parse)
-          .sorted()
-          .mapToObj(Integers::format)
-          .toList();
+      numbers =
+          members.toList().stream()
+              .mapToLong(member -> Integers.parse(((Reply.Bulk) member).bytes()))
+              .sorted()
+              .toArray();
     } catch (RefusedException notAnInteger) {
-      return members;
+      return members.to(Reply.Aggregate.Kind.SET);
     }
+    ReplyList sorted = new ReplyList(view);
+    for (long number : numbers) {
+      sorted.add(Integers.format(number));
+    }
+    return sorted.to(Reply.Aggregate.Kind.SET);
   }
 }

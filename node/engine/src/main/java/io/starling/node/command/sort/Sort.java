@@ -5,17 +5,17 @@ import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Doubles;
 import io.starling.node.command.argument.RankRange;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.bulk.ItemBuffer;
+import io.starling.node.command.bulk.SortedIndexes;
 import io.starling.node.command.list.ListValue;
 import io.starling.node.command.paged.Dictionary;
 import io.starling.node.command.paged.PagedValue;
+import io.starling.node.command.paged.Tree;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.zset.SortedSetValue;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +24,10 @@ import org.jspecify.annotations.Nullable;
 final class Sort {
   private static final String NOT_A_NUMBER = "One or more scores can't be converted into double";
 
-  /** Lets one command hold at most 64 MB of elements and weights. */
-  private static final int HELD_BYTES_PER_UNIT = 32;
+  private static final int BYTES_PER_UNIT = 32;
 
-  private static final int COMPARISONS_PER_UNIT = 3;
-
-  private record Item(byte[] element, double score, byte @Nullable [] text) {}
+  /** In place of the length of a text that BY does not find. */
+  private static final int NO_TEXT = -1;
 
   private final SegmentView view;
   private final SortOptions options;
@@ -50,7 +48,7 @@ final class Sort {
   }
 
   static long unitsOf(byte @Nullable [] held) {
-    return 1L + (held == null ? 0 : held.length / HELD_BYTES_PER_UNIT);
+    return 1L + (held == null ? 0 : held.length / BYTES_PER_UNIT);
   }
 
   private Reply evaluate(List<byte[]> arguments) {
@@ -62,107 +60,120 @@ final class Sort {
     Key key = Key.of(arguments.get(1));
     Entry head = view.get(key);
     view.countLookup(head != null);
-    List<byte[]> elements = head == null ? List.of() : select(key, head);
+
     byte[] store = options.store();
     if (store == null) {
       ReplyList reply = new ReplyList(view);
-      output(elements, reply::add);
+      select(key, head, element -> output(element, reply::add));
       return reply.toArray();
     }
     ListValue list = new ListValue(PagedValue.replacing(view, Key.of(store), ValueType.LIST));
-    output(elements, value -> list.insert(list.size(), value == null ? new byte[0] : value));
+    select(
+        key,
+        head,
+        element ->
+            output(
+                element, value -> list.insert(list.size(), value == null ? new byte[0] : value)));
     list.save("sortstore");
     return Reply.number(list.size());
   }
 
-  /** The elements within the limit, in their final order. */
-  private List<byte[]> select(Key key, Entry head) {
-    List<byte[]> elements = new ArrayList<>();
-    Consumer<byte[]> collect =
-        element -> {
-          view.charge(unitsOf(element));
-          elements.add(element);
-        };
-    switch (head.header().type()) {
-      case LIST -> {
-        ListValue list = new ListValue(PagedValue.of(view, key, head));
-        list.forEach(ranksToRead(list.size()), collect);
-      }
-      case ZSET -> {
-        SortedSetValue set = new SortedSetValue(PagedValue.of(view, key, head));
-        set.forEach(
-            ranksToRead(set.size()),
-            /* reverse= */ false,
-            (member, score) -> collect.accept(member));
-      }
-      case SET -> {
-        // A set has no order to keep. Scripts and STORE rely on getting the alphabetic one.
-        new Dictionary(PagedValue.of(view, key, head)).forEachKey(collect);
-        return sorted(elements, options.alphabetic() || options.keepsOrder());
-      }
-      case STRING, HASH, STREAM, PAGE, SYSTEM -> throw RefusedException.wrongType();
+  /** Visits the elements within the limit, in their final order. */
+  private void select(Key key, @Nullable Entry head, Consumer<byte[]> visitor) {
+    if (head == null) {
+      return;
     }
-    if (options.keepsOrder()) {
-      return options.descending() ? elements.reversed() : elements;
+    ValueType type = head.header().type();
+    if (type != ValueType.LIST && type != ValueType.ZSET && type != ValueType.SET) {
+      throw RefusedException.wrongType();
     }
-    return sorted(elements, options.alphabetic());
+    PagedValue value = PagedValue.of(view, key, head);
+    ItemBuffer items = new ItemBuffer(view);
+    RankRange limit = options.limit(value.size());
+    if (options.keepsOrder() && type != ValueType.SET) {
+      int first =
+          options.descending() ? value.size() - limit.first() - limit.count() : limit.first();
+      read(
+          type, value, new RankRange(first, limit.count()), element -> items.addScored(element, 0));
+      for (int i = 0; i < items.size(); i++) {
+        visitor.accept(items.bytes(options.descending() ? items.size() - 1 - i : i));
+      }
+      return;
+    }
+    // A set has no order to keep. Scripts and STORE rely on getting the alphabetic one.
+    boolean alphabetic = options.alphabetic() || options.keepsOrder();
+    read(type, value, new RankRange(0, value.size()), element -> weigh(element, alphabetic, items));
+    boolean hasTexts = alphabetic && options.by() != null;
+    (alphabetic ? byText(items) : items.byScore(options.descending()))
+        .forEach(
+            limit.first(),
+            limit.count(),
+            index ->
+                visitor.accept(
+                    items.bytes(
+                        index, hasTexts ? textLength(items, index) : 0, items.length(index))));
   }
 
-  private RankRange ranksToRead(int size) {
-    if (!options.keepsOrder()) {
-      return new RankRange(0, size);
+  /** Of a set it reads all. */
+  private void read(ValueType type, PagedValue value, RankRange ranks, Consumer<byte[]> visitor) {
+    view.expectWork(2L * ranks.count());
+    if (type == ValueType.LIST) {
+      new ListValue(value).forEach(ranks, visitor);
+    } else if (type == ValueType.ZSET) {
+      new SortedSetValue(value)
+          .forEach(ranks, /* reverse= */ false, (member, score) -> visitor.accept(member));
+    } else {
+      new Dictionary(value).forEachKey(visitor);
     }
-    RankRange limit = options.limit(size);
-    return options.descending()
-        ? new RankRange(size - limit.first() - limit.count(), limit.count())
-        : limit;
   }
 
-  private List<byte[]> sorted(List<byte[]> elements, boolean alphabetic) {
-    int depth = Integer.SIZE - Integer.numberOfLeadingZeros(elements.size());
-    view.charge((long) elements.size() * depth / COMPARISONS_PER_UNIT);
-    List<Item> items = new ArrayList<>(elements.size());
-    elements.forEach(element -> items.add(weigh(element, alphabetic)));
-    Comparator<Item> ascending = Sort::compare;
-    items.sort(options.descending() ? ascending.reversed() : ascending);
-    RankRange limit = options.limit(items.size());
-    return items.subList(limit.first(), limit.first() + limit.count()).stream()
-        .map(Item::element)
-        .toList();
-  }
-
-  private Item weigh(byte[] element, boolean alphabetic) {
+  /** Adds an element with its score, or with the length of its text. A text of BY precedes it. */
+  private void weigh(byte[] element, boolean alphabetic, ItemBuffer items) {
     LookupPattern by = options.by();
     byte[] weight = by == null ? element : by.lookUp(view, segment, element);
     view.charge(unitsOf(weight));
-    if (alphabetic) {
-      return new Item(element, 0, weight);
+    if (!alphabetic) {
+      items.addScored(element, weight == null ? 0 : Doubles.parseLenient(weight, 0, NOT_A_NUMBER));
+    } else if (weight == null) {
+      items.add(Tree.EMPTY, element, NO_TEXT);
+    } else {
+      items.add(by == null ? Tree.EMPTY : weight, element, weight.length);
     }
-    return new Item(
-        element, weight == null ? 0 : Doubles.parseLenient(weight, 0, NOT_A_NUMBER), element);
   }
 
-  /** A missing text comes first, and the two zeros are equal. */
-  private static int compare(Item one, Item other) {
-    return one.score == other.score
-        ? Arrays.compareUnsigned(one.text, other.text)
-        : Double.compare(one.score, other.score);
+  private SortedIndexes byText(ItemBuffer items) {
+    boolean descending = options.descending();
+    return new SortedIndexes(
+        view,
+        items.size(),
+        index -> items.prefix(index, textLength(items, index)) ^ (descending ? -1 : 0),
+        (one, other) ->
+            descending ? compareTexts(items, other, one) : compareTexts(items, one, other));
+  }
+
+  /** A missing text comes first. */
+  private static int compareTexts(ItemBuffer items, int one, int other) {
+    int order = items.compare(one, textLength(items, one), other, textLength(items, other));
+    return order != 0 ? order : Long.compare(items.number(one), items.number(other));
+  }
+
+  private static int textLength(ItemBuffer items, int index) {
+    return (int) Math.max(0, items.number(index));
   }
 
   private interface Output {
     void add(byte @Nullable [] value);
   }
 
-  private void output(List<byte[]> elements, Output output) {
-    for (byte[] element : elements) {
-      if (options.gets().isEmpty()) {
-        output.add(element);
-      }
-      for (LookupPattern get : options.gets()) {
-        byte[] value = get.lookUp(view, segment, element);
-        view.charge(unitsOf(value));
-        output.add(value);
-      }
+  private void output(byte[] element, Output output) {
+    if (options.gets().isEmpty()) {
+      view.charge(1);
+      output.add(element);
+    }
+    for (LookupPattern get : options.gets()) {
+      byte[] value = get.lookUp(view, segment, element);
+      view.charge(unitsOf(value));
+      output.add(value);
     }
   }
 }

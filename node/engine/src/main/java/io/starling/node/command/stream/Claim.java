@@ -98,7 +98,7 @@ final class Claim {
   private Reply claimRange(ConsumerGroup group, IdRange range, long count) {
     long examinedMax = count * EXAMINED_PER_COUNT;
     Iterator<PendingEntry> candidates =
-        group.pending().list(null, range, examinedMax + 1).iterator();
+        group.pending().scan(null, range, examinedMax + 1).iterator();
     for (long i = 0; i < examinedMax && changes() < count && candidates.hasNext(); i++) {
       PendingEntry entry = candidates.next();
       examine(group, entry.id(), entry);

@@ -6,6 +6,7 @@ import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.stream.value.ConsumerGroup;
+import io.starling.node.command.stream.value.EntryLog;
 import io.starling.node.command.stream.value.GroupConsumer;
 import io.starling.node.command.stream.value.GroupPosition;
 import io.starling.node.command.stream.value.IdRange;
@@ -63,26 +64,27 @@ final class GroupRead {
   }
 
   private Reply deliver(ConsumerGroup group, GroupConsumer consumer) {
-    GroupPosition position = group.position();
-    List<StreamId> ids = new ArrayList<>();
+    EntryLog log = group.stream().entries();
     ReplyList entries = new ReplyList(view);
-    group.stream()
-        .entries()
-        .forEach(
-            IdRange.after(position.lastDelivered()),
-            false,
-            options.limit(),
-            entry -> {
-              ids.add(entry.id());
-              entries.addChecked(replies.entry(entry));
-            });
-    PendingEntries pending = group.pending();
-    for (StreamId id : ids) {
-      position = position.after(id, group.stream());
-      if (!options.noAck()) {
-        pending.put(new PendingEntry(id, consumer.number(), view.nowMillis(), 1));
+    GroupPosition position = group.position();
+    List<PendingEntry> step = new ArrayList<>();
+    do {
+      step.clear();
+      log.forEach(
+          IdRange.after(position.lastDelivered()),
+          false,
+          Math.min(PendingEntries.STEP, options.limit() - entries.size()),
+          entry -> {
+            step.add(new PendingEntry(entry.id(), consumer.number(), view.nowMillis(), 1));
+            entries.addChecked(replies.entry(entry));
+          });
+      for (PendingEntry delivered : step) {
+        position = position.after(delivered.id(), group.stream());
       }
-    }
+      if (!options.noAck()) {
+        group.pending().putAll(consumer, step);
+      }
+    } while (step.size() == PendingEntries.STEP && !position.lastDelivered().equals(StreamId.MAX));
     group.moveTo(position);
     return entries.toArray();
   }
@@ -90,7 +92,7 @@ final class GroupRead {
   private Reply redeliver(ConsumerGroup group, GroupConsumer consumer, StreamId after) {
     ReplyList entries = new ReplyList(view);
     PendingEntries pending = group.pending();
-    for (PendingEntry old : pending.list(consumer, IdRange.after(after), options.limit())) {
+    for (PendingEntry old : pending.scan(consumer, IdRange.after(after), options.limit())) {
       StreamEntry entry = group.stream().entries().get(old.id());
       if (entry == null) {
         entries.addChecked(Reply.array(replies.id(old.id()), Reply.NIL_ARRAY));

@@ -94,7 +94,7 @@ final class PendingCommands {
     long now = view.nowMillis();
     StreamReplies replies = new StreamReplies(view);
     return replies.each(
-        group.pending().list(owner, range, limit, entry -> entry.idleMillis(now) >= idleMin),
+        group.pending().scan(owner, range, limit, entry -> entry.idleMillis(now) >= idleMin),
         entry ->
             Reply.array(
                 replies.id(entry.id()),

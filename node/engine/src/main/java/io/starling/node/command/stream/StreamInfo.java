@@ -101,7 +101,7 @@ final class StreamInfo {
   private Reply fullGroup(ConsumerGroup group, long limit) {
     Reply pending =
         replies.each(
-            group.pending().list(null, IdRange.ALL, limit),
+            group.pending().scan(null, IdRange.ALL, limit),
             entry ->
                 Reply.array(
                     replies.id(entry.id()),
@@ -120,7 +120,7 @@ final class StreamInfo {
   private Reply fullConsumer(ConsumerGroup group, GroupConsumer consumer, long limit) {
     Reply pending =
         replies.each(
-            group.pending().list(consumer, IdRange.ALL, limit),
+            group.pending().scan(consumer, IdRange.ALL, limit),
             entry ->
                 Reply.array(
                     replies.id(entry.id()),

@@ -60,9 +60,17 @@ final class CommonSubsequence {
     byte[] first = read(view, Key.of(arguments.get(1)));
     byte[] second = read(view, Key.of(arguments.get(2)));
     CommonSubsequence request = new CommonSubsequence(arguments.subList(3, arguments.size()));
+    // Redis' limit: its table takes four bytes for each pair.
+    long cells = (first.length + 1L) * (second.length + 1L);
+    if (cells > view.services().limits().valueBytesMax() / Integer.BYTES) {
+      throw new RefusedException(
+          "Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
+    }
     // Each row and column also costs memory or a step of the way back.
-    view.charge((first.length + 8L) * (second.length + 8L) / CELLS_PER_UNIT);
-    return request.reply(first, matches(first, second));
+    view.expectWork((first.length + 8L) * (second.length + 8L) / CELLS_PER_UNIT);
+    view.charge(8 * (first.length + second.length + 8L) / CELLS_PER_UNIT);
+    view.hold(cells / Byte.SIZE + first.length + (1L + Integer.BYTES) * second.length);
+    return request.reply(first, matches(view, first, second));
   }
 
   private static byte[] read(SegmentView view, Key key) {
@@ -94,8 +102,8 @@ final class CommonSubsequence {
   }
 
   /** Last match first. */
-  private static List<Match> matches(byte[] first, byte[] second) {
-    BitSet skipsFirst = directions(first, second);
+  private static List<Match> matches(SegmentView view, byte[] first, byte[] second) {
+    BitSet skipsFirst = directions(view, first, second);
     List<Match> matches = new ArrayList<>();
     int i = first.length - 1;
     int j = second.length - 1;
@@ -116,10 +124,12 @@ final class CommonSubsequence {
   }
 
   /** For each pair of unequal bytes, whether dropping the first string's leaves more in common. */
-  private static BitSet directions(byte[] first, byte[] second) {
+  private static BitSet directions(SegmentView view, byte[] first, byte[] second) {
     BitSet skipsFirst = new BitSet(first.length * second.length);
     int[] lengths = new int[second.length + 1];
     for (int i = 0; i < first.length; i++) {
+      view.charge(
+          (i + 1L) * second.length / CELLS_PER_UNIT - (long) i * second.length / CELLS_PER_UNIT);
       int diagonal = 0;
       for (int j = 0; j < second.length; j++) {
         int above = lengths[j + 1];

@@ -50,7 +50,7 @@ final class MemberCommands {
   static Reply zrem(SegmentView view, List<byte[]> arguments) {
     SortedSetValue set = SortedSetValue.open(view, Key.of(arguments.get(1)));
     int before = set.size();
-    arguments.subList(2, arguments.size()).forEach(set::remove);
+    set.removeAll(arguments.subList(2, arguments.size()));
     if (set.size() < before) {
       set.save(view, "zrem");
     }
@@ -67,7 +67,11 @@ final class MemberCommands {
     RandomRanks ranks = RandomRanks.parse(arguments, "withscores");
     SortedSetValue set = read(view, arguments);
     ScoredReply reply = new ScoredReply(view, ranks.withValues(), 0);
-    ranks.forEach(view, set.size(), rank -> set.forEach(new RankRange(rank, 1), false, reply::add));
+    ranks.forEach(
+        view,
+        set.size(),
+        /* mayAscend= */ false,
+        rank -> set.forEach(new RankRange(rank, 1), false, reply::add));
     return reply.toReply();
   }
 

@@ -3,12 +3,15 @@ package io.starling.node.command.zset;
 import io.starling.node.command.element.ElementScan;
 import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.Dictionary;
+import io.starling.node.command.paged.DictionaryBatch;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import java.util.function.ObjDoubleConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Maps the members of a large sorted set to their scores.
@@ -87,8 +90,32 @@ final class MemberIndex {
   }
 
   private void putAfter(byte[] previous, byte[] orderKey) {
-    int length = Math.max(OrderKeys.scoreLength(orderKey), Arrays.mismatch(previous, orderKey) + 1);
-    dictionary.put(keyOf(OrderKeys.member(orderKey)), Arrays.copyOf(orderKey, length));
+    dictionary.put(keyOf(OrderKeys.member(orderKey)), locator(previous, orderKey));
+  }
+
+  /** Like {@link #put}, for the highest key. */
+  void append(byte[] previous, byte[] orderKey, DictionaryBatch batch) {
+    boolean isLong = isLong(orderKey);
+    if (isLong) {
+      value.setNumber(HAS_LOCATORS, 1);
+    }
+    batch.put(keyOf(OrderKeys.member(orderKey)), locator(isLong ? previous : Tree.EMPTY, orderKey));
+  }
+
+  static byte[] locator(byte[] previous, byte[] orderKey) {
+    return Arrays.copyOf(
+        orderKey,
+        Math.max(OrderKeys.scoreLength(orderKey), Arrays.mismatch(previous, orderKey) + 1));
+  }
+
+  Dictionary dictionary() {
+    return dictionary;
+  }
+
+  /** Whether these members can be indexed without a look at their neighbours. */
+  boolean needsNoLocators(int count, IntFunction<byte[]> members) {
+    return value.number(HAS_LOCATORS) == 0
+        && IntStream.range(0, count).allMatch(i -> members.apply(i).length <= SHORT_BYTES_MAX);
   }
 
   private byte[] neighbour(byte[] orderKey, boolean forward) {
@@ -101,7 +128,7 @@ final class MemberIndex {
     return orderKey.length - OrderKeys.scoreLength(orderKey) > SHORT_BYTES_MAX;
   }
 
-  private byte[] keyOf(byte[] member) {
+  byte[] keyOf(byte[] member) {
     boolean isShort = member.length <= SHORT_BYTES_MAX;
     byte[] name = isShort ? member : digest(member);
     byte[] key = Arrays.copyOf(name, name.length + 1);

@@ -5,20 +5,22 @@ import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Doubles;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.bulk.MemberTable;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
 
 /** The inputs of a set operation with their weights, and the algorithms that combine them. */
 final class Operands {
-  private static final int COLLECT_UNITS = 3;
+
   private static final int LOOKUP_UNITS = 4;
   private static final int LOOKUP_BYTES_PER_UNIT = 256;
-  private static final int COLLECT_BYTES_PER_UNIT = 64;
+
+  /** Walking this many members costs about as much as looking one up. */
+  private static final int WALKED_PER_LOOKUP = 4;
 
   private record Input(ScoredMembers members, double weight) {}
 
@@ -71,68 +73,105 @@ final class Operands {
     throw RefusedException.syntaxError();
   }
 
-  Map<Key, Double> union() {
-    Map<Key, Double> result = new LinkedHashMap<>();
+  MemberTable union() {
+    view.expectWork(inputs.stream().mapToLong(input -> input.members().size()).sum());
+    MemberTable result = new MemberTable(view);
     for (Input input : smallestFirst()) {
-      input
-          .members()
-          .visit(
-              (member, score) -> {
-                collect(result, member, zeroIfNaN(score * input.weight()));
-                return true;
-              });
+      addAll(result, input);
     }
     return result;
   }
 
-  /** Stops when it has found {@code limit} members. */
-  Map<Key, Double> intersection(long limit) {
-    Map<Key, Double> result = new LinkedHashMap<>();
-    List<Input> sorted = smallestFirst();
-    Input smallest = sorted.getFirst();
-    List<Input> others = sorted.subList(1, sorted.size());
-    smallest
+  private void addAll(MemberTable result, Input input) {
+    input
         .members()
         .visit(
             (member, score) -> {
-              double combined = zeroIfNaN(score * smallest.weight());
-              for (Input other : others) {
-                double next = lookUp(other.members(), member);
-                if (Double.isNaN(next)) {
-                  return true;
-                }
-                combined = aggregate.applyAsDouble(combined, next * other.weight());
+              double weighted = zeroIfNaN(score * input.weight());
+              int known = result.addIfAbsent(member, weighted);
+              if (known != MemberTable.ABSENT) {
+                combine(result, known, weighted);
               }
-              collect(result, member, combined);
-              return result.size() < limit;
+              return true;
             });
-    return result;
   }
 
-  /** Each subtraction walks the smaller of its two sides. */
-  Map<Key, Double> difference() {
-    Map<Key, Double> result = new LinkedHashMap<>();
-    inputs
-        .getFirst()
-        .members()
-        .visit(
-            (member, score) -> {
-              collect(result, member, score);
-              return true;
-            });
-    for (Input input : inputs.subList(1, inputs.size())) {
-      ScoredMembers other = input.members();
-      if (other.size() < result.size()) {
-        other.visit(
-            (member, score) -> {
-              result.remove(Key.of(member));
-              return true;
-            });
+  MemberTable intersection() {
+    List<Input> sorted = smallestFirst();
+    view.expectWork(sorted.getFirst().members().size());
+    MemberTable result = new MemberTable(view);
+    addAll(result, sorted.getFirst());
+    for (Input other : sorted.subList(1, sorted.size())) {
+      if (isWorthWalking(other.members(), result)) {
+        intersectByWalk(result, other);
       } else {
-        result.keySet().removeIf(member -> !Double.isNaN(lookUp(other, member.bytes())));
+        result.retain(
+            index -> {
+              double score = lookUp(other.members(), result.member(index));
+              combine(result, index, score * other.weight());
+              return !Double.isNaN(score);
+            });
       }
     }
     return result;
+  }
+
+  private void intersectByWalk(MemberTable result, Input other) {
+    BitSet found = new BitSet();
+    other
+        .members()
+        .visit(
+            (member, score) -> {
+              int index = result.find(member);
+              if (index != MemberTable.ABSENT) {
+                found.set(index);
+                combine(result, index, score * other.weight());
+              }
+              return true;
+            });
+    result.retain(found::get);
+  }
+
+  /** The size of the intersection, but at most {@code limit}. */
+  long countCommon(long limit) {
+    List<Input> sorted = smallestFirst();
+    ScoredMembers smallest = sorted.getFirst().members();
+    if (limit >= smallest.size() / WALKED_PER_LOOKUP) {
+      return Math.min(limit, intersection().size());
+    }
+    List<Input> others = sorted.subList(1, sorted.size());
+    long[] count = {0};
+    smallest.visit(
+        (member, score) -> {
+          if (others.stream().noneMatch(other -> Double.isNaN(lookUp(other.members(), member)))) {
+            count[0]++;
+          }
+          return count[0] < limit;
+        });
+    return count[0];
+  }
+
+  MemberTable difference() {
+    view.expectWork(inputs.getFirst().members().size());
+    MemberTable result = new MemberTable(view);
+    addAll(result, inputs.getFirst());
+    for (Input input : inputs.subList(1, inputs.size())) {
+      ScoredMembers other = input.members();
+      if (isWorthWalking(other, result)) {
+        other.visit(
+            (member, score) -> {
+              result.remove(member);
+              return true;
+            });
+      } else {
+        result.retain(index -> Double.isNaN(lookUp(other, result.member(index))));
+      }
+    }
+    return result;
+  }
+
+  private static boolean isWorthWalking(ScoredMembers input, MemberTable result) {
+    return input.size() < (long) WALKED_PER_LOOKUP * result.size();
   }
 
   private double lookUp(ScoredMembers input, byte[] member) {
@@ -140,9 +179,8 @@ final class Operands {
     return input.score(member);
   }
 
-  private void collect(Map<Key, Double> result, byte[] member, double score) {
-    view.charge(COLLECT_UNITS + member.length / COLLECT_BYTES_PER_UNIT);
-    result.merge(Key.of(member), score, aggregate::applyAsDouble);
+  private void combine(MemberTable result, int index, double score) {
+    result.setScore(index, aggregate.applyAsDouble(result.score(index), score));
   }
 
   /** Redis adds scores in this order too, so sums are rounded alike. */

@@ -61,7 +61,10 @@ final class RangeQuery {
     RankRange ranks = select(bounds.in(set), set.size());
     if (form == Form.STORE) {
       SortedSetValue target = SortedSetValue.replacing(view, Key.of(arguments.get(1)));
-      set.forEach(ranks, false, target::add);
+      view.expectWork(ranks.count());
+      SortedSetWriter writer = new SortedSetWriter(target);
+      set.forEach(ranks, false, writer::add);
+      writer.finish();
       target.save(view, "zrangestore");
       return Reply.number(ranks.count());
     }

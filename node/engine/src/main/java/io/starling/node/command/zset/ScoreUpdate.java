@@ -1,9 +1,11 @@
 package io.starling.node.command.zset;
 
+import io.starling.node.command.HeldBytes;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Doubles;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.paged.TreeBatch;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import java.util.List;
@@ -37,6 +39,10 @@ public final class ScoreUpdate {
     readOptions(reader);
     List<byte[]> pairs = reader.rest();
     checkOptions(pairs.size());
+    if (pairs.size() > HeldBytes.STEP) {
+      view.expectWork(pairs.size());
+      view.hold((long) Double.BYTES * pairs.size() / 2);
+    }
     double[] scores = new double[pairs.size() / 2];
     for (int i = 0; i < scores.length; i++) {
       view.charge(Doubles.parseUnits(pairs.get(2 * i)));
@@ -44,7 +50,14 @@ public final class ScoreUpdate {
     }
     SortedSetValue set = SortedSetValue.open(view, Key.of(arguments.get(1)));
     double result = Double.NaN;
+    boolean mayBatch =
+        scores.length >= TreeBatch.WORTHWHILE
+            && set.index().needsNoLocators(scores.length, i -> pairs.get(2 * i + 1));
     for (int i = 0; i < scores.length; i++) {
+      if (mayBatch && set.isLarge()) {
+        applyFrom(i, set, pairs, scores);
+        break;
+      }
       result = apply(set, pairs.get(2 * i + 1), scores[i]);
     }
     if (added + changed > 0) {
@@ -90,15 +103,41 @@ public final class ScoreUpdate {
     }
   }
 
+  private void applyFrom(int first, SortedSetValue set, List<byte[]> pairs, double[] scores) {
+    ScoreBatch.apply(
+        set,
+        scores.length - first,
+        i -> pairs.get(2 * (first + i) + 1),
+        (i, old) -> {
+          double score = decide(old, scores[first + i]);
+          return Double.isNaN(score) ? old : score;
+        });
+  }
+
   /** Returns the member's new score; NaN if a condition did not hold. */
   private double apply(SortedSetValue set, byte[] member, double given) {
     double old = set.score(member);
+    double score = decide(old, given);
+    if (Double.isNaN(score) || score == old) {
+      return score;
+    }
+    if (Double.isNaN(old)) {
+      set.add(member, score);
+    } else {
+      set.changeScore(member, old, score);
+    }
+    return score;
+  }
+
+  /**
+   * Counts the change of a member with this score, or NaN, and returns what {@link #apply} does.
+   */
+  private double decide(double old, double given) {
     boolean isNew = Double.isNaN(old);
     if (isNew ? onlyExisting : onlyNew) {
       return Double.NaN;
     }
     if (isNew) {
-      set.add(member, given);
       added++;
       return given;
     }
@@ -109,10 +148,7 @@ public final class ScoreUpdate {
     if ((onlyGreater && score <= old) || (onlyLess && score >= old)) {
       return Double.NaN;
     }
-    if (score != old) {
-      set.changeScore(member, old, score);
-      changed++;
-    }
+    changed += score == old ? 0 : 1;
     return score;
   }
 }

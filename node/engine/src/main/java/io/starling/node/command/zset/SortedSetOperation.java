@@ -4,26 +4,17 @@ import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.bulk.ItemBuffer;
+import io.starling.node.command.bulk.MemberTable;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.function.ObjDoubleConsumer;
 
 /** ZUNION, ZINTER and ZDIFF, their STORE forms, and ZINTERCARD. */
 enum SortedSetOperation {
   UNION("zunion"),
   INTERSECTION("zinter"),
   DIFFERENCE("zdiff");
-
-  private static final int SORT_UNITS = 5;
-
-  /** Adding 0 makes the two zeros equal. */
-  private static final Comparator<Map.Entry<Key, Double>> ORDER =
-      Comparator.<Map.Entry<Key, Double>>comparingDouble(entry -> entry.getValue() + 0.0)
-          .thenComparing(entry -> entry.getKey().bytes(), Arrays::compareUnsigned);
 
   private final String command;
 
@@ -42,8 +33,11 @@ enum SortedSetOperation {
         readOption(reader, operands);
       }
     }
-    ScoredReply reply = new ScoredReply(view, withScores, 0);
-    forEachResult(view, operands, reply::add);
+    ItemBuffer result = resultOf(operands);
+    ScoredReply reply = new ScoredReply(view, withScores, result.size());
+    result
+        .byScore(/* descending= */ false)
+        .forEach(index -> reply.add(result.bytes(index), result.score(index)));
     return reply.toReply();
   }
 
@@ -55,7 +49,7 @@ enum SortedSetOperation {
       readOption(reader, operands);
     }
     SortedSetValue target = SortedSetValue.replacing(view, Key.of(arguments.get(1)));
-    forEachResult(view, operands, target::add);
+    SortedSetWriter.fill(target, resultOf(operands));
     target.save(view, name);
     return Reply.number(target.size());
   }
@@ -70,7 +64,7 @@ enum SortedSetOperation {
     if (reader.hasNext()) {
       throw RefusedException.syntaxError();
     }
-    return Reply.number(operands.intersection(limit == 0 ? Long.MAX_VALUE : limit).size());
+    return Reply.number(operands.countCommon(limit == 0 ? Long.MAX_VALUE : limit));
   }
 
   private void readOption(ArgumentReader reader, Operands operands) {
@@ -80,17 +74,13 @@ enum SortedSetOperation {
     operands.readOption(reader);
   }
 
-  private void forEachResult(
-      SegmentView view, Operands operands, ObjDoubleConsumer<byte[]> visitor) {
-    Map<Key, Double> result =
+  private ItemBuffer resultOf(Operands operands) {
+    MemberTable result =
         switch (this) {
           case UNION -> operands.union();
-          case INTERSECTION -> operands.intersection(Long.MAX_VALUE);
+          case INTERSECTION -> operands.intersection();
           case DIFFERENCE -> operands.difference();
         };
-    view.charge((long) SORT_UNITS * result.size());
-    result.entrySet().stream()
-        .sorted(ORDER)
-        .forEachOrdered(entry -> visitor.accept(entry.getKey().bytes(), entry.getValue()));
+    return result.toBuffer();
   }
 }

@@ -1,13 +1,16 @@
 package io.starling.node.command.zset;
 
 import io.starling.node.command.EventClass;
+import io.starling.node.command.HeldBytes;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Doubles;
 import io.starling.node.command.argument.RankRange;
 import io.starling.node.command.element.ElementScan;
 import io.starling.node.command.paged.Cursor;
+import io.starling.node.command.paged.DictionaryBatch;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
+import io.starling.node.command.paged.TreeBatch;
 import io.starling.node.command.paged.TreeSlice;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
@@ -63,6 +66,19 @@ public final class SortedSetValue implements ScoredMembers {
   /** Whether it has no index by member. */
   public boolean isCompact() {
     return index.isEmpty();
+  }
+
+  /** Whether its index is sorted, as batches need it. */
+  boolean isLarge() {
+    return index.dictionary().isHashed();
+  }
+
+  Tree order() {
+    return order;
+  }
+
+  MemberIndex index() {
+    return index;
   }
 
   /** NaN if it is not a member. */
@@ -150,6 +166,9 @@ public final class SortedSetValue implements ScoredMembers {
 
   /** Adds a member that is not in the set. */
   public void add(byte[] member, double score) {
+    if (member.length > HeldBytes.STEP) {
+      HeldBytes.checkRoom(value.view(), 2L * member.length);
+    }
     byte[] key = OrderKeys.of(score, member);
     order.put(key, Tree.EMPTY);
     if (!isCompact()) {
@@ -169,7 +188,15 @@ public final class SortedSetValue implements ScoredMembers {
     add(member, to);
   }
 
-  void remove(byte[] member) {
+  void removeAll(List<byte[]> members) {
+    if (members.size() >= TreeBatch.WORTHWHILE && isLarge()) {
+      ScoreBatch.apply(this, members.size(), members::get, (position, old) -> Double.NaN);
+    } else {
+      members.forEach(this::remove);
+    }
+  }
+
+  private void remove(byte[] member) {
     double score = score(member);
     if (Double.isNaN(score)) {
       return;
@@ -188,9 +215,7 @@ public final class SortedSetValue implements ScoredMembers {
       return;
     }
     if (ranks.count() == size()) {
-      view.notify(EventClass.ZSET, event, value.key());
-      view.delete(value.key());
-      view.notify(EventClass.GENERIC, "del", value.key());
+      value.delete(EventClass.ZSET, event);
       return;
     }
     List<TreeSlice> kept =
@@ -201,7 +226,12 @@ public final class SortedSetValue implements ScoredMembers {
       successorWith(kept).save(view, event);
       return;
     }
-    if (!isCompact()) {
+    if (ranks.count() >= TreeBatch.WORTHWHILE && isLarge()) {
+      view.expectWork(ranks.count());
+      DictionaryBatch batch = new DictionaryBatch(index.dictionary());
+      forEach(ranks, false, (member, score) -> batch.remove(index.keyOf(member)));
+      batch.finish();
+    } else if (!isCompact()) {
       forEach(ranks, false, (member, score) -> index.remove(member));
     }
     order.removeRange(ranks.first(), ranks.count());

@@ -134,10 +134,7 @@ class TreeLawsTest {
       if (model.isEmpty() || random.nextInt(10) < (step % 2_000 < 800 ? 8 : 2)) {
         model.add(gap, element);
         sequence.insert(gap, element);
-        assertTrue(
-            sequence
-                .ranksOf(element, random.nextBoolean(), model.size(), model.size())
-                .contains(gap));
+        assertTrue(ranksOf(sequence, element, random.nextBoolean()).contains(gap));
       } else if (random.nextInt(20) == 0) {
         model.subList(gap, gap + count).clear();
         sequence.removeRange(gap, count);
@@ -153,6 +150,40 @@ class TreeLawsTest {
     PagedValue value = open(segment);
     new Sequence(value).removeRange(0, model.size());
     assertHoldsAndFrees(List.of(), value, segment);
+  }
+
+  /** Large enough that the batch is applied, and the buffer of pages is emptied, several times. */
+  @Property(tries = 1)
+  void aBatchBehavesLikeItsChangesInTurn(@ForAll long seed) {
+    Random random = new Random(seed);
+    FakeSegment segment = new FakeSegment(0);
+    TreeMap<byte[], byte[]> model = new TreeMap<>(Arrays::compareUnsigned);
+    PagedValue value = open(segment);
+    TreeBatch batch = new TreeBatch(value.tree(0));
+    for (int step = 0; step < 40_000; step++) {
+      byte[] key =
+          Words.bytes(
+              step < 10_000
+                  ? "z" + (100_000 + step)
+                  : Words.text(element(random)) + random.nextInt(20));
+      if (random.nextInt(3) == 0) {
+        model.remove(key);
+        batch.remove(key);
+      } else {
+        model.put(key, element(random));
+        batch.put(key, model.get(key));
+      }
+    }
+    batch.finish();
+    assertTrue(segment.pages().count() > 1_000, "pages are passed on before the value is saved");
+    model.forEach((key, mapped) -> assertArrayEquals(mapped, value.tree(0).get(key)));
+    assertHoldsAndFrees(List.copyOf(model.values()), value, segment);
+  }
+
+  private static List<Integer> ranksOf(Sequence sequence, byte[] element, boolean forward) {
+    List<Integer> ranks = new ArrayList<>();
+    sequence.findRanks(element, forward, sequence.size(), ranks::add);
+    return ranks;
   }
 
   private static void assertHoldsAndFrees(

@@ -1,7 +1,10 @@
 package io.starling.node.command.stream.value;
 
+import io.starling.node.command.HeldBytes;
+import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.paged.Varints;
+import io.starling.storage.entry.Entry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,31 +21,34 @@ final class EntryCodec {
 
   private EntryCodec() {}
 
-  static byte[] namesAndValues(List<byte[]> fields) {
-    return encode(NAMES_AND_VALUES, fields);
+  static byte[] namesAndValues(SegmentView view, List<byte[]> fields) {
+    return encode(view, NAMES_AND_VALUES, fields);
   }
 
-  static byte[] names(List<byte[]> fields) {
-    return encode(NAMES, fields);
+  static byte[] names(SegmentView view, List<byte[]> fields) {
+    return encode(view, NAMES, fields);
   }
 
-  static byte[] values(List<byte[]> fields) {
-    return encode(VALUES, fields);
+  static byte[] values(SegmentView view, List<byte[]> fields) {
+    return encode(view, VALUES, fields);
   }
 
   static boolean lacksNames(byte[] stored) {
     return stored[0] == VALUES;
   }
 
-  private static byte[] encode(byte content, List<byte[]> fields) {
+  private static byte[] encode(SegmentView view, byte content, List<byte[]> fields) {
     int first = content == VALUES ? 1 : 0;
     int step = content == NAMES_AND_VALUES ? 1 : 2;
-    int length = 1;
+    long length = 1;
     for (int i = first; i < fields.size(); i += step) {
       long tag = tagOf(fields.get(i));
       length += Varints.length(tag) + (isNumber(tag) ? 0 : fields.get(i).length);
     }
-    ByteBuffer out = ByteBuffer.allocate(length).put(content);
+    if (length > HeldBytes.STEP) {
+      checkLength(view, length);
+    }
+    ByteBuffer out = ByteBuffer.allocate((int) length).put(content);
     for (int i = first; i < fields.size(); i += step) {
       long tag = tagOf(fields.get(i));
       Varints.put(out, tag);
@@ -51,6 +57,15 @@ final class EntryCodec {
       }
     }
     return out.array();
+  }
+
+  private static void checkLength(SegmentView view, long length) {
+    if (length
+        > Math.max(Entry.VALUE_LENGTH_MAX, view.services().limits().valueBytesMax())
+            + (long) HeldBytes.STEP) {
+      view.checkValue(length);
+    }
+    HeldBytes.checkRoom(view, length);
   }
 
   /** The elements, each preceded by its name if {@code names} has any. */

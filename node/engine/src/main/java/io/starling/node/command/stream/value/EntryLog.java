@@ -102,8 +102,8 @@ public final class EntryLog {
   void append(StreamEntry entry, CommandServices services) {
     value.charge(entry.fields().size());
     byte[] key = entry.id().key();
-    byte[] names = EntryCodec.names(entry.fields());
-    byte[] stored = EntryCodec.values(entry.fields());
+    byte[] names = EntryCodec.names(value.view(), entry.fields());
+    byte[] stored = EntryCodec.values(value.view(), entry.fields());
     if (beginsRun(names.length + stored.length, services)) {
       runs.put(key, names);
       value.setNumber(RUN_ENTRIES, 0);
@@ -111,7 +111,7 @@ public final class EntryLog {
     } else {
       Cursor run = runs.at(runs.size() - 1L);
       if (run.valueLength() != names.length || !Arrays.equals(run.value(), names)) {
-        stored = EntryCodec.namesAndValues(entry.fields());
+        stored = EntryCodec.namesAndValues(value.view(), entry.fields());
       }
     }
     entries.put(key, stored);

@@ -2,6 +2,7 @@ package io.starling.node.command.stream.value;
 
 import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.Tree;
+import io.starling.node.command.paged.TreeEditor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -40,10 +41,6 @@ final class Section {
     tree.remove(prefixed(key));
   }
 
-  void clear() {
-    removeAtMost(Integer.MAX_VALUE);
-  }
-
   /** Returns how many keys it removed. */
   int removeAtMost(int limit) {
     int count = Math.min(limit, size());
@@ -72,7 +69,12 @@ final class Section {
     return all;
   }
 
-  private byte[] prefixed(byte[] key) {
+  /** For keys that are {@link #prefixed}, of any section of the tree. */
+  TreeEditor editor() {
+    return new TreeEditor(tree);
+  }
+
+  byte[] prefixed(byte[] key) {
     return ByteBuffer.allocate(prefix.length + key.length).put(prefix).put(key).array();
   }
 
