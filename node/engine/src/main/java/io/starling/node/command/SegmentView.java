@@ -8,6 +8,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.id.FeatureLevel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -230,8 +231,17 @@ public interface SegmentView {
     return new LimitExceededException(message);
   }
 
-  /** Announces work that will be charged, so that a request that cannot do it ends at once. */
-  default void expectWork(long units) {}
+  /**
+   * Announces about how much will be charged, so that an event loop does not begin what it cannot
+   * finish.
+   */
+  default void expectWork(long units) {
+    if (units > services().turnLimits().workUnits()
+        && !isLarge()
+        && featureLevel() >= FeatureLevel.ELASTIC) {
+      charge(units);
+    }
+  }
 
   /** The work charged so far. */
   default long workUnits() {

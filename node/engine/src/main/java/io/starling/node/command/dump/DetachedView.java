@@ -5,6 +5,7 @@ import io.starling.node.command.CommandServices;
 import io.starling.node.command.Effect;
 import io.starling.node.command.Pages;
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.SegmentView.ScanStep;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -35,6 +36,9 @@ record DetachedView(Entry head, Pages pages) implements SegmentView {
 
   @Override
   public void charge(long units) {}
+
+  @Override
+  public void expectWork(long units) {}
 
   @Override
   public long nowMillis() {

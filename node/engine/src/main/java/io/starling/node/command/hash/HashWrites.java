@@ -40,7 +40,7 @@ final class HashWrites {
         hash.put(arguments.get(i), arguments.get(i + 1));
       }
     } else {
-      view.expectWork(arguments.size());
+      view.expectWork(TreeBatch.CHANGE_UNITS * arguments.size() / 2);
       DictionaryBatch batch = new DictionaryBatch(hash);
       for (int i = 2; i < arguments.size(); i += 2) {
         batch.put(arguments.get(i), arguments.get(i + 1));

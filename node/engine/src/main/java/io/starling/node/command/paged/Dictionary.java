@@ -125,7 +125,7 @@ public final class Dictionary {
     if (keys.size() < TreeBatch.WORTHWHILE) {
       keys.forEach(this::remove);
     } else {
-      value.view().expectWork(keys.size());
+      value.view().expectWork(TreeBatch.CHANGE_UNITS * keys.size());
       DictionaryBatch batch = new DictionaryBatch(this);
       keys.forEach(batch::remove);
       batch.finish();

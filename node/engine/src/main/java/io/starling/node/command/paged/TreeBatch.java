@@ -15,6 +15,9 @@ public final class TreeBatch {
   /** Fewer changes are faster one by one. */
   public static final int WORTHWHILE = 64;
 
+  /** About what one change costs. */
+  public static final long CHANGE_UNITS = 6;
+
   private static final int BATCH_PAGES = 16_384;
   private static final long BYTES_PER_STORED_ITEM = 16;
   private static final int ITEM_BYTES_MAX = 16 << 10;

@@ -56,7 +56,7 @@ final class SetMembers {
         set.put(member, Tree.EMPTY);
       }
     } else {
-      set.value().view().expectWork(members.size());
+      set.value().view().expectWork(TreeBatch.CHANGE_UNITS * members.size());
       DictionaryBatch batch = new DictionaryBatch(set);
       members.forEach(member -> batch.put(member, Tree.EMPTY));
       batch.finish();

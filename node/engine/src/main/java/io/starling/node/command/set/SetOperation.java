@@ -27,6 +27,7 @@ enum SetOperation {
   UNION("sunionstore"),
   DIFFERENCE("sdiffstore");
 
+  private static final long MEMBER_UNITS = 4;
   private static final int HASHED_BYTES_PER_UNIT = 128;
 
   private final String event;
@@ -111,7 +112,7 @@ enum SetOperation {
 
   /** The members of the last set need not be remembered. */
   private static void unite(SegmentView view, List<Dictionary> sets, Consumer<byte[]> result) {
-    view.expectWork(sets.stream().mapToLong(Dictionary::size).sum());
+    view.expectWork(MEMBER_UNITS * sets.stream().mapToLong(Dictionary::size).sum());
     MemberTable seen = new MemberTable(view);
     for (int i = 0; i < sets.size(); i++) {
       boolean last = i == sets.size() - 1;
@@ -128,11 +129,11 @@ enum SetOperation {
 
   /** Each subtraction walks the smaller side. */
   private static void subtract(SegmentView view, List<Dictionary> sets, Consumer<byte[]> result) {
-    view.expectWork(sets.getFirst().size());
+    view.expectWork(MEMBER_UNITS * sets.getFirst().size());
     MemberTable members = new MemberTable(view);
     sets.getFirst().forEachKey(member -> members.addIfAbsent(member, 0));
     for (Dictionary set : sets.subList(1, sets.size())) {
-      if (set.size() <= members.size()) {
+      if (set.size() < members.size()) {
         set.forEachKey(members::remove);
       } else {
         members.retain(

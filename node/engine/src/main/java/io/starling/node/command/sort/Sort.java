@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Sort {
   private static final String NOT_A_NUMBER = "One or more scores can't be converted into double";
 
+  private static final long ELEMENT_UNITS = 6;
   private static final int BYTES_PER_UNIT = 32;
 
   /** In place of the length of a text that BY does not find. */
@@ -116,7 +117,7 @@ final class Sort {
 
   /** Of a set it reads all. */
   private void read(ValueType type, PagedValue value, RankRange ranks, Consumer<byte[]> visitor) {
-    view.expectWork(2L * ranks.count());
+    view.expectWork(ELEMENT_UNITS * ranks.count());
     if (type == ValueType.LIST) {
       new ListValue(value).forEach(ranks, visitor);
     } else if (type == ValueType.ZSET) {

@@ -16,6 +16,9 @@ import java.util.function.DoubleBinaryOperator;
 /** The inputs of a set operation with their weights, and the algorithms that combine them. */
 final class Operands {
 
+  /** About what it costs to collect a member and sort it. */
+  private static final long MEMBER_UNITS = 8;
+
   private static final int LOOKUP_UNITS = 4;
   private static final int LOOKUP_BYTES_PER_UNIT = 256;
 
@@ -74,7 +77,8 @@ final class Operands {
   }
 
   MemberTable union() {
-    view.expectWork(inputs.stream().mapToLong(input -> input.members().size()).sum());
+    view.expectWork(
+        MEMBER_UNITS * inputs.stream().mapToLong(input -> input.members().size()).sum());
     MemberTable result = new MemberTable(view);
     for (Input input : smallestFirst()) {
       addAll(result, input);
@@ -98,7 +102,7 @@ final class Operands {
 
   MemberTable intersection() {
     List<Input> sorted = smallestFirst();
-    view.expectWork(sorted.getFirst().members().size());
+    view.expectWork(MEMBER_UNITS * sorted.getFirst().members().size());
     MemberTable result = new MemberTable(view);
     addAll(result, sorted.getFirst());
     for (Input other : sorted.subList(1, sorted.size())) {
@@ -152,7 +156,7 @@ final class Operands {
   }
 
   MemberTable difference() {
-    view.expectWork(inputs.getFirst().members().size());
+    view.expectWork(MEMBER_UNITS * inputs.getFirst().members().size());
     MemberTable result = new MemberTable(view);
     addAll(result, inputs.getFirst());
     for (Input input : inputs.subList(1, inputs.size())) {

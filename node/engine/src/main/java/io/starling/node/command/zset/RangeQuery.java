@@ -6,6 +6,7 @@ import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RankRange;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.paged.TreeBatch;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import java.util.List;
@@ -61,7 +62,7 @@ final class RangeQuery {
     RankRange ranks = select(bounds.in(set), set.size());
     if (form == Form.STORE) {
       SortedSetValue target = SortedSetValue.replacing(view, Key.of(arguments.get(1)));
-      view.expectWork(ranks.count());
+      view.expectWork(TreeBatch.CHANGE_UNITS * ranks.count());
       SortedSetWriter writer = new SortedSetWriter(target);
       set.forEach(ranks, false, writer::add);
       writer.finish();

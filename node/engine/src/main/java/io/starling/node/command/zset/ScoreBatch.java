@@ -33,7 +33,7 @@ final class ScoreBatch {
   static void apply(SortedSetValue set, int count, IntFunction<byte[]> members, Rule rule) {
     ScoreBatch batch = new ScoreBatch(set);
     SegmentView view = batch.index.dictionary().value().view();
-    view.expectWork(count);
+    view.expectWork(2 * TreeBatch.CHANGE_UNITS * count);
     new SortedIndexes(
             view,
             count,

@@ -227,7 +227,7 @@ public final class SortedSetValue implements ScoredMembers {
       return;
     }
     if (ranks.count() >= TreeBatch.WORTHWHILE && isLarge()) {
-      view.expectWork(ranks.count());
+      view.expectWork(TreeBatch.CHANGE_UNITS * ranks.count());
       DictionaryBatch batch = new DictionaryBatch(index.dictionary());
       forEach(ranks, false, (member, score) -> batch.remove(index.keyOf(member)));
       batch.finish();

@@ -109,7 +109,7 @@ class SortedSetCostTest {
   void eachLookupOfALongMemberIsCharged() {
     FakeSegment segment = new FakeSegment(0);
     segment.evaluate("zadd", "k", "1", "m".repeat(256_000));
-    segment.evaluate("sadd", "s", "other");
+    segment.evaluate("sadd", "s", "too", "many", "to", "be", "walked");
     segment.evaluate(("zdiff 101 k" + " s".repeat(100)).split(" ", -1));
     assertTrue(segment.work() > 100_000);
   }
