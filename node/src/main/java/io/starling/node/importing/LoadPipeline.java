@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 final class LoadPipeline {
   private static final int REQUESTS_MAX = 128;
   private static final long COST_MAX = 16 * LoadRequest.COST_MAX;
+  private static final long HELD_COST_MAX = 32L << 20;
   private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
 
   /** A request that cannot be cut may still have been refused only because the node was slow. */
@@ -33,7 +34,8 @@ final class LoadPipeline {
   /** The errors that are about one value, and that it would get at any time. */
   private static final Pattern UNSTORABLE =
       Pattern.compile(
-          "Bad data format|an element needs|value is \\d+ bytes|batch exceeds|the command has|the request exceeds the work limit");
+          "Bad data format|an element needs|value is \\d+ bytes|batch exceeds|the command has|the request exceeds the work limit"
+              + "|.*large-request-memory");
 
   /** A reply, and whether an earlier attempt may have been applied. */
   record Answer(Reply reply, boolean repeated) {}
@@ -148,6 +150,10 @@ final class LoadPipeline {
     connection.send(request.command(existing));
     inFlight.add(request);
     cost += request.cost();
+    // The next element may be as large, and is not to be read into the heap beside this one.
+    while (cost > HELD_COST_MAX) {
+      receive();
+    }
   }
 
   private void receive() throws IOException {

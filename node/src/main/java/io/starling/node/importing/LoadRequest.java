@@ -5,9 +5,8 @@ import io.starling.node.rdb.RdbKey;
 import io.starling.node.rdb.RdbOutput;
 import io.starling.node.rdb.ValuePart;
 import io.starling.node.remote.RespClient;
-import io.starling.storage.entry.Entry;
 import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
+import java.io.OutputStream;
 import java.util.List;
 
 /** A command that may be sent again when its outcome is unknown. */
@@ -34,12 +33,16 @@ sealed interface LoadRequest {
 
   static byte[] payload(RdbKey key, List<ValuePart> parts) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream(256);
-    RdbOutput out = new RdbOutput(bytes);
+    writePayload(key, parts, bytes);
+    return bytes.toByteArray();
+  }
+
+  private static void writePayload(RdbKey key, List<ValuePart> parts, OutputStream target) {
+    RdbOutput out = new RdbOutput(target);
     out.number(key.expireAtMillis());
     for (ValuePart part : parts) {
       PartCodec.write(part, out);
     }
-    return bytes.toByteArray();
   }
 
   /** A key with its whole value. */
@@ -95,11 +98,9 @@ sealed interface LoadRequest {
               Long.toString(position),
               last ? "LAST" : "MORE");
       command.add(1, key().name());
-      byte[] payload = payload(key(), parts);
-      for (int at = 0; at < payload.length; at += Entry.VALUE_LENGTH_MAX) {
-        command.add(
-            Arrays.copyOfRange(payload, at, Math.min(payload.length, at + Entry.VALUE_LENGTH_MAX)));
-      }
+      ArgumentOutput payload = new ArgumentOutput(command);
+      writePayload(key(), parts, payload);
+      payload.close();
       return command;
     }
 

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * visitor's methods as an {@link UncheckedIOException}, after which the loader can only be closed.
  */
 public final class Loader implements RdbVisitor, AutoCloseable {
+  private final TargetLimits limits;
   private final ExistingKeys existing;
   private final Consumer<Omission> omissions;
   private final ReconnectingClient connection;
@@ -39,8 +40,10 @@ public final class Loader implements RdbVisitor, AutoCloseable {
   private Loader(
       ReconnectingClient connection,
       SegmentLayout layout,
+      TargetLimits limits,
       ExistingKeys existing,
       Consumer<Omission> omissions) {
+    this.limits = limits;
     this.existing = existing;
     this.omissions = omissions;
     this.connection = connection;
@@ -61,10 +64,20 @@ public final class Loader implements RdbVisitor, AutoCloseable {
       List<List<byte[]>> greeting)
       throws IOException {
     return new Loader(
-        new ReconnectingClient(List.of(target), TargetCluster.TIMEOUT, greeting),
+        ReconnectingClient.patient(List.of(target), TargetCluster.TIMEOUT, greeting),
         TargetCluster.layout(target),
+        TargetCluster.limits(target),
         existing,
         omissions);
+  }
+
+  public TargetLimits limits() {
+    return limits;
+  }
+
+  @Override
+  public int elementBytesMax() {
+    return limits.elementBytesMax();
   }
 
   public void onAux(BiConsumer<String, byte[]> listener) {
@@ -114,7 +127,7 @@ public final class Loader implements RdbVisitor, AutoCloseable {
         throw new UncheckedIOException(e);
       }
     }
-    omit(new Omission(key.toString(), reason));
+    omit(limits.omission(key, reason));
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts what a file holds, and reports what a {@link Loader} would leave out. */
 public final class RdbSurvey implements RdbVisitor {
+  private final TargetLimits limits;
   private final Consumer<Omission> listener;
   private final Consumer<String> warnings;
   private final BitSet databases = new BitSet();
@@ -24,9 +25,20 @@ public final class RdbSurvey implements RdbVisitor {
   /**
    * @param warnings receives a line for each key that is loaded with a limitation
    */
-  public RdbSurvey(Consumer<Omission> listener, Consumer<String> warnings) {
+  public RdbSurvey(TargetLimits limits, Consumer<Omission> listener, Consumer<String> warnings) {
+    this.limits = limits;
     this.warnings = warnings;
     this.listener = listener;
+  }
+
+  @Override
+  public int elementBytesMax() {
+    return limits.elementBytesMax();
+  }
+
+  @Override
+  public boolean readsLongElements() {
+    return false;
   }
 
   @Override
@@ -41,7 +53,8 @@ public final class RdbSurvey implements RdbVisitor {
 
   @Override
   public void part(ValuePart part) {
-    if (part instanceof ValuePart.Start start
+    if (!limits.largeRequests()
+        && part instanceof ValuePart.Start start
         && start.type() == ValueType.STRING
         && start.size() > Limits.REPLY_BYTES_MAX) {
       warning(
@@ -65,7 +78,7 @@ public final class RdbSurvey implements RdbVisitor {
   @Override
   public void unsupported(RdbKey key, String reason) {
     omissions++;
-    listener.accept(new Omission(key.toString(), reason));
+    listener.accept(limits.omission(key, reason));
   }
 
   @Override

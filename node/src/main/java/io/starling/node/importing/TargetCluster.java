@@ -39,6 +39,27 @@ public final class TargetCluster {
     }
   }
 
+  /** A user who may not run INFO is taken to be at the latest feature level that the node knows. */
+  public static TargetLimits limits(Endpoint endpoint) throws IOException {
+    try (RespClient client = RespClient.connect(endpoint, TIMEOUT)) {
+      if (setting(client, "large-request-memory").isEmpty()) {
+        return TargetLimits.OLDER;
+      }
+      long valueBytesMax = Long.parseLong(setting(client, "proto-max-bulk-len"));
+      client.send("INFO", "starling");
+      client.flush();
+      boolean older =
+          RespClient.text(client.read())
+              .lines()
+              .anyMatch(line -> line.matches("feature_level:[12]"));
+      return older
+          ? TargetLimits.OLDER
+          : TargetLimits.ofLargeRequests((int) Math.min(valueBytesMax, Integer.MAX_VALUE));
+    } catch (NumberFormatException e) {
+      throw new IOException(endpoint + " is not a Starling node", e);
+    }
+  }
+
   /** Refuses anything but the plain port of a Starling node. */
   public static SegmentLayout layout(Endpoint endpoint) throws IOException {
     try (RespClient client = RespClient.connect(endpoint, TIMEOUT)) {

@@ -9,10 +9,12 @@ import io.starling.node.rdb.ValuePart;
 import io.starling.node.rdb.ValuePart.Element;
 import io.starling.node.rdb.ValuePart.HashField;
 import io.starling.node.rdb.ValuePart.Start;
+import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.ValueType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -27,7 +29,10 @@ final class ValueCutter {
   private static final int RUN_PARTS_MAX = 1 << 18;
   private static final long RUN_WEIGHT_MAX = 16 << 20;
 
-  /** A heavier field is stored in two writes, as it may have been at its source. */
+  /**
+   * A heavier field is stored in two writes, as it may have been at its source, unless it needs a
+   * large request anyway.
+   */
   private static final long FIELD_WEIGHT_MAX = 9L << 20;
 
   private final RdbKey key;
@@ -54,11 +59,18 @@ final class ValueCutter {
     }
     run.add(part);
     weight += part.weight();
+    // So that it is not in the heap together with the next element.
+    if (part.weight() > RUN_WEIGHT_MAX) {
+      sendRun(false);
+    }
   }
 
   void finish(SegmentBatches batches) {
     if (position == 0 && cost() < LoadRequest.COST_MAX) {
       batches.add(new SmallValue(key, LoadRequest.payload(key, run)), cost());
+    } else if (run.isEmpty()) {
+      sender.accept(
+          new Piece(Objects.requireNonNull(staging), position, List.of(), /* last= */ true));
     } else {
       sendRun(true);
     }
@@ -99,7 +111,9 @@ final class ValueCutter {
 
   private void splitHeavyFields() {
     for (int i = 0; i < run.size(); i++) {
-      if (run.get(i) instanceof HashField field && field.weight() > FIELD_WEIGHT_MAX) {
+      if (run.get(i) instanceof HashField field
+          && field.weight() > FIELD_WEIGHT_MAX
+          && Math.max(field.name().length, field.value().length) <= Entry.VALUE_LENGTH_MAX) {
         byte[] name = field.name();
         run.set(i, new HashField(name, new byte[0]));
         run.add(

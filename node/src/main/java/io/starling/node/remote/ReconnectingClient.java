@@ -23,9 +23,13 @@ public final class ReconnectingClient implements Pipeline, AutoCloseable {
     T run(RespClient client) throws IOException;
   }
 
+  /** The replies to so many commands fit the buffers of a socket, if they are short. */
+  private static final int UNANSWERED_MAX = 4096;
+
   private final List<Endpoint> nodes;
   private final Duration timeout;
   private final List<List<byte[]>> greeting;
+  private final boolean patient;
   private int current;
   private @Nullable RespClient client;
   private long selected;
@@ -36,6 +40,18 @@ public final class ReconnectingClient implements Pipeline, AutoCloseable {
    * @param greeting commands that must succeed first on each connection
    */
   public ReconnectingClient(List<Endpoint> nodes, Duration timeout, List<List<byte[]>> greeting) {
+    this(nodes, timeout, greeting, /* patient= */ false);
+  }
+
+  /** For requests that may take minutes: it waits beyond the timeout for a node that is alive. */
+  public static ReconnectingClient patient(
+      List<Endpoint> nodes, Duration timeout, List<List<byte[]>> greeting) {
+    return new ReconnectingClient(nodes, timeout, greeting, /* patient= */ true);
+  }
+
+  private ReconnectingClient(
+      List<Endpoint> nodes, Duration timeout, List<List<byte[]>> greeting, boolean patient) {
+    this.patient = patient;
     this.nodes = List.copyOf(nodes);
     this.timeout = timeout;
     this.greeting = greeting;
@@ -58,7 +74,10 @@ public final class ReconnectingClient implements Pipeline, AutoCloseable {
 
   private RespClient connected() throws IOException {
     if (client == null) {
-      client = RespClient.connect(endpoint(), timeout);
+      client =
+          patient
+              ? RespClient.connectPatiently(endpoint(), timeout)
+              : RespClient.connect(endpoint(), timeout);
       selected = 0;
       for (List<byte[]> command : greeting) {
         client.call(command);
@@ -71,13 +90,16 @@ public final class ReconnectingClient implements Pipeline, AutoCloseable {
   public List<Reply> exchange(List<List<byte[]>> commands) throws IOException {
     return use(
         connection -> {
-          for (List<byte[]> command : commands) {
-            connection.send(command);
-          }
-          connection.flush();
           List<Reply> replies = new ArrayList<>();
           while (replies.size() < commands.size()) {
-            replies.add(connection.read());
+            int end = Math.min(commands.size(), replies.size() + UNANSWERED_MAX);
+            for (List<byte[]> command : commands.subList(replies.size(), end)) {
+              connection.send(command);
+            }
+            connection.flush();
+            while (replies.size() < end) {
+              replies.add(connection.read());
+            }
           }
           return replies;
         });

@@ -22,6 +22,7 @@ import java.util.Objects;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * A blocking RESP2 connection that can pipeline. One thread may write while another reads. It is
@@ -31,6 +32,7 @@ public final class RespClient implements AutoCloseable {
   private static final int CONNECT_MILLIS_MAX = 10_000;
   private static final int LINE_BYTES_MAX = 64 << 10;
   private static final int DEPTH_MAX = 16;
+  private static final int KEEPALIVE_SECONDS = 5;
   private static final byte[] LINE_END = {'\r', '\n'};
 
   private final Endpoint endpoint;
@@ -38,14 +40,16 @@ public final class RespClient implements AutoCloseable {
   private final InputStream in;
   private final OutputStream out;
 
-  private RespClient(Endpoint endpoint, Socket socket, Duration timeout) throws IOException {
+  private RespClient(Endpoint endpoint, Socket socket, Duration timeout, Patience patience)
+      throws IOException {
     this.endpoint = endpoint;
     this.socket = socket;
     Socket channel = secured(socket, endpoint);
-    this.in = new FastInput(channel.getInputStream());
+    this.in = new FastInput(new PatientInput(channel.getInputStream(), patience));
     this.out =
         new BufferedOutputStream(
-            new TimedOutput(channel.getOutputStream(), timeout, () -> abort(socket)), 64 << 10);
+            new TimedOutput(channel.getOutputStream(), timeout, patience, () -> abort(socket)),
+            64 << 10);
   }
 
   /**
@@ -54,7 +58,18 @@ public final class RespClient implements AutoCloseable {
    * @param timeout of each read and write, and up to 10 seconds of connecting; positive
    */
   public static RespClient connect(Endpoint endpoint, Duration timeout) throws IOException {
-    RespClient client = open(endpoint, timeout);
+    return logIn(endpoint, open(endpoint, timeout, Patience.NONE));
+  }
+
+  /**
+   * The same for requests that may take minutes: a timeout passes while the server answers on
+   * another connection. TCP's keepalive finds a connection that is lost meanwhile.
+   */
+  static RespClient connectPatiently(Endpoint endpoint, Duration timeout) throws IOException {
+    return logIn(endpoint, open(endpoint, timeout, Patience.whileAlive(endpoint, timeout)));
+  }
+
+  private static RespClient logIn(Endpoint endpoint, RespClient client) throws IOException {
     try {
       if (endpoint.user() != null) {
         client.call("AUTH", endpoint.user(), Objects.requireNonNullElse(endpoint.password(), ""));
@@ -68,7 +83,8 @@ public final class RespClient implements AutoCloseable {
     }
   }
 
-  private static RespClient open(Endpoint endpoint, Duration timeout) throws IOException {
+  private static RespClient open(Endpoint endpoint, Duration timeout, Patience patience)
+      throws IOException {
     int timeoutMillis = Math.toIntExact(timeout.toMillis());
     String problem = "no address";
     for (InetAddress address : InetAddress.getAllByName(endpoint.address().host())) {
@@ -79,13 +95,22 @@ public final class RespClient implements AutoCloseable {
             Math.min(timeoutMillis, CONNECT_MILLIS_MAX));
         socket.setSoTimeout(timeoutMillis);
         socket.setTcpNoDelay(true);
-        return new RespClient(endpoint, socket, timeout);
+        keepAlive(socket);
+        return new RespClient(endpoint, socket, timeout, patience);
       } catch (IOException e) {
         abort(socket);
         problem = e.getMessage();
       }
     }
     throw new IOException("cannot connect to " + endpoint + ": " + problem);
+  }
+
+  private static void keepAlive(Socket socket) throws IOException {
+    socket.setKeepAlive(true);
+    if (socket.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPIDLE)) {
+      socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, KEEPALIVE_SECONDS);
+      socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, KEEPALIVE_SECONDS);
+    }
   }
 
   private static Socket secured(Socket socket, Endpoint endpoint) throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.importing.RdbSurvey;
+import io.starling.node.importing.TargetLimits;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RdbFileReaderTest {
   private final List<String> omissions = new ArrayList<>();
   private final RdbSurvey survey =
-      new RdbSurvey(omission -> omissions.add(omission.toString()), omissions::add);
+      new RdbSurvey(
+          TargetLimits.OLDER, omission -> omissions.add(omission.toString()), omissions::add);
 
   @Test
   void readsAFileOfValkeyAndStopsAtItsEnd() throws IOException {

@@ -14,11 +14,13 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +28,14 @@ class ReconnectingClientTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final List<List<byte[]>> GREETING = List.of(RespClient.words("GREET"));
 
-  /** Records commands, and answers OK. It refuses "SELECT 99", and hangs up at "DROP". */
+  /**
+   * Records commands, and answers OK. It refuses "SELECT 99", and hangs up at "DROP". After "LONG"
+   * it neither answers nor reads until it has had two pings.
+   */
   private static final class Server implements AutoCloseable {
     final List<String> commands = new CopyOnWriteArrayList<>();
+    final Semaphore pings = new Semaphore(0);
+    volatile boolean frozen;
     private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
 
     Server() throws IOException {
@@ -42,15 +49,24 @@ class ReconnectingClientTest {
 
     private void accept() {
       while (!listener.isClosed()) {
-        try (Socket socket = listener.accept()) {
-          serve(socket);
+        try {
+          Socket socket = listener.accept();
+          Thread.ofPlatform().daemon().start(() -> serveUntilClosed(socket));
         } catch (IOException closed) {
           // The client or the test has ended.
         }
       }
     }
 
-    private void serve(Socket socket) throws IOException {
+    private void serveUntilClosed(Socket socket) {
+      try (socket) {
+        serve(socket);
+      } catch (IOException | InterruptedException closed) {
+        // The client or the test has ended.
+      }
+    }
+
+    private void serve(Socket socket) throws IOException, InterruptedException {
       var in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
       for (String header = in.readLine(); header != null; header = in.readLine()) {
         List<String> words = new ArrayList<>();
@@ -64,6 +80,15 @@ class ReconnectingClientTest {
         if (command.equals("DROP")) {
           return;
         }
+        if (command.equals("PING")) {
+          pings.release();
+        }
+        if (frozen) {
+          continue;
+        }
+        if (command.equals("LONG")) {
+          pings.acquire(2);
+        }
         String reply = command.equals("SELECT 99") ? "-ERR no such database\r\n" : "+OK\r\n";
         socket.getOutputStream().write(reply.getBytes(UTF_8));
       }
@@ -72,6 +97,7 @@ class ReconnectingClientTest {
     @Override
     public void close() throws IOException {
       listener.close();
+      pings.release(2);
     }
   }
 
@@ -132,6 +158,21 @@ class ReconnectingClientTest {
 
       assertEquals(Reply.OK, client.read());
       assertEquals(List.of("SET k bcef"), server.commands);
+    }
+  }
+
+  @Test
+  void aPatientClientWaitsOnlyForANodeThatIsAlive() throws IOException {
+    try (Server server = new Server();
+        ReconnectingClient client =
+            ReconnectingClient.patient(
+                List.of(server.endpoint()), Duration.ofMillis(600), List.of())) {
+      List<byte[]> slow = RespClient.words("LONG");
+      assertEquals(List.of(Reply.OK), client.exchange(List.of(slow)));
+      List<byte[]> unread = RespClient.words("SET", "x".repeat(32 << 20));
+      assertEquals(List.of(Reply.OK, Reply.OK), client.exchange(List.of(slow, unread)));
+      server.frozen = true;
+      assertThrows(SocketTimeoutException.class, () -> client.exchange(List.of(slow)));
     }
   }
 

@@ -40,6 +40,7 @@ class LiveImportIT {
 
   @TempDir private Path data;
   private final List<String> notices = new CopyOnWriteArrayList<>();
+  private long spoolBytes = 256;
 
   @SuppressWarnings("NullAway.Init")
   private Endpoint source;
@@ -62,6 +63,7 @@ class LiveImportIT {
       copiesThroughABrokenLink();
       namesEachKindOfDifference();
       stopsWhenTheSourceHasDroppedWrites();
+      followsLargeCommands();
     }
   }
 
@@ -122,6 +124,19 @@ class LiveImportIT {
     assertEquals("OK", run(target, "set released 1"));
   }
 
+  private void followsLargeCommands() throws IOException {
+    spoolBytes = 64 << 20;
+    String big = "x".repeat(9 << 20);
+    run(source, "flushall;hset old f " + big);
+    LiveImport.Summary summary =
+        follow(
+            () -> run(source, "rename old new;multi;set s " + big + ";rpush l " + big + ";exec"));
+    assertEquals(
+        List.of(3L, 0L, 0L), List.of(summary.writes(), summary.omitted(), summary.differences()));
+    assertTrue(notices.stream().noneMatch(line -> line.contains("in parts")), notices::toString);
+    assertEquals("9437184", run(target, "hstrlen new f"));
+  }
+
   private LiveImport.Summary follow(Step step) throws IOException {
     notices.clear();
     Deque<Step> steps = new ArrayDeque<>(List.of(step));
@@ -134,7 +149,7 @@ class LiveImportIT {
         };
     try (LiveImport job =
         new LiveImport(
-            new LiveSettings(source, List.of(target), data, 256, true, false, true),
+            new LiveSettings(source, List.of(target), data, spoolBytes, true, false, true),
             cutover,
             notices::add)) {
       return job.run();

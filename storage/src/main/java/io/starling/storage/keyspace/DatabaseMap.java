@@ -14,6 +14,9 @@ public final class DatabaseMap {
    */
   public static final long STAGING_SPACE = (1L << 56) - 1;
 
+  /** The number by which a transaction names that space, in place of a database. */
+  public static final int STAGING_DATABASE = 0xffff;
+
   /** The deadline of the heads that large requests put there. It has passed by every clock. */
   public static final long STAGED_FILE_DEADLINE = 1;
 

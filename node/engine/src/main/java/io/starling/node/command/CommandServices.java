@@ -30,6 +30,11 @@ public interface CommandServices {
     return false;
   }
 
+  /** Whether a tool evaluates commands on a copy of its own, where only {@link #limits} apply. */
+  default boolean isOffline() {
+    return false;
+  }
+
   default LargeLimits limits() {
     return LargeLimits.DEFAULT;
   }

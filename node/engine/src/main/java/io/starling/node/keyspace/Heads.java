@@ -72,6 +72,9 @@ final class Heads {
   }
 
   Key storedKey(int database, Key key) {
+    if (database == DatabaseMap.STAGING_DATABASE) {
+      return stagedKey(key);
+    }
     long space = spaceOf(database);
     return hasSpaces ? StoredKeys.head(space, key) : key;
   }

@@ -111,6 +111,9 @@ final class RequestBudget {
   }
 
   private long writeBytesMax() {
+    if (services.isOffline()) {
+      return Long.MAX_VALUE;
+    }
     return outermost != null && isLimited() ? outermost.writeBytesMax() : Limits.REQUEST_BYTES_MAX;
   }
 
@@ -122,12 +125,16 @@ final class RequestBudget {
     if (length > Entry.VALUE_LENGTH_MAX && mayOutgrow()) {
       throw outgrown();
     }
-    Limits.checkValue(length);
+    if (length > Entry.VALUE_LENGTH_MAX && !services.isOffline()) {
+      Limits.checkValue(length);
+    }
   }
 
   void checkReply(long bytes) {
     checkHeld(bytes);
-    Limits.checkReply(bytes);
+    if (bytes > Limits.REPLY_BYTES_MAX && !services.isOffline()) {
+      Limits.checkReply(bytes);
+    }
   }
 
   /** What a command holds counts until the request ends, which is soon. */
@@ -159,14 +166,18 @@ final class RequestBudget {
   }
 
   private boolean mayOutgrow() {
-    return featureLevel >= FeatureLevel.ELASTIC && outermost != null && outermost.mayOutgrow();
+    return featureLevel >= FeatureLevel.ELASTIC
+        && outermost != null
+        && outermost.mayOutgrow()
+        && !services.isOffline();
   }
 
   /** A transaction's driver has checked its steps, and a committed one must not fail. */
   private boolean isLimited() {
     return outermost != null
         && !outermost.has(Trait.TRANSACTION_STEP)
-        && !outermost.has(Trait.BOUNDED_BY_SIZE);
+        && !outermost.has(Trait.BOUNDED_BY_SIZE)
+        && !services.isOffline();
   }
 
   LimitExceededException tooLarge(String message) {

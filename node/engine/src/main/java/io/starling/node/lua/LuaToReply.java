@@ -6,13 +6,12 @@ import io.starling.node.command.CommandErrors;
 import io.starling.node.command.engine.ScriptMeter;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.reply.ReplyBuffer;
 import io.starling.node.lua.vm.Machine;
 import io.starling.node.lua.vm.Numbers;
 import io.starling.node.lua.vm.Strings;
 import io.starling.node.lua.vm.Table;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.LuaNumber;
 import org.luaj.vm2.LuaString;
@@ -78,23 +77,23 @@ final class LuaToReply {
     if (single != null) {
       return single;
     }
-    List<Reply> items = new ArrayList<>();
+    ReplyBuffer items = new ReplyBuffer();
     if (table.rawget(ReplyFields.MAP) instanceof Table map) {
       map.forEach(
           (key, value) -> {
             items.add(convert(key, depth));
             items.add(convert(value, depth));
           });
-      return new Reply.Pairs(items);
+      return new Reply.Pairs(items.toList());
     }
     if (table.rawget(ReplyFields.SET) instanceof Table set) {
       set.forEach((key, value) -> items.add(convert(key, depth)));
-      return new Reply.Aggregate(Reply.Aggregate.Kind.SET, items);
+      return new Reply.Aggregate(Reply.Aggregate.Kind.SET, items.toList());
     }
     for (int i = 1; !table.rawget(i).isnil(); i++) {
       items.add(convert(table.rawget(i), depth));
     }
-    return new Reply.Array(items);
+    return new Reply.Array(items.toList());
   }
 
   private @Nullable Reply single(Table table) {

@@ -1,6 +1,8 @@
 package io.starling.node.rdb;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Builds one listpack in memory. Each element is a tag, its content, and its length for walking
@@ -9,8 +11,14 @@ import java.io.ByteArrayOutputStream;
 final class ListpackBuilder {
   private static final int FRAME_BYTES = Integer.BYTES + Short.BYTES + 1;
 
+  private static final int COPIED_BYTES_MAX = 64 << 10;
+
+  /** All before {@link #bytes}. A long string is one of them, and is not copied. */
+  private final List<byte[]> earlier = new ArrayList<>();
+
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final RdbOutput out = new RdbOutput(bytes);
+  private long earlierBytes;
   private int count;
 
   /** Seven bits a byte, but Redis 7.0 switches one length early from two bytes on. */
@@ -23,7 +31,7 @@ final class ListpackBuilder {
   }
 
   void add(long number) {
-    int start = bytes.size();
+    long start = size();
     if (number >>> 7 == 0) {
       out.unsignedByte((int) number);
     } else if (number == (short) number) {
@@ -40,7 +48,7 @@ final class ListpackBuilder {
   }
 
   void add(byte[] string) {
-    int start = bytes.size();
+    long start = size();
     if (string.length < 0x40) {
       out.unsignedByte(0x80 | string.length);
     } else if (string.length < 0x1000) {
@@ -49,12 +57,23 @@ final class ListpackBuilder {
       out.unsignedByte(0xf0);
       out.littleEndian(string.length, Integer.BYTES);
     }
-    out.bytes(string);
+    if (string.length <= COPIED_BYTES_MAX) {
+      out.bytes(string);
+    } else {
+      earlier.add(bytes.toByteArray());
+      earlier.add(string);
+      earlierBytes += (long) bytes.size() + string.length;
+      bytes.reset();
+    }
     endElement(start);
   }
 
-  private void endElement(int start) {
-    int length = bytes.size() - start;
+  private long size() {
+    return earlierBytes + bytes.size();
+  }
+
+  private void endElement(long start) {
+    int length = Math.toIntExact(size() - start);
     int last = backLinkBytes(length) - 1;
     for (int i = last; i >= 0; i--) {
       out.unsignedByte(((length >>> (7 * i)) & 0x7f) | (i == last ? 0 : 0x80));
@@ -64,10 +83,11 @@ final class ListpackBuilder {
 
   /** Writes the listpack as an RDB string. */
   void writeTo(RdbOutput target) {
-    long length = (long) FRAME_BYTES + bytes.size();
+    long length = FRAME_BYTES + size();
     target.number(length);
     target.littleEndian(length, Integer.BYTES);
     target.littleEndian(Math.min(count, PackedElements.MANY), Short.BYTES);
+    earlier.forEach(target::bytes);
     target.bytes(bytes.toByteArray());
     target.unsignedByte(PackedElements.END);
   }

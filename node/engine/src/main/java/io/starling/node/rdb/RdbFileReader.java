@@ -70,7 +70,8 @@ public final class RdbFileReader {
                 valkey,
                 this::refuse,
                 what -> loss = what,
-                length -> length <= visitor.elementBytesMax()));
+                this::takesLong,
+                visitor.readsLongElements()));
   }
 
   /**
@@ -144,10 +145,11 @@ public final class RdbFileReader {
   }
 
   private void text(String what, Consumer<byte[]> receiver) {
-    byte[] text = in.string();
-    if (refusal == null && text.length <= Entry.VALUE_LENGTH_MAX) {
-      receiver.accept(text);
+    RdbInput text = in.openString();
+    if (refusal == null && text.remaining() <= Entry.VALUE_LENGTH_MAX) {
+      receiver.accept(text.bytes(text.remaining()));
     } else {
+      text.skip(text.remaining());
       visitor.unsupportedData(what + " above " + Entry.VALUE_LENGTH_MAX + " bytes");
     }
   }
@@ -226,6 +228,15 @@ public final class RdbFileReader {
     if (refusal == null) {
       visitor.part(part);
     }
+  }
+
+  /** Refuses first, so that the reason has the visitor's limit. */
+  private boolean takesLong(long length) {
+    int bytesMax = visitor.elementBytesMax();
+    if (length > bytesMax && bytesMax > Entry.VALUE_LENGTH_MAX) {
+      refuse(RdbException.tooLong("an element", length, bytesMax));
+    }
+    return length <= bytesMax;
   }
 
   private void refuse(RdbException reason) {

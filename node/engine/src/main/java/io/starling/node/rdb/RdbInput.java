@@ -33,12 +33,14 @@ public final class RdbInput {
    * @param losses hears of what is left out of a value that is still taken
    * @param takesLong whether an element of this length, above that of an entry, is read; it may
    *     throw
+   * @param readsLong if not, a long element that is taken reads as empty
    */
   record Origin(
       boolean valkey,
       Consumer<RdbException> refusals,
       Consumer<String> losses,
-      LongPredicate takesLong) {
+      LongPredicate takesLong,
+      boolean readsLong) {
     /** A payload, which the first refusal ends. */
     static Origin ofPayload(boolean valkey) {
       return new Origin(
@@ -47,7 +49,8 @@ public final class RdbInput {
             throw refusal;
           },
           loss -> {},
-          length -> false);
+          length -> false,
+          /* readsLong= */ true);
     }
   }
 
@@ -82,7 +85,8 @@ public final class RdbInput {
         in,
         remaining,
         work,
-        new Origin(origin.valkey(), origin.refusals(), origin.losses(), takesLong));
+        new Origin(
+            origin.valkey(), origin.refusals(), origin.losses(), takesLong, /* readsLong= */ true));
   }
 
   boolean takesLong(long length) {
@@ -158,10 +162,11 @@ public final class RdbInput {
    */
   public byte[] bytes(long count) {
     if (count > Entry.VALUE_LENGTH_MAX && count <= remaining) {
-      if (takesLong(count)) {
+      if (!takesLong(count)) {
+        refuse(RdbException.tooLong("an element", count, Entry.VALUE_LENGTH_MAX));
+      } else if (origin.readsLong()) {
         return longElement(Math.toIntExact(count));
       }
-      refuse(RdbException.tooLong("an element", count, Entry.VALUE_LENGTH_MAX));
       skip(count);
       return new byte[0];
     }

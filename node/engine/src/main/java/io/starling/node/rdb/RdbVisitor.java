@@ -33,4 +33,9 @@ public interface RdbVisitor {
   default int elementBytesMax() {
     return Entry.VALUE_LENGTH_MAX;
   }
+
+  /** If not, an element that is longer than an entry takes no memory, and is shown as empty. */
+  default boolean readsLongElements() {
+    return true;
+  }
 }

@@ -2,7 +2,7 @@ package io.starling.node.loop;
 
 import io.netty.channel.EventLoop;
 import io.starling.node.command.CommandServices;
-import io.starling.node.platform.Threads;
+import io.starling.node.command.engine.ScriptMeter;
 import io.starling.node.transaction.RequestMemory;
 import io.starling.node.transaction.Worker;
 import io.starling.node.transaction.Workers;
@@ -39,7 +39,11 @@ final class LoopWorkers implements Workers {
           IDLE_SECONDS,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          Threads.daemon("starling-large"));
+          Thread.ofPlatform()
+              .name("starling-large-", 1)
+              .daemon()
+              .stackSize(ScriptMeter.LARGE_STACK_BYTES)
+              .factory());
 
   LoopWorkers(EventLoop eventLoop, LoopServices services, BugGuard bugs) {
     this.eventLoop = eventLoop;

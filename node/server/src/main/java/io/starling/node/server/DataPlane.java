@@ -71,11 +71,16 @@ final class DataPlane {
     this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations);
     this.broker =
         new Broker(transport, entry.incarnation(), disk.level(), eventLoops.iterator().next());
+    RequestMemory memory = new RequestMemory(settings.largeRequests().memoryBytes());
     this.snapshots =
         new SnapshotService(
-            disk.nodeId(), transport, directory, WireSettings.disk(settings).reserveBytes());
+            disk.nodeId(),
+            transport,
+            directory,
+            WireSettings.disk(settings).reserveBytes(),
+            memory);
     this.largeLimits = new AtomicReference<>(settings.largeRequests().limits());
-    this.services = newServices(settings, layout, random);
+    this.services = newServices(settings, layout, random, memory);
     LoopContext context =
         new LoopContext(
             clock,
@@ -92,7 +97,7 @@ final class DataPlane {
   }
 
   private NodeServices newServices(
-      NodeSettings settings, SegmentLayout layout, SecureRandom random) {
+      NodeSettings settings, SegmentLayout layout, SecureRandom random, RequestMemory memory) {
     Passwords configured =
         Passwords.ofSetting(settings.security().password(), settings.security().legacyPassword());
     return new NodeServices(
@@ -107,7 +112,7 @@ final class DataPlane {
         commands::ofScripts,
         new ConcurrentHashMap<>(),
         largeLimits::get,
-        new RequestMemory(settings.largeRequests().memoryBytes()),
+        memory,
         settings.data().directory());
   }
 

@@ -29,10 +29,12 @@ final class PartEncoder {
   private final Part part;
   private final RdbRecordWriter out;
   private final SpillFile.Location location;
+  private final ElementMemory memory;
   private final List<KeyedEntry> batch = new ArrayList<>();
   private long batchBytes;
 
-  PartEncoder(Part part, RdbRecordWriter out, SpillFile.Location location) {
+  PartEncoder(Part part, RdbRecordWriter out, SpillFile.Location location, ElementMemory memory) {
+    this.memory = memory;
     this.part = part;
     this.out = out;
     this.location = location;
@@ -55,7 +57,8 @@ final class PartEncoder {
             + head.key().length()
             + head.entry().value().length;
     if (bytes > HELD_BYTES_MAX) {
-      try (SpillFile pages = new SpillFile(location)) {
+      try (memory;
+          SpillFile pages = new SpillFile(location)) {
         fetch(List.of(head), (key, page) -> pages.put(part.number(), key, page));
         write(head, key -> pages.find(part.number(), key));
       }
@@ -103,6 +106,7 @@ final class PartEncoder {
     StoredValues.visit(
         head.entry(),
         pages,
+        memory::makeRoom,
         out.key(
             part.databaseOf(head.key()),
             StoredKeys.clientKeyOf(head.key()).bytes(),

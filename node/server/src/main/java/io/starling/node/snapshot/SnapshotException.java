@@ -2,6 +2,7 @@ package io.starling.node.snapshot;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +13,7 @@ import org.slf4j.LoggerFactory;
 /** A snapshot cannot be completed. The message is for the operator. */
 public final class SnapshotException extends RuntimeException {
   private static final long serialVersionUID = 1L;
+  private static final Duration STEP = Duration.ofSeconds(2);
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotException.class);
 
   public SnapshotException(String reason) {
@@ -24,6 +26,21 @@ public final class SnapshotException extends RuntimeException {
       LOG.warn("Exception in a snapshot", thrown);
     }
     return Objects.requireNonNullElse(thrown.getMessage(), thrown.toString());
+  }
+
+  /** Like the other {@code await}, and runs a task every two seconds meanwhile. */
+  static <T> T await(CompletableFuture<T> future, Duration limit, String what, Runnable waiting) {
+    for (Duration left = limit; left.compareTo(STEP) > 0; left = left.minus(STEP)) {
+      CompletableFuture<Boolean> ended =
+          future
+              .handle((result, thrown) -> true)
+              .completeOnTimeout(false, STEP.toMillis(), TimeUnit.MILLISECONDS);
+      if (await(ended, limit, what)) {
+        return await(future, limit, what);
+      }
+      waiting.run();
+    }
+    throw new SnapshotException("waited " + limit.toSeconds() + " seconds for " + what);
   }
 
   /** Waits for a result, and turns all other outcomes into this exception. */

@@ -5,6 +5,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.snapshot.proto.SnapshotProto.SnapshotMessage;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.node.wire.PeerKind;
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.id.NodeId;
@@ -32,7 +33,12 @@ public final class SnapshotService {
   private final Snapshots snapshots;
   private volatile Supplier<List<NodeId>> members = List::of;
 
-  public SnapshotService(NodeId self, PeerTransport transport, Path directory, long reserveBytes) {
+  public SnapshotService(
+      NodeId self,
+      PeerTransport transport,
+      Path directory,
+      long reserveBytes,
+      RequestMemory memory) {
     this.self = self;
     this.transport = transport;
     // A snapshot has at most two tasks in the queue.
@@ -48,6 +54,7 @@ public final class SnapshotService {
         new Snapshots(
             new Peers(),
             new SpillFile.Location(directory, DiskSpace.of(directory, reserveBytes)),
+            memory,
             diskWriter,
             System::nanoTime);
   }

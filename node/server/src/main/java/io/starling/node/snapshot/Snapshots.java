@@ -7,6 +7,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.snapshot.proto.SnapshotProto.Close;
 import io.starling.node.snapshot.proto.SnapshotProto.Kept;
 import io.starling.node.snapshot.proto.SnapshotProto.SnapshotMessage;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -27,7 +28,9 @@ public final class Snapshots {
   /** After this time without a message, either side gives a snapshot up. */
   static final Duration SILENCE_MAX = Duration.ofSeconds(15);
 
-  private static final Duration CUT_TIMEOUT = Duration.ofSeconds(60);
+  /** Only a backstop. The cut has its own deadline, which a prepared large request extends. */
+  private static final Duration CUT_TIMEOUT = Duration.ofHours(1);
+
   private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
 
   /** The nodes of the cluster, this one included. Messages may be lost. */
@@ -41,26 +44,38 @@ public final class Snapshots {
 
   private final Network network;
   private final SpillFile.Location location;
+  private final RequestMemory memory;
   private final Executor diskWriter;
   private final LongSupplier nanos;
   private final Map<Long, Source> sources = new ConcurrentHashMap<>();
   private final Map<Long, ClusterSnapshot> exports = new ConcurrentHashMap<>();
   private boolean stopped;
 
-  Snapshots(Network network, SpillFile.Location location, Executor diskWriter, LongSupplier nanos) {
+  Snapshots(
+      Network network,
+      SpillFile.Location location,
+      RequestMemory memory,
+      Executor diskWriter,
+      LongSupplier nanos) {
+    this.memory = memory;
     this.network = network;
     this.location = location;
     this.diskWriter = diskWriter;
     this.nanos = nanos;
   }
 
-  /** Takes a snapshot of the cluster under a random id, or throws {@link SnapshotException}. */
-  public ClusterSnapshot take(long id, TransactionRunner transactions) {
+  /**
+   * Takes a snapshot of the cluster under a random id, or throws {@link SnapshotException}.
+   *
+   * @param waiting runs every two seconds until the cut is made; what it throws gives the snapshot
+   *     up
+   */
+  public ClusterSnapshot take(long id, TransactionRunner transactions, Runnable waiting) {
     try {
       CompletableFuture<Reply> cut = new CompletableFuture<>();
       transactions.atOneInstant(
           SnapshotCommands.begin(id), (reply, segments) -> cut.complete(reply));
-      Reply reply = SnapshotException.await(cut, CUT_TIMEOUT, "the locks of all segments");
+      Reply reply = SnapshotException.await(cut, CUT_TIMEOUT, "the locks of all segments", waiting);
       if (reply instanceof Reply.Failure failure) {
         throw new SnapshotException(failure.text());
       }
@@ -99,7 +114,7 @@ public final class Snapshots {
       if (sources.size() >= CONCURRENT_MAX) {
         throw new RefusedException(CONCURRENT_MAX + " snapshots are already in progress");
       }
-      source = new Source(location, diskWriter);
+      source = new Source(location, memory, diskWriter);
     }
     source.renew(nanos.getAsLong());
     sources.put(id, source);

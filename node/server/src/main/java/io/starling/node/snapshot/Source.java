@@ -6,6 +6,7 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.rdb.RdbRecordWriter;
 import io.starling.node.snapshot.proto.SnapshotProto.Read;
 import io.starling.node.snapshot.proto.SnapshotProto.SnapshotMessage;
+import io.starling.node.transaction.RequestMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Source {
   private final SpillFile.Location location;
+  private final RequestMemory memory;
   private final OldImages images;
   private final Map<Integer, Part> bySegment = new TreeMap<>();
   private int lastNumber;
@@ -30,7 +32,8 @@ final class Source {
   private volatile @Nullable String failure;
   private volatile long renewedNanos;
 
-  Source(SpillFile.Location location, Executor diskWriter) {
+  Source(SpillFile.Location location, RequestMemory memory, Executor diskWriter) {
+    this.memory = memory;
     this.location = location;
     this.images = new OldImages(location, diskWriter, this::fail);
   }
@@ -106,7 +109,8 @@ final class Source {
     for (Part part : parts) {
       requireSound();
       try {
-        new PartEncoder(part, records, location).encode();
+        new PartEncoder(part, records, location, new ElementMemory(memory, this::requireSound))
+            .encode();
       } catch (RuntimeException e) {
         part.fail(SnapshotException.reasonOf(e));
       }

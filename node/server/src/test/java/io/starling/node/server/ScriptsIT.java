@@ -234,7 +234,7 @@ class ScriptsIT {
   void anErrorKeepsEarlierChangesAndALimitDoesNot() {
     assertFails("oops", () -> client.eval("redis.call('incr', KEYS[1]) error('oops')", 1, "e"));
     assertFails(
-        "allocated more",
+        "script-memory-limit",
         () -> client.eval("redis.call('incr', KEYS[1]) pcall(string.rep, 'x', 1e9)", 1, "e"));
     assertEquals("1", client.get("e"));
   }

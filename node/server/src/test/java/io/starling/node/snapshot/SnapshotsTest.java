@@ -22,6 +22,7 @@ import io.starling.node.rdb.RdbInput;
 import io.starling.node.rdb.ValueReader;
 import io.starling.node.replication.MemoryLog;
 import io.starling.node.snapshot.proto.SnapshotProto.SnapshotMessage;
+import io.starling.node.transaction.RequestMemory;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.storage.entry.Entry;
@@ -46,6 +47,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -82,6 +84,7 @@ class SnapshotsTest {
   private final SegmentCopy copy =
       SegmentCopy.open(0, new HeapSegmentStore(), new MemoryLog(), Version.ZERO);
   private final Random random = new Random(0);
+  private final RequestMemory memory = new RequestMemory(64 << 20);
   private Snapshots exporter;
   private Snapshots source;
   private volatile boolean diskHasRoom = true;
@@ -127,6 +130,37 @@ class SnapshotsTest {
     ClusterSnapshot snapshot = take(1);
     copy.forgetDamaged(List.of(StoredKeys.page(extent.file(), extent.lastPage())));
     assertFails(snapshot, "segment 0: a value is damaged");
+  }
+
+  @Test
+  void aCutThatWaitsReportsThatItDoes() {
+    List<TransactionRunner.Listener> waiting = new ArrayList<>();
+    Runnable unlock =
+        () ->
+            waiting
+                .removeFirst()
+                .finished(
+                    Reply.array(source.begin(1, new SegmentCut(0, copy, millis), events::add)),
+                    List.of());
+    assertEquals(1, exporter.take(1, cutting(waiting::add), unlock).segmentCount());
+  }
+
+  @Test
+  void aLongElementWaitsForMemoryAndReturnsIt() throws Exception {
+    memory.add(memory.bytesMax());
+    try (ElementMemory elements = new ElementMemory(memory, () -> {})) {
+      elements.makeRoom(8 << 20);
+      FutureTask<Boolean> reading = new FutureTask<>(() -> elements.makeRoom(100 << 20), true);
+      Thread.ofPlatform().daemon().start(reading);
+      while (memory.waitingCount() == 0) {
+        assertFalse(reading.isDone());
+        Thread.onSpinWait();
+      }
+      memory.release(memory.bytesMax());
+      assertTrue(reading.get());
+      assertEquals(memory.bytesMax(), memory.usedBytes());
+    }
+    assertEquals(0, memory.usedBytes());
   }
 
   @Test
@@ -206,31 +240,43 @@ class SnapshotsTest {
           }
         };
     return new Snapshots(
-        network, new SpillFile.Location(directory, bytes -> diskHasRoom), events::add, () -> nanos);
+        network,
+        new SpillFile.Location(directory, bytes -> diskHasRoom),
+        memory,
+        events::add,
+        () -> nanos);
   }
 
   /** The cut succeeds at its second attempt. */
   private ClusterSnapshot take(long id) {
     return exporter.take(
         id,
-        new TransactionRunner() {
-          @Override
-          public void fenced(List<DatabaseKey> keys, Read read, Listener listener) {
-            throw new UnsupportedOperationException();
-          }
+        cutting(
+            listener -> {
+              SegmentCut cut = new SegmentCut(0, copy, millis);
+              source.begin(id, cut, events::add);
+              listener.finished(Reply.array(source.begin(id, cut, events::add)), List.of());
+            }),
+        () -> {});
+  }
 
-          @Override
-          public void run(Transaction transaction, Listener listener) {
-            throw new AssertionError(transaction);
-          }
+  private static TransactionRunner cutting(Consumer<TransactionRunner.Listener> cut) {
+    return new TransactionRunner() {
+      @Override
+      public void fenced(List<DatabaseKey> keys, Read read, Listener listener) {
+        throw new UnsupportedOperationException();
+      }
 
-          @Override
-          public void atOneInstant(List<byte[]> command, Listener listener) {
-            SegmentCut cut = new SegmentCut(0, copy, millis);
-            source.begin(id, cut, events::add);
-            listener.finished(Reply.array(source.begin(id, cut, events::add)), List.of());
-          }
-        });
+      @Override
+      public void run(Transaction transaction, Listener listener) {
+        throw new AssertionError(transaction);
+      }
+
+      @Override
+      public void atOneInstant(List<byte[]> command, Listener listener) {
+        cut.accept(listener);
+      }
+    };
   }
 
   private void pass(int seconds) {

@@ -73,6 +73,16 @@ record Inventory(
     }
 
     @Override
+    public int elementBytesMax() {
+      return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public boolean readsLongElements() {
+      return false;
+    }
+
+    @Override
     public void function(byte[] code) {
       functions++;
     }

@@ -6,6 +6,7 @@ import io.starling.node.importing.Loader;
 import io.starling.node.importing.Omission;
 import io.starling.node.importing.RdbSurvey;
 import io.starling.node.importing.TargetCluster;
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.importing.file.FileSource;
 import io.starling.node.json.Json;
 import io.starling.node.remote.Endpoint;
@@ -36,7 +37,7 @@ final class FileImport {
   private final List<Omission> listed = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final Path scratch;
-  private volatile RdbSurvey survey = new RdbSurvey(this::name, this::warn);
+  private volatile RdbSurvey survey = new RdbSurvey(TargetLimits.LATEST, this::name, this::warn);
   private long replayed;
   private @Nullable LoadTotals totals;
   private @Nullable String error;
@@ -56,7 +57,7 @@ final class FileImport {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
       var unused = timer.scheduleWithFixedDelay(() -> say(progress.get()), 1, 1, TimeUnit.SECONDS);
       if (target == null) {
-        check(file);
+        check(file, TargetLimits.LATEST);
       } else {
         checkAndLoad(file, target);
       }
@@ -72,17 +73,20 @@ final class FileImport {
   }
 
   /** Nothing is named in the first pass, since later commands may delete or replace a key. */
-  private void check(FileSource file) throws IOException, CommandFailedException {
+  private void check(FileSource file, TargetLimits limits)
+      throws IOException, CommandFailedException {
     progress = () -> "Checking: " + file.progress();
     AtomicBoolean remarks = new AtomicBoolean();
-    RdbSurvey first = new RdbSurvey(omission -> remarks.set(true), warning -> remarks.set(true));
-    file.inspect(first);
+    RdbSurvey first =
+        new RdbSurvey(limits, omission -> remarks.set(true), warning -> remarks.set(true));
+    file.inspect(limits, first);
     if (file.hasCommands()) {
       progress = () -> "Replaying: " + file.progress();
       replayed = file.replay(scratch, this::name);
       progress = () -> "Checking: " + file.progress();
     }
     if (file.hasCommands() || remarks.get()) {
+      survey = new RdbSurvey(limits, this::name, this::warn);
       file.read(survey);
     } else {
       survey = first;
@@ -93,7 +97,7 @@ final class FileImport {
   private void checkAndLoad(FileSource file, Endpoint target)
       throws IOException, CommandFailedException {
     try (Loader loader = Loader.open(target, existing.forLoader(), this::nameIfNew)) {
-      check(file);
+      check(file, loader.limits());
       checkTarget(target);
       progress =
           () ->

@@ -34,6 +34,11 @@ final class BaseLoader implements RdbVisitor {
   }
 
   @Override
+  public int elementBytesMax() {
+    return keyspace.limits().elementBytesMax();
+  }
+
+  @Override
   public void begin(RdbKey key) {
     current = key;
   }

@@ -1,6 +1,7 @@
 package io.starling.node.importing.file;
 
 import io.starling.node.importing.Omission;
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.rdb.RdbKey;
 import io.starling.node.rdb.RdbVisitor;
 import io.starling.node.rdb.ValuePart;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ public final class FileSource implements AutoCloseable {
   private final TouchedKeys touched = new TouchedKeys();
   private volatile Supplier<String> progress = () -> "starting";
   private @Nullable Replay replay;
+  private TargetLimits limits = TargetLimits.LATEST;
   private boolean hasCommands;
 
   private FileSource(FileChoice choice, Consumer<String> warnings) {
@@ -53,13 +55,19 @@ public final class FileSource implements AutoCloseable {
     return source;
   }
 
-  /** Checks the structure of all files, and shows the snapshot as it is before any command. */
-  public void inspect(RdbVisitor snapshot) throws IOException {
+  /**
+   * Checks the structure of all files, and shows the snapshot as it is before any command.
+   *
+   * @param target also applies to the later passes
+   */
+  public void inspect(TargetLimits target, RdbVisitor snapshot) throws IOException {
+    limits = target;
     for (int i = 0; i < files.size(); i++) {
       SourceFile file = files.get(i);
       progress = file::progress;
       file.inspect(
           choice.roleOf(i),
+          limits,
           snapshot,
           (database, command) -> {
             hasCommands = true;
@@ -82,10 +90,9 @@ public final class FileSource implements AutoCloseable {
    */
   public long replay(Path scratch, Consumer<Omission> omissions) throws IOException {
     try {
-      Replay running = new Replay(ScratchKeyspace.create(scratch), omissions, warnings);
+      Replay running = new Replay(ScratchKeyspace.create(scratch, limits), omissions, warnings);
       replay = running;
-      readSnapshot(
-          key -> touched.contains(key) ? running.base() : null, running::addLibrary, what -> {});
+      readSnapshot(running.base(), touched::contains, running::addLibrary, what -> {});
       for (SourceFile file : files) {
         progress = file::progress;
         file.readCommands(running::apply);
@@ -112,8 +119,7 @@ public final class FileSource implements AutoCloseable {
     }
     try {
       replayed.libraries().forEach(visitor::function);
-      readSnapshot(
-          key -> touched.contains(key) ? null : visitor, code -> {}, visitor::unsupportedData);
+      readSnapshot(visitor, key -> !touched.contains(key), code -> {}, visitor::unsupportedData);
       progress = () -> "replayed keys";
       replayed.visitKeys(visitor);
     } catch (UncheckedIOException e) {
@@ -122,12 +128,13 @@ public final class FileSource implements AutoCloseable {
   }
 
   private void readSnapshot(
-      Function<RdbKey, @Nullable RdbVisitor> route,
+      RdbVisitor keys,
+      Predicate<RdbKey> wanted,
       Consumer<byte[]> libraries,
       Consumer<String> unsupported)
       throws IOException {
     progress = files.getFirst()::progress;
-    files.getFirst().readSnapshot(new Router(route, libraries, unsupported));
+    files.getFirst().readSnapshot(new Router(keys, wanted, libraries, unsupported));
   }
 
   /** How far the current pass is. For any thread. */
@@ -145,26 +152,39 @@ public final class FileSource implements AutoCloseable {
     }
   }
 
-  /** Gives each key to the visitor that is chosen for it, if any. */
+  /** Gives the wanted keys to a visitor. */
   private static final class Router implements RdbVisitor {
     private static final RdbVisitor NOBODY = new RdbVisitor() {};
 
-    private final Function<RdbKey, @Nullable RdbVisitor> route;
+    private final RdbVisitor keys;
+    private final Predicate<RdbKey> wanted;
     private final Consumer<byte[]> libraries;
     private final Consumer<String> unsupported;
     private RdbVisitor current = NOBODY;
 
     Router(
-        Function<RdbKey, @Nullable RdbVisitor> route,
+        RdbVisitor keys,
+        Predicate<RdbKey> wanted,
         Consumer<byte[]> libraries,
         Consumer<String> unsupported) {
-      this.route = route;
+      this.keys = keys;
+      this.wanted = wanted;
       this.libraries = libraries;
       this.unsupported = unsupported;
     }
 
     private RdbVisitor visitorOf(RdbKey key) {
-      return Objects.requireNonNullElse(route.apply(key), NOBODY);
+      return wanted.test(key) ? keys : NOBODY;
+    }
+
+    @Override
+    public int elementBytesMax() {
+      return keys.elementBytesMax();
+    }
+
+    @Override
+    public boolean readsLongElements() {
+      return keys.readsLongElements();
     }
 
     @Override

@@ -79,10 +79,10 @@ final class Replay implements AutoCloseable {
     Translation.warning(words, database).ifPresent(this::warn);
     if (!command.whole()) {
       List<byte[]> keys = TouchedKeys.keysOfOversized(words);
-      refuse(database, words, keys, CommandReader.TOO_LARGE);
+      refuse(database, words, keys, keyspace.limits().tooLarge());
       if (keys.size() > 1) {
         // It may have further keys among the words that were left out.
-        refuse(database, words, List.of(), CommandReader.TOO_LARGE);
+        refuse(database, words, List.of(), keyspace.limits().tooLarge());
       }
       return;
     }

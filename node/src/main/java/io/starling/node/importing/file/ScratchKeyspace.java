@@ -5,6 +5,7 @@ import io.starling.node.command.ClientContext;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.Pages;
 import io.starling.node.command.SegmentView;
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.keyspace.ViewSource;
 import io.starling.node.rdb.RdbKey;
@@ -39,13 +40,15 @@ final class ScratchKeyspace implements AutoCloseable {
   private static final long DISK_RESERVE_BYTES = 64L << 20;
 
   private final Path directory;
+  private final TargetLimits limits;
   private final StoreCatalogue stores;
   private final SegmentCopy copy;
   private final ViewSource source;
   private final Thread onSignal = new Thread(this::deleteFiles, "import-cleanup");
   private long writes;
 
-  private ScratchKeyspace(Path directory) {
+  private ScratchKeyspace(Path directory, TargetLimits limits) {
+    this.limits = limits;
     this.directory = directory;
     Runtime.getRuntime().addShutdownHook(onSignal);
     this.stores =
@@ -63,16 +66,30 @@ final class ScratchKeyspace implements AutoCloseable {
           public boolean isClockHeld() {
             return true;
           }
+
+          @Override
+          public boolean isOffline() {
+            return limits.largeRequests();
+          }
         };
     this.source =
-        new ViewSource(copy, List.of(), FeatureLevel.DATA_TYPES, services, new SplittableRandom(0));
+        new ViewSource(
+            copy,
+            List.of(),
+            limits.largeRequests() ? FeatureLevel.ELASTIC : FeatureLevel.DATA_TYPES,
+            services,
+            new SplittableRandom(0));
   }
 
-  static ScratchKeyspace create(Path parent) throws IOException {
+  static ScratchKeyspace create(Path parent, TargetLimits limits) throws IOException {
     if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
       throw new IOException("--spool-dir " + parent + " is not a writable directory");
     }
-    return new ScratchKeyspace(Files.createTempDirectory(parent, "starling-import"));
+    return new ScratchKeyspace(Files.createTempDirectory(parent, "starling-import"), limits);
+  }
+
+  TargetLimits limits() {
+    return limits;
   }
 
   static boolean canHold(long database, byte[] name) {
@@ -83,6 +100,7 @@ final class ScratchKeyspace implements AutoCloseable {
   CommandView view(long database, long nowMillis) {
     CommandView view = new CommandView(source, nowMillis, () -> true);
     view.setContext(ClientContext.DEFAULT.withDatabase((int) database));
+
     return view;
   }
 

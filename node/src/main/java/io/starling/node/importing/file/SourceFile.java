@@ -2,6 +2,7 @@ package io.starling.node.importing.file;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.importing.live.CommandReader;
 import io.starling.node.importing.live.Translation;
 import io.starling.node.rdb.RdbException;
@@ -47,6 +48,7 @@ final class SourceFile implements AutoCloseable {
 
   private final Path path;
   private final FileChannel channel;
+  private TargetLimits limits = TargetLimits.LATEST;
   private long commandsStart;
 
   /** After the last command that is complete and outside an unfinished transaction. */
@@ -79,8 +81,14 @@ final class SourceFile implements AutoCloseable {
    * The first pass, which checks the structure. It also shows the commands of a transaction that
    * turns out to be unfinished.
    */
-  void inspect(Role role, RdbVisitor snapshot, Commands commands, Consumer<String> warnings)
+  void inspect(
+      Role role,
+      TargetLimits target,
+      RdbVisitor snapshot,
+      Commands commands,
+      Consumer<String> warnings)
       throws IOException {
+    limits = target;
     pass(
         in -> {
           if (in.peek() < 0 && role.mayBeEmpty()) {
@@ -115,15 +123,15 @@ final class SourceFile implements AutoCloseable {
 
   /** Returns the first commands of an unfinished transaction. */
   private List<String> inspectCommands(FastInput in, Commands commands) throws IOException {
-    Session session = new Session(in);
-    List<List<byte[]>> open = new ArrayList<>();
+    Session session = new Session(in, limits);
+    List<String> open = new ArrayList<>();
     try {
       while (in.peek() >= 0) {
         CommandReader.Parsed command = session.next();
         if (command != null) {
           commands.accept(session.database, command);
           if (session.inTransaction && open.size() < NAMED_COMMANDS_MAX) {
-            open.add(command.words());
+            open.add(Translation.describe(command.words(), session.database));
           }
         }
         if (!session.inTransaction) {
@@ -139,7 +147,7 @@ final class SourceFile implements AutoCloseable {
             e);
       }
     }
-    return open.stream().map(words -> Translation.describe(words, session.database)).toList();
+    return open;
   }
 
   private void truncated(Role role, long bytes, List<String> unfinished, Consumer<String> warnings)
@@ -173,7 +181,7 @@ final class SourceFile implements AutoCloseable {
     pass(
         in -> {
           in.skipNBytes(commandsStart);
-          Session session = new Session(in);
+          Session session = new Session(in, limits);
           while (in.position() < commandsEnd) {
             CommandReader.Parsed command = session.next();
             if (command != null) {
@@ -240,9 +248,9 @@ final class SourceFile implements AutoCloseable {
     private int database;
     private boolean inTransaction;
 
-    Session(FastInput in) {
+    Session(FastInput in, TargetLimits limits) {
       this.in = in;
-      this.reader = new CommandReader(in);
+      this.reader = new CommandReader(in, limits);
     }
 
     /** Null for an annotation, or a command that changes only this state. */

@@ -1,8 +1,7 @@
 package io.starling.node.importing.live;
 
-import io.starling.node.command.argument.Limits;
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.remote.FastInput;
-import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -10,9 +9,6 @@ import java.util.List;
 
 /** Reads the commands of a replication stream or an append-only file. */
 public final class CommandReader {
-  /** Why a command is not {@link Parsed#whole}. */
-  public static final String TOO_LARGE =
-      "it has an argument above 8 MiB, or more than 15 MiB in all";
 
   /** Of a command that is too large, so that its keys can be named. */
   public static final long KEPT_BYTES_MAX = 64L << 20;
@@ -22,8 +18,8 @@ public final class CommandReader {
   /**
    * One command.
    *
-   * @param whole false if it is too large, and then empty words may stand for those longer than a
-   *     key, and words beyond {@link #KEPT_BYTES_MAX} are left out
+   * @param whole false if it exceeds the limits, and then empty words may stand for those longer
+   *     than a key, and words beyond {@link #KEPT_BYTES_MAX} are left out
    */
   public record Parsed(List<byte[]> words, boolean whole) {}
 
@@ -44,8 +40,10 @@ public final class CommandReader {
   }
 
   private final FastInput in;
+  private final TargetLimits limits;
 
-  public CommandReader(FastInput in) {
+  public CommandReader(FastInput in, TargetLimits limits) {
+    this.limits = limits;
     this.in = in;
   }
 
@@ -57,10 +55,10 @@ public final class CommandReader {
     for (long left = number('*'); left > 0; left--) {
       long length = number('$');
       bytes += length + ARGUMENT_OVERHEAD_BYTES;
-      whole &= length <= Entry.VALUE_LENGTH_MAX && bytes <= Limits.REQUEST_BYTES_MAX;
+      whole &= length <= limits.elementBytesMax() && bytes <= limits.requestBytesMax();
       int kept = whole || length <= Key.LENGTH_MAX ? (int) length : 0;
       keptBytes += kept + ARGUMENT_OVERHEAD_BYTES;
-      if (keptBytes <= KEPT_BYTES_MAX) {
+      if (whole || keptBytes <= KEPT_BYTES_MAX) {
         words.add(in.readNBytes(kept));
         length -= kept;
       }

@@ -2,6 +2,7 @@ package io.starling.node.importing.live;
 
 import io.starling.node.command.argument.Limits;
 import io.starling.node.importing.ImportStoppedException;
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.remote.FastInput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,6 +17,10 @@ final class CommandStream {
   private static final int BATCH_WRITES = 2_000;
   private static final long BATCH_BYTES = 2L << 20;
 
+  /** The heap that a command takes besides its arguments. */
+  private static final int COMMAND_BYTES = 160;
+
+  private final TargetLimits limits;
   private final FastInput in;
   private final long startOffset;
   private final Omissions omissions;
@@ -32,10 +37,12 @@ final class CommandStream {
       InputStream stream,
       long startOffset,
       int database,
+      TargetLimits limits,
       Omissions omissions,
       Consumer<String> warnings) {
     this.in = new FastInput(stream);
-    this.reader = new CommandReader(in);
+    this.limits = limits;
+    this.reader = new CommandReader(in, limits);
     this.warnings = warnings;
     this.startOffset = startOffset;
     this.database = database;
@@ -62,12 +69,13 @@ final class CommandStream {
     List<SourceWrite> batch = new ArrayList<>();
     batchBytes = 0;
     while (inTransaction
-        ? batchBytes < BATCH_BYTES + Limits.REQUEST_BYTES_MAX
+        ? batchBytes < BATCH_BYTES + limits.requestBytesMax()
         : offset() < untilOffset && batch.size() < BATCH_WRITES && batchBytes < BATCH_BYTES) {
       CommandReader.Parsed parsed = read();
       List<byte[]> command = parsed.words();
       boolean whole = parsed.whole();
       batchBytes += whole ? Limits.requestBytes(command) : 0;
+      batchBytes += limits.largeRequests() ? COMMAND_BYTES : 0;
       switch (Translation.name(command)) {
         case "SELECT" -> {
           String index = Translation.word(command, 1);
@@ -81,6 +89,10 @@ final class CommandStream {
         }
         default -> add(command, whole, batch);
       }
+    }
+    // An older target refuses such a batch, and the applier then says so.
+    if (inTransaction && limits.largeRequests()) {
+      warnings.accept("Applying a transaction in parts: " + limits.tooLarge());
     }
     return batch;
   }
@@ -99,7 +111,7 @@ final class CommandStream {
     int selected =
         name.equals("FLUSHALL") || name.equals("SWAPDB") || name.equals("FUNCTION") ? 0 : database;
     SourceWrite write = new SourceWrite(offset(), selected, joined, translated);
-    String obstacle = whole ? obstacle(write) : CommandReader.TOO_LARGE;
+    String obstacle = whole ? obstacle(write) : limits.tooLarge();
     if (obstacle == null) {
       batch.add(write);
       joined = inTransaction;

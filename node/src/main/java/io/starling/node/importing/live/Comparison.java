@@ -1,5 +1,6 @@
 package io.starling.node.importing.live;
 
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.rdb.RdbFileReader;
 import io.starling.node.rdb.RdbKey;
 import java.io.IOException;
@@ -35,9 +36,11 @@ final class Comparison {
   private final long[] sums = new long[BUCKETS];
   private final Snapshot source;
   private final Snapshot target;
+  private final TargetLimits limits;
   private final Predicate<RdbKey> ignored;
 
-  Comparison(Snapshot source, Snapshot target, Predicate<RdbKey> ignored) {
+  Comparison(Snapshot source, Snapshot target, TargetLimits limits, Predicate<RdbKey> ignored) {
+    this.limits = limits;
     this.source = source;
     this.target = target;
     this.ignored = ignored;
@@ -96,6 +99,7 @@ final class Comparison {
     RdbFileReader.read(
         snapshot.read(),
         new KeyDigests(
+            limits,
             digest -> {
               if (!ignored.test(digest.key())) {
                 keys.addAndGet(digest.key().database() == KeyDigests.LIBRARIES ? 0 : 1);

@@ -3,6 +3,7 @@ package io.starling.node.importing.live;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.rdb.RdbKey;
 import io.starling.node.rdb.RdbVisitor;
 import io.starling.node.rdb.ValuePart;
@@ -32,12 +33,19 @@ final class KeyDigests implements RdbVisitor {
     }
   }
 
+  private final TargetLimits limits;
   private final Consumer<Digest> out;
   private ValueDigest value = new ValueDigest();
   private @Nullable RdbKey current;
 
-  KeyDigests(Consumer<Digest> out) {
+  KeyDigests(TargetLimits limits, Consumer<Digest> out) {
+    this.limits = limits;
     this.out = out;
+  }
+
+  @Override
+  public int elementBytesMax() {
+    return limits.elementBytesMax();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.starling.node.importing.Loader;
 import io.starling.node.importing.RdbSurvey;
 import io.starling.node.importing.Retry;
 import io.starling.node.importing.TargetCluster;
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbFileReader;
 import io.starling.node.remote.ReconnectingClient;
@@ -61,6 +62,7 @@ public final class LiveImport implements AutoCloseable {
 
   private final AtomicLong omitted = new AtomicLong();
   private volatile Retry.Step<String> progress = () -> "Connecting";
+  private TargetLimits limits = TargetLimits.OLDER;
   private boolean targetChanged;
 
   /**
@@ -71,7 +73,7 @@ public final class LiveImport implements AutoCloseable {
     this.cutover = cutover;
     this.notices = notices;
     this.source = new Source(settings.source());
-    this.target = TargetCommands.client(settings.targets(), owner);
+    this.target = TargetCommands.patientClient(settings.targets(), owner);
     this.hold = new TargetHold(settings.targets(), owner);
   }
 
@@ -82,6 +84,7 @@ public final class LiveImport implements AutoCloseable {
         ScratchFile spooled = new ScratchFile(settings.spoolDirectory())) {
       source.requireSupported();
       requireUsableTarget();
+      limits = TargetCluster.limits(target.endpoint());
       every(PROGRESS_SECONDS, this::reportProgress);
       every(RENEWAL_SECONDS, hold::renew);
       return replicate(snapshot, new Spool(spooled.channel(), settings.spoolBytesMax()));
@@ -115,7 +118,8 @@ public final class LiveImport implements AutoCloseable {
             new Follower(
                 link,
                 spool,
-                new CommandStream(spool, start.offset(), header.database(), this::omit, notices),
+                new CommandStream(
+                    spool, start.offset(), header.database(), limits, this::omit, notices),
                 new BatchApplier(target, owner, this::omit, notices),
                 hold);
         notices.accept("Loaded " + loaded + " keys; following the source");
@@ -151,6 +155,7 @@ public final class LiveImport implements AutoCloseable {
     progress = () -> "Checking the snapshot";
     RdbSurvey survey =
         new RdbSurvey(
+            limits,
             omission -> {
               if (!settings.skipUnsupported()) {
                 name(omission.toString());
@@ -275,6 +280,7 @@ public final class LiveImport implements AutoCloseable {
           new Comparison(
                   expected::read,
                   found::read,
+                  limits,
                   key ->
                       Arrays.equals(key.name(), offsetKey)
                           || (key.expireAtMillis() != EntryHeader.NEVER

@@ -17,8 +17,14 @@ final class TargetCommands {
 
   private TargetCommands() {}
 
+  /** For the hold, which must turn to another node before its lease ends. */
   static ReconnectingClient client(List<Endpoint> nodes, String owner) {
     return new ReconnectingClient(nodes, TIMEOUT, greeting(owner));
+  }
+
+  /** For writes and snapshots, which may take minutes. */
+  static ReconnectingClient patientClient(List<Endpoint> nodes, String owner) {
+    return ReconnectingClient.patient(nodes, TIMEOUT, greeting(owner));
   }
 
   /** The name lets writes pass the hold. Weaker levels could lose or misread the stored offset. */

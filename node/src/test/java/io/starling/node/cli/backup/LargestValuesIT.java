@@ -15,24 +15,22 @@ import io.starling.node.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Finds the largest element that each command accepts, and takes it through backup and restore. */
+/** Takes elements that fill an entry, or are longer, through backup and restore. */
 class LargestValuesIT {
   private static final int MIB = 1 << 20;
-
-  /** Every limit that a command meets is this close below the size that a case starts with. */
-  private static final int SLACK_BYTES = 1024;
 
   private static RealNode node;
   private static RespClient client;
@@ -41,7 +39,7 @@ class LargestValuesIT {
 
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
-    node = RealNode.found(data, Map.of(Setting.REPLICAS, "1", Setting.SEGMENTS, "1"));
+    node = RealNode.found(data, Map.of(Setting.REPLICAS, "1", Setting.SEGMENTS, "16"));
     node.awaitReady(1);
     client =
         RespClient.connect(
@@ -55,39 +53,48 @@ class LargestValuesIT {
     node.close();
   }
 
-  /** {@code @n} is an argument of n MiB, and {@code ?n} the longest accepted one up to n MiB. */
+  /** {@code @n} is an argument of n MiB, and {@code *n} stands for n short ones. */
   @ParameterizedTest
-  @CsvSource({
-    "set k ?8, true",
-    "rpush k ?8, true",
-    "sadd k ?8, true",
-    "zadd k 1 ?6, false",
-    "hset k ?4 @8, false",
-    "hset k @7 v; hset k @7 ?8, false",
-    "xadd k 1-1 f ?8, true",
-    "xadd k 1-1 ?4 @7 @1 @0, false",
-    "xgroup create k ?8 0 mkstream, true",
-    "xadd k 1-1 f v; xgroup create k @7 0; xgroup createconsumer k @7 ?6, false",
-    "xadd k 1-1 f v; xgroup create k @5 0; xclaim k @5 @5 0 1-1 force, false"
-  })
-  void survivesBackupAndRestore(String commands, boolean alsoByDump) throws IOException {
-    int refused = -1;
-    int accepted = SLACK_BYTES;
-    while (commands.contains("?") && accepted - refused > 1) {
-      int middle = (accepted + refused) / 2;
-      if (write(commands, middle)) {
-        accepted = middle;
-      } else {
-        refused = middle;
-      }
+  @ValueSource(
+      strings = {
+        "set k @20",
+        "rpush k *3000 @8 @17 @9 *3000",
+        "sadd k *3000 @8 @17",
+        "zadd k 1 @9 2 small",
+        "hset k @7 @8 @9 v f @17 *3000",
+        "xadd k 1-1 f v; xadd k 1-2 @9 @9; xadd k 1-3 f v",
+        "xadd k 1-1 f v; xgroup create k @9 0; xclaim k @9 @9 0 1-1 force"
+      })
+  void survivesBackupAndRestore(String commands) throws IOException {
+    client.call("flushall");
+    for (String command : commands.split("; ", -1)) {
+      client.call(Stream.of(command.split(" ", -1)).flatMap(LargestValuesIT::arguments).toList());
     }
-    assertTrue(write(commands, accepted));
-    byte[] payload = assertRestored();
-    if (alsoByDump) {
-      List<byte[]> restore = RespClient.words("restore", "k", "0", "replace");
-      restore.add(3, payload);
-      client.call(restore);
-      assertArrayEquals(payload, dump());
+    assertRestored();
+  }
+
+  @Test
+  void anElementAboveTheSettingIsNamedAndLeavesNothing() throws IOException {
+    client.call("flushall");
+    client.call(
+        Stream.of("rpush", "k", "*3000", "@10").flatMap(LargestValuesIT::arguments).toList());
+    run(new BackupCommand());
+    client.call("flushall");
+    client.call("config", "set", "proto-max-bulk-len", "9mb");
+    try {
+      Screen screen = new Screen();
+      assertEquals(
+          1,
+          screen.run(
+              new RestoreCommand(),
+              directory.resolve("backup").toString(),
+              "--port=" + node.port()));
+      assertTrue(
+          screen.toString().matches("(?s).*key \"k\".*the limit is 9437184.*proto-max-bulk-len.*"),
+          screen::toString);
+      assertEquals(Reply.number(0), client.call("dbsize"));
+    } finally {
+      client.call("config", "set", "proto-max-bulk-len", "512mb");
     }
   }
 
@@ -97,40 +104,28 @@ class LargestValuesIT {
     List<byte[]> xadd = RespClient.words("xadd", "k", "1-1");
     xadd.addAll(Collections.nCopies(476_000, new byte[] {'f'}));
     client.call(xadd);
-    byte[] unused = assertRestored();
+    assertRestored();
   }
 
-  private byte[] assertRestored() throws IOException {
+  private void assertRestored() throws IOException {
     byte[] before = dump();
     run(new BackupCommand());
     client.call("flushall");
     run(new RestoreCommand());
     assertArrayEquals(before, dump());
-    return before;
   }
 
-  private static boolean write(String commands, int shorterBy) throws IOException {
-    client.call("flushall");
-    for (String command : commands.split("; ", -1)) {
-      client.send(
-          Stream.of(command.split(" ", -1)).map(word -> argument(word, shorterBy)).toList());
-      client.flush();
-      if (client.read() instanceof Reply.Failure) {
-        return false;
-      }
+  private static Stream<byte[]> arguments(String word) {
+    if (word.matches("\\*\\d+")) {
+      return IntStream.range(0, Integer.parseInt(word.substring(1)))
+          .mapToObj(i -> ("e" + i).getBytes(US_ASCII));
     }
-    return true;
-  }
-
-  private static byte[] argument(String word, int shorterBy) {
-    if (!word.matches("[@?]\\d")) {
-      return word.getBytes(US_ASCII);
+    if (!word.startsWith("@")) {
+      return Stream.of(word.getBytes(US_ASCII));
     }
-    byte[] bytes =
-        new byte
-            [Integer.parseInt(word.substring(1)) * MIB - (word.startsWith("?") ? shorterBy : 0)];
-    Arrays.fill(bytes, (byte) word.charAt(0));
-    return bytes;
+    byte[] bytes = new byte[Integer.parseInt(word.substring(1)) * MIB];
+    new SplittableRandom(bytes.length).nextBytes(bytes);
+    return Stream.of(bytes);
   }
 
   private static byte[] dump() throws IOException {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.Words;
+import io.starling.node.importing.TargetLimits;
 import io.starling.node.rdb.RdbFileWriter;
 import io.starling.node.rdb.RdbKey;
 import io.starling.node.rdb.RdbRecordWriter;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,7 @@ class FileSourceTest {
   @TempDir private Path directory;
   @TempDir private Path scratch;
   private final List<String> remarks = new ArrayList<>();
+  private TargetLimits limits = TargetLimits.OLDER;
 
   @Test
   void appliesTheIncrementsOfADirectoryToItsBase() throws IOException {
@@ -246,6 +249,21 @@ class FileSourceTest {
     assertTrue(remarks.stream().anyMatch(remark -> remark.contains(named)), remarks.toString());
   }
 
+  @Test
+  void replaysCommandsOfAnySizeForATargetWithLargeRequests() throws IOException {
+    limits = TargetLimits.LATEST;
+    String huge = "x".repeat(17 << 20);
+    Path file =
+        write(
+            "log",
+            commands(
+                "SET s " + huge, "RENAME s t", "RPUSH l a " + huge, "COPY l m", "LPOP m", "DEL l"));
+    Map<String, String> imported = read(file);
+    assertEquals(List.of(), remarks);
+    assertEquals(Set.of("0 m", "0 t"), imported.keySet());
+    imported.values().forEach(value -> assertTrue(value.strip().equals(huge)));
+  }
+
   private void assertRefused(Path path, String reason) {
     String message = String.valueOf(assertThrows(IOException.class, () -> read(path)).getMessage());
     assertTrue(message.contains(reason), message);
@@ -255,7 +273,7 @@ class FileSourceTest {
   private Map<String, String> read(Path path) throws IOException {
     Contents contents = new Contents();
     try (FileSource source = FileSource.open(path, remarks::add)) {
-      source.inspect(new RdbVisitor() {});
+      source.inspect(limits, new RdbVisitor() {});
       if (source.hasCommands()) {
         source.replay(scratch, omission -> remarks.add(omission.toString()));
       }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
+import io.starling.node.importing.TargetLimits;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ class CommandStreamTest {
 
   private final List<String> warnings = new ArrayList<>();
 
+  private TargetLimits limits = TargetLimits.OLDER;
+
   private CommandStream stream(String... commands) {
     StringBuilder wire = new StringBuilder();
     for (String command : commands) {
@@ -32,6 +35,7 @@ class CommandStreamTest {
         new ByteArrayInputStream(wire.toString().getBytes(US_ASCII)),
         0,
         3,
+        limits,
         omitted::add,
         warnings::add);
   }
@@ -112,5 +116,31 @@ class CommandStreamTest {
             "SET .*big.*8 MiB.*",
             "INCR .*16 databases"),
         omitted);
+  }
+
+  @Test
+  void aTargetWithLargeRequestsGetsLongArgumentsAndWholeTransactions() throws IOException {
+    limits = new TargetLimits(true, 10 << 20, 20 << 20);
+    String set = "SET big " + "x".repeat(9 << 20);
+    CommandStream stream =
+        stream(
+            "MULTI",
+            set,
+            set,
+            "INCR a",
+            "EXEC",
+            set + "x".repeat(2 << 20),
+            "MULTI",
+            set,
+            set,
+            set,
+            "INCR a",
+            "EXEC");
+    assertEquals(3, stream.nextBatch(1).size());
+    assertEquals(List.of(), warnings);
+    assertEquals(List.of(), stream.nextBatch(stream.offset() + 1));
+    assertLinesMatch(List.of("SET .*big.*10 MiB.*proto-max-bulk-len.*"), omitted);
+    assertEquals(3, stream.nextBatch(stream.offset() + 1).size());
+    assertLinesMatch(List.of("Applying a transaction in parts.*"), warnings);
   }
 }

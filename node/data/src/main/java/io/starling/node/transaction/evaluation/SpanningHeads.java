@@ -52,6 +52,7 @@ final class SpanningHeads {
 
   private final List<DatabaseChange> databaseChanges = new ArrayList<>();
   private DatabaseMap spaces = DatabaseMap.INITIAL;
+  private int stagingSegment;
 
   SpanningHeads(
       ReadSet reads,
@@ -67,15 +68,26 @@ final class SpanningHeads {
   }
 
   int spaceOf(int database) {
-    return (int) spaces.spaceOf(database);
+    return database == DatabaseMap.STAGING_DATABASE ? database : (int) spaces.spaceOf(database);
+  }
+
+  /** Keys of the staging space belong to this segment, whatever their names. */
+  void stageIn(int segment) {
+    stagingSegment = segment;
+  }
+
+  private int segmentOf(int database, Key key) {
+    return database == DatabaseMap.STAGING_DATABASE
+        ? stagingSegment
+        : layout.segmentOfKey(key.bytes());
   }
 
   static boolean isStored(int space) {
-    return space < DatabaseMap.DATABASES;
+    return space < DatabaseMap.DATABASES || space == DatabaseMap.STAGING_DATABASE;
   }
 
   @Nullable Entry get(int database, Key key) {
-    int segment = layout.segmentOfKey(key.bytes());
+    int segment = segmentOf(database, key);
     DatabaseKey name = new DatabaseKey(spaceOf(database), key);
     Entry entry = writtenIn(segment).get(name);
     if (entry == null) {
@@ -95,7 +107,7 @@ final class SpanningHeads {
 
   /** Needs no value. */
   @Nullable EntryHeader header(int database, Key key) {
-    int segment = layout.segmentOfKey(key.bytes());
+    int segment = segmentOf(database, key);
     DatabaseKey name = new DatabaseKey(spaceOf(database), key);
     budget.chargeAccess(key.length());
     Entry entry = writtenIn(segment).get(name);
@@ -134,9 +146,7 @@ final class SpanningHeads {
     Entry entry = head == null ? REMOVED : head;
     Entry before =
         undo.put(
-            writtenIn(layout.segmentOfKey(key.bytes())),
-            new DatabaseKey(spaceOf(database), key),
-            entry);
+            writtenIn(segmentOf(database, key)), new DatabaseKey(spaceOf(database), key), entry);
     budget.chargeAccess(entry.value().length);
     budget.chargeGrowth(
         before == null,

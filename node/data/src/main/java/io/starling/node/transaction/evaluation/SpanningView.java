@@ -22,6 +22,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.keyspace.DatabaseMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +31,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,8 @@ final class SpanningView implements SegmentView {
   private final List<Effect> effects = new ArrayList<>();
   private ClientContext context = ClientContext.DEFAULT;
   private int onlySegment = Transaction.ANY_SEGMENT;
+  private Supplier<byte @Nullable []> firstKey = () -> null;
+  private boolean staging;
 
   /** That of the running command. */
   private long nowMillis;
@@ -84,6 +88,7 @@ final class SpanningView implements SegmentView {
   Evaluated evaluate(Command command, Transaction transaction, IntFunction<Changes> export) {
     context = transaction.context();
     onlySegment = transaction.segment();
+    firstKey = () -> command.keys().firstKey(transaction.arguments());
     try {
       Reply reply = NestedCommands.EVALUATOR.evaluate(this, command, transaction.arguments());
       if (budget.misses() > 0) {
@@ -167,12 +172,12 @@ final class SpanningView implements SegmentView {
 
   @Override
   public @Nullable Entry get(Key key) {
-    return heads.get(context.database(), key);
+    return heads.get(database(), key);
   }
 
   @Override
   public @Nullable EntryHeader header(Key key) {
-    return heads.header(context.database(), key);
+    return heads.header(database(), key);
   }
 
   @Override
@@ -182,16 +187,16 @@ final class SpanningView implements SegmentView {
 
   @Override
   public void update(Key key, byte[] value, long expireAtMillis, int valueFlags) {
-    if (header(key) == null) {
+    if (header(key) == null && !staging) {
       notify(EventClass.NEW_KEY, "new", key);
     }
-    heads.put(context.database(), key, new Change(value, expireAtMillis, valueFlags).preview());
+    heads.put(database(), key, new Change(value, expireAtMillis, valueFlags).preview());
   }
 
   @Override
   public void delete(Key key) {
     if (header(key) != null) {
-      heads.put(context.database(), key, null);
+      heads.put(database(), key, null);
     }
   }
 
@@ -252,6 +257,17 @@ final class SpanningView implements SegmentView {
   @Override
   public void setContext(ClientContext changed) {
     context = changed;
+  }
+
+  /** The staging space is that of the segment of the request's first key. */
+  @Override
+  public void useStaging(boolean on) {
+    staging = on;
+    heads.stageIn(services.layout().segmentOfKey(Objects.requireNonNull(firstKey.get())));
+  }
+
+  private int database() {
+    return staging ? DatabaseMap.STAGING_DATABASE : context.database();
   }
 
   @Override

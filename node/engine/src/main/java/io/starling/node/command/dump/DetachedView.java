@@ -12,13 +12,19 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
 /**
  * Lets the value classes read one value outside a segment. Every key has that value, and work has
  * no limit.
  */
-record DetachedView(Entry head, Pages pages) implements SegmentView {
+record DetachedView(Entry head, Pages pages, LongConsumer holds) implements SegmentView {
+  @Override
+  public void hold(long bytes) {
+    holds.accept(bytes);
+  }
+
   @Override
   public Entry get(Key key) {
     return head;

@@ -27,8 +27,8 @@ import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.dump.LoadProgress.Outcome;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.command.string.StringValue;
 import io.starling.node.command.spec.Trait;
+import io.starling.node.command.string.StringValue;
 import io.starling.node.rdb.PartCodec;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbInput;
@@ -70,7 +70,7 @@ public final class LoadCommands {
                   "Adds a piece to an imported value, which stays hidden until its last piece.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE, DANGEROUS)
-              .traits(LARGE_WRITE, Trait.STAYS_AT_PRIMARY),
+              .traits(LARGE_WRITE),
           row("loadend", 3, flags(WRITE, NOSCRIPT, NO_MULTI), key(OVERWRITE), LoadCommands::loadEnd)
               .since("7.0.0", "Frees the hidden state of LOADPIECE.")
               .reply(SMALL, NO_TIPS)

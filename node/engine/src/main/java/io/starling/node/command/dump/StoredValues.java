@@ -21,6 +21,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Visits a stored value part by part, with all counts, in memory that does not depend on its size.
@@ -33,7 +34,15 @@ public final class StoredValues {
    * same instant as the head.
    */
   public static void visit(Entry head, Pages pages, Consumer<ValuePart> visitor) {
-    visit(new DetachedView(head, pages), Key.of(Tree.EMPTY), head, visitor);
+    visit(head, pages, bytes -> {}, visitor);
+  }
+
+  /**
+   * @param holds is told before much heap is taken, as {@link SegmentView#hold} is
+   */
+  public static void visit(
+      Entry head, Pages pages, LongConsumer holds, Consumer<ValuePart> visitor) {
+    visit(new DetachedView(head, pages, holds), Key.of(Tree.EMPTY), head, visitor);
   }
 
   /** Visits a head that the view has returned for this key, within the limits of the request. */

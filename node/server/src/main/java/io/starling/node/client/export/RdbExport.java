@@ -37,7 +37,7 @@ public record RdbExport(
   private static final int MARK_RANDOM_BYTES = 20;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Blocks. Writes nothing unless the snapshot could be taken. */
+  /** Blocks. Writes nothing but empty lines unless the snapshot could be taken. */
   void write(SyncOptions options, OutputStream client) throws IOException {
     byte[] random = new byte[MARK_RANDOM_BYTES];
     RANDOM.nextBytes(random);
@@ -61,7 +61,9 @@ public record RdbExport(
   private RdbFileWriter writeData(SyncOptions options, String mark, OutputStream out)
       throws IOException {
     try (ClusterSnapshot snapshot =
-        options.keys() ? snapshots.take(RANDOM.nextLong(), transactions) : null) {
+        options.keys()
+            ? snapshots.take(RANDOM.nextLong(), transactions, () -> keepAlive(out))
+            : null) {
       out.write(("$EOF:" + mark + "\r\n").getBytes(ISO_8859_1));
       RdbFileWriter file = new RdbFileWriter(out);
       if (snapshot != null) {
@@ -73,6 +75,16 @@ public record RdbExport(
         snapshot.writeTo(file.records());
       }
       return file;
+    }
+  }
+
+  /** As Redis does before a snapshot, so that the client does not time out. */
+  private static void keepAlive(OutputStream out) {
+    try {
+      out.write('\n');
+      out.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
