@@ -32,13 +32,10 @@ public record RunSetup(
 
   /** A run of nodes that are broken on purpose. */
   public static RunSetup of(long seed, Supplier<Sabotage> sabotage) {
+    boolean large =
+        Math.floorMod(seed + 1, LARGE_ONE_IN) == 0 || sabotage.get().concernsLargeRequests();
     return new RunSetup(
-        seed,
-        sabotage,
-        Incidents.NONE,
-        /* gossips= */ false,
-        Math.floorMod(seed + 1, LARGE_ONE_IN) == 0,
-        Detail.NOTHING);
+        seed, sabotage, Incidents.NONE, /* gossips= */ false, large, Detail.NOTHING);
   }
 
   /** The same run, without some of what is done to the cluster. */

@@ -119,8 +119,8 @@ public final class Simulation {
   }
 
   /** False if the seed draws no workload that could report one of these invariants. */
-  public static boolean checksAny(long seed, List<Invariant> invariants) {
-    ConnectionWorkloads drawn = new Simulation(RunSetup.of(seed), 0).connections;
+  public static boolean checksAny(RunSetup setup, List<Invariant> invariants) {
+    ConnectionWorkloads drawn = new Simulation(setup, 0).connections;
     return !invariants.stream().allMatch(drawn::leaveUnchecked);
   }
 
@@ -197,7 +197,7 @@ public final class Simulation {
     cluster.witness().moves().calm(queue.nowNanos());
     runUntil(upgrade::isComplete, RECOVERY_MAX, () -> everywhere("the upgrade is not finalized"));
     recover();
-    if (applications.spanSegments() || connections.spanSegments()) {
+    if (setup.large() || applications.spanSegments() || connections.spanSegments()) {
       runUntil(new TransactionCleanup(cluster)::isComplete, RECOVERY_MAX, health::whyNotWhole);
     }
     cluster.character().rest().ifPresent(this::comeToRest);
@@ -207,7 +207,22 @@ public final class Simulation {
     runUntil(this::isIdle, RECOVERY_MAX, () -> everywhere("reads get no reply"));
     judge();
     recover();
+    if (setup.large()) {
+      awaitEndOfLargeRequests();
+    }
     runUntil(health::auditPages, RECOVERY_MAX, () -> everywhere("garbage is not freed"));
+  }
+
+  private void awaitEndOfLargeRequests() {
+    runUntil(
+        () -> health.leftOfLargeRequests() == null,
+        RECOVERY_MAX,
+        () -> {
+          throw new InvariantViolatedException(
+              Invariant.I37,
+              InvariantViolatedException.NO_SEGMENT,
+              String.valueOf(health.leftOfLargeRequests()));
+        });
   }
 
   private boolean isIdle() {

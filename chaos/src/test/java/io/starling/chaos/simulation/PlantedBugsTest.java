@@ -74,7 +74,7 @@ class PlantedBugsTest {
   void findsWhatIsWrong(PlantedBug bug) {
     assertTrue(
         seedsFor(bug)
-            .filter(seed -> Simulation.checksAny(seed, bug.breaks()))
+            .filter(seed -> Simulation.checksAny(RunSetup.of(seed, bug::sabotage), bug.breaks()))
             .mapToObj(seed -> Simulation.run(RunSetup.of(seed, bug::sabotage)).failure())
             .anyMatch(bug::isFoundBy),
         () -> bug + " was not found within " + SEEDS_MAX + " seeds: " + bug.story());

@@ -29,7 +29,7 @@ class SimulationTest {
         .mapToLong(
             invariant ->
                 LongStream.rangeClosed(1, 1_000)
-                    .filter(seed -> Simulation.checksAny(seed, List.of(invariant)))
+                    .filter(seed -> Simulation.checksAny(RunSetup.of(seed), List.of(invariant)))
                     .findFirst()
                     .orElseThrow())
         .distinct()

@@ -44,7 +44,8 @@ public final class Coverage {
           ShortcutOutcome.class,
           ForwardMessage.class,
           StepStatus.class,
-          Observation.class);
+          Observation.class,
+          LargeEvent.class);
 
   /** What a replica may answer; the other codes are those of the ports for clients. */
   private static final List<ErrorCode> REFUSALS =

@@ -37,6 +37,7 @@ public enum Invariant {
   I34("SCAN returns every key that exists throughout, and none that never exists meanwhile"),
   I35("a script is atomic and applied at most once, within and across segments"),
   I36("a snapshot shows one instant of the cluster between its request and its end"),
+  I37("a large request leaves no staged file and no share of memory behind"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

@@ -1,11 +1,13 @@
 package io.starling.chaos.simulation.cluster;
 
+import io.starling.antientropy.copy.KeyTally;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.check.PageAudit;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.Replica;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.keyspace.DatabaseMap;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,28 @@ public final class Health {
       }
     }
     return whyIsRoomGranted();
+  }
+
+  /** What large requests have left behind (I37); null if nothing. */
+  public @Nullable String leftOfLargeRequests() {
+    for (Machine machine : cluster.machines()) {
+      NodeProcess process = machine.process();
+      if (process != null && process.transactions().heldBytes() != 0) {
+        return machine + " holds " + process.transactions().heldBytes() + " bytes of its budget";
+      }
+    }
+    for (Configuration latest : latest()) {
+      Replica primary = cluster.replica(latest.primary(), latest.segment());
+      SegmentCopy copy = primary == null ? null : primary.copy();
+      KeyTally staged = new KeyTally();
+      if (copy != null) {
+        copy.census().addTo(staged, DatabaseMap.STAGING_SPACE);
+      }
+      if (staged.keys() > 0) {
+        return "segment " + latest.segment() + " holds " + staged.keys() + " staged files";
+      }
+    }
+    return null;
   }
 
   /** Whether all garbage is freed, so that every primary's pages could be checked. */

@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.cluster;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.gossip.agreement.AgreementMessage.Decided;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.DispatcherHost;
 import io.starling.node.forwarding.RequestDispatcher;
@@ -20,6 +21,7 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +124,18 @@ final class NodeDispatcher implements DispatcherHost {
 
   @Override
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
-    return process.evaluate(request, reply);
+    if (context.sabotage().reportsOutgrown()) {
+      return process.evaluate(request, reply);
+    }
+    return process.evaluate(
+        request,
+        answer -> {
+          if (Outgrown.is(answer) && Objects.requireNonNull(request.command()).runsAgainAsItIs()) {
+            runLarge(request, reply::receive);
+          } else {
+            reply.receive(answer);
+          }
+        });
   }
 
   @Override

@@ -48,7 +48,9 @@ final class NodeRuns implements RunDispatcher.Loop {
     this.process = process;
     this.dispatcher = dispatcher;
     this.runs = new RunDispatcher(dispatcher, this);
-    this.packs = (machine.index() + incarnation) % UNPACKED_ONE_IN != 0;
+    boolean usual = (machine.index() + incarnation) % UNPACKED_ONE_IN != 0;
+    // A request that takes a shortcut cannot become large.
+    this.packs = context.large().isTiny() != usual;
   }
 
   /** Serves the request of a client. */

@@ -1,6 +1,9 @@
 package io.starling.chaos.simulation.cluster;
 
+import io.starling.chaos.simulation.check.Coverage;
+import io.starling.chaos.simulation.check.LargeEvent;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.StepStatus;
@@ -58,6 +61,10 @@ final class NodeTransactions {
     driver.runLarge(request, reply);
   }
 
+  long heldBytes() {
+    return workers.memory().usedBytes();
+  }
+
   void end() {
     workers.end();
   }
@@ -107,8 +114,17 @@ final class NodeTransactions {
   }
 
   private void note(int segment, Step step, Reply reply) {
+    Coverage coverage = context.witness().coverage();
+    if (step.hasStage()) {
+      coverage.happened(
+          step.getStage().getFile() == 0 ? LargeEvent.LOG_STAGED : LargeEvent.VALUE_STAGED);
+    } else if (step.getFetch().getPagesCount() > 0) {
+      coverage.happened(LargeEvent.PAGES_FETCHED);
+    } else if (LargeLock.is(reply)) {
+      coverage.happened(LargeEvent.LOCK_AWAITED);
+    }
     if (reply instanceof Reply.Status(String status)) {
-      context.witness().coverage().happened(StepStatus.valueOf(status));
+      coverage.happened(StepStatus.valueOf(status));
     }
     context
         .witness()

@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.cluster;
 
+import io.starling.chaos.simulation.check.LargeEvent;
 import io.starling.chaos.simulation.world.Coroutine;
 import io.starling.node.command.CommandServices;
 import io.starling.node.transaction.RequestMemory;
@@ -58,6 +59,10 @@ final class NodeWorkers implements Workers {
 
   @Override
   public Worker open() {
+    context.witness().coverage().happened(LargeEvent.STARTED);
+    if (memory.waitingCount() > 0) {
+      context.witness().coverage().happened(LargeEvent.QUEUED_FOR_MEMORY);
+    }
     return new QueuedWorker();
   }
 
@@ -141,6 +146,7 @@ final class NodeWorkers implements Workers {
 
     @Override
     public ScratchFile newScratchFile() {
+      context.witness().coverage().happened(LargeEvent.SCRATCH_FILE_USED);
       return new HeapFile();
     }
   }

@@ -146,6 +146,18 @@ public interface Sabotage {
     return real;
   }
 
+  /** Whether it shows only where requests are large. */
+  default boolean concernsLargeRequests() {
+    return false;
+  }
+
+  /**
+   * Whether a primary's dispatcher learns that a request is outgrown, and holds those behind it.
+   */
+  default boolean reportsOutgrown() {
+    return true;
+  }
+
   /** A node has appended a write to its journal. */
   default void journalled(Write write) {}
 }

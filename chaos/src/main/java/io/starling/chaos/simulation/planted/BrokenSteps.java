@@ -121,11 +121,11 @@ final class BrokenSteps {
     return Steps.parse(Locked.parser(), ((Reply.Bulk) reply).bytes()).getGrant();
   }
 
-  private static Reply take(SegmentView view, Step.Builder step) {
+  static Reply take(SegmentView view, Step.Builder step) {
     return view.takeStep(step.build().toByteArray());
   }
 
-  private static Sabotage evaluating(KindCase kind, BiFunction<SegmentView, Step, Reply> broken) {
+  static Sabotage evaluating(KindCase kind, BiFunction<SegmentView, Step, Reply> broken) {
     return BrokenCommands.replacing(
         "segment.transaction",
         (view, words) -> {

@@ -301,7 +301,39 @@ public enum PlantedBug {
       "a snapshot begins its parts without locking the segments",
       BrokenConnections::cutsWithoutLocks),
   UNCOMMITTED_SHORTCUT(
-      List.of(I4), "a shortcut reads a key that has an uncommitted write", BrokenShortcuts::new);
+      List.of(I4), "a shortcut reads a key that has an uncommitted write", BrokenShortcuts::new),
+  OVERTAKEN_LARGE_REQUEST(
+      List.of(I26),
+      "later requests of a connection pass one that has become large",
+      BrokenLargeRequests::letsFollowersPass),
+  UNLOCKED_LARGE_REQUEST(
+      List.of(I4),
+      "a large request reads its keys without locking them",
+      BrokenLargeRequests::locksNothing),
+  LOST_FETCHED_PAGES(
+      List.of(I20),
+      "a large request takes fetched pages for absent ones",
+      BrokenLargeRequests::losesFetchedPages),
+  IMMORTAL_STAGED_FILE(
+      List.of(Invariant.I37),
+      "a staged file outlives its lock",
+      BrokenLargeRequests::keepsStagedFiles),
+  EXPIRED_STAGED_FILE(
+      List.of(I21, I22),
+      "the staged files of a prepared request expire",
+      BrokenLargeRequests::expiresStagedFiles),
+  UNRECORDED_LOG(
+      List.of(I23),
+      "an anchor stores its log without a commit record",
+      BrokenLargeRequests::decidesWithoutRecord),
+  UNLOCKED_LOG(
+      List.of(I4, I17, I19, I20, I21, I22),
+      "a new primary does not lock the keys of a log that it applies",
+      BrokenLargeRequests::restoresOtherLocks),
+  HALF_APPLIED_LOG(
+      List.of(I4, I19, I20, I22),
+      "only the first part of a log is applied",
+      BrokenLargeRequests::appliesOnePart);
 
   @SuppressWarnings("ImmutableEnumChecker") // From List.of.
   private final List<Invariant> breaks;

@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.seeds;
 
+
 import io.starling.chaos.report.Table;
 import io.starling.chaos.simulation.RunReport;
 import io.starling.chaos.simulation.RunSetup;
@@ -71,7 +72,7 @@ public record PlantedSearch(long first, int seedsMax) {
 
   private static @Nullable Result bySeeds(PlantedBug bug, LongStream seeds) {
     return seeds
-        .filter(seed -> Simulation.checksAny(seed, bug.breaks()))
+        .filter(seed -> Simulation.checksAny(RunSetup.of(seed, bug::sabotage), bug.breaks()))
         .mapToObj(
             seed ->
                 new Result(

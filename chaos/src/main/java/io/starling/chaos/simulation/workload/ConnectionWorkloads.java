@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class ConnectionWorkloads {
 
   private static final int ONE_RUN_IN = 12;
+  private static final int ONE_LARGE_RUN_IN = 6;
   private static final int CONNECTIONS = 3;
 
   /** Above the numbers of all other clients. */
@@ -38,7 +39,8 @@ public final class ConnectionWorkloads {
     this.random = random;
     for (WorkloadKind kind : WorkloadKind.values()) {
       SplittableRandom own = random.split();
-      if (own.nextInt(ONE_RUN_IN) == 0 && kind.fits(cluster.character())) {
+      int oneIn = cluster.character().large().isTiny() ? ONE_LARGE_RUN_IN : ONE_RUN_IN;
+      if (own.nextInt(oneIn) == 0 && kind.fits(cluster.character())) {
         drawn.put(kind, own);
       }
     }

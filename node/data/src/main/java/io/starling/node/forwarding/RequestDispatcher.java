@@ -9,7 +9,6 @@ import io.starling.node.replication.protocol.Evaluation.Reason;
 import io.starling.node.replication.protocol.Evaluation.Taken;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReadReceiver;
-import io.starling.node.replication.protocol.SegmentPause;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.AnswerPart;
@@ -69,7 +68,7 @@ public final class RequestDispatcher {
   private final Deferrals deferrals;
   private final Consumer<Attempt> handedBack;
   private final Forwards forwarded;
-  private final RejectedPipelines rejectedPipelines;
+  private final Refusals refusals;
   private final AnswerSender answers;
   private final OverloadTimeouts timeouts;
   private int awaitingWord;
@@ -90,8 +89,9 @@ public final class RequestDispatcher {
     this.settings = settings;
     this.timeoutNanos = settings.timeout().toNanos();
     this.forwards = forwards;
-    this.rejectedPipelines = new RejectedPipelines(settings.longestWait().toNanos());
+
     this.answers = new AnswerSender(context::send, settings.partBytes());
+    this.refusals = new Refusals(context, answers, settings);
     this.forwarded = new Forwards(firstId, idStep, order, settings, context::tryAgainSoon);
     this.deferrals = new Deferrals(context, order, timeoutNanos);
     this.handedBack = deferrals::handedBack;
@@ -153,7 +153,7 @@ public final class RequestDispatcher {
   }
 
   boolean refusesNothingOf(NodeId peer, long connection) {
-    return rejectedPipelines.includeNothingOf(peer, connection) && !answers.isCrowded(peer);
+    return refusals.includeNothingOf(peer, connection);
   }
 
   AnswerSender answers() {
@@ -292,24 +292,13 @@ public final class RequestDispatcher {
     ReplyReceiver sendBack =
         reply -> answers.answer(from, message.id(), reply, message.request().mayWrite());
     Attempt attempt = begin(message.request(), sendBack, now);
-    if (rejectedPipelines.include(from, message)
-        || (answers.isCrowded(from) && !attempt.mayWrite())) {
-      refuseForwarded(from, message.id(), message.request(), now);
+    if (refusals.include(from, message)) {
+      refusals.refuse(from, message.id(), message.request(), now.monotonicNanos());
       return;
     }
     switch (context.submit(message.request(), attempt, now)) {
-      case Taken taken -> underWay.add(attempt, it -> handBack(from, message.id(), it, now));
+      case Taken taken -> underWay.add(attempt, it -> refusals.handBack(from, message.id(), it));
       case NotServed notServed -> sendBack(from, message.id(), notServed, attempt, now);
-    }
-  }
-
-  private void handBack(NodeId from, long id, Attempt attempt, Now now) {
-    Reply deferral = attempt.takeDeferral();
-    if (deferral == null) {
-      refuseForwarded(from, id, attempt.request(), now);
-    } else {
-      rejectedPipelines.add(from, attempt.request(), context.nanos());
-      answers.answer(from, id, deferral, /* mayHaveWritten= */ false);
     }
   }
 
@@ -324,23 +313,9 @@ public final class RequestDispatcher {
           boolean unused = context.send(from, new NotServedHere(id));
         };
     if (!attempt.isFollowerRead()) {
-      refuseForwarded(from, id, attempt.request(), now);
+      refusals.refuse(from, id, attempt.request(), now.monotonicNanos());
     } else if (!takes(attempt, refuse, now)) {
       refuse.run();
-    }
-  }
-
-  private void refuseForwarded(NodeId from, long id, SegmentRequest request, Now now) {
-    rejectedPipelines.add(from, request, now.monotonicNanos());
-    reportIfAnotherLeads(from, request.segment());
-    boolean resuming = context.pauseOf(request.segment()) == SegmentPause.RESUMING;
-    boolean unused = context.send(from, new NotServedHere(id, resuming));
-  }
-
-  /** Goes before the refusal: or else it would come back, until the news has got around. */
-  private void reportIfAnotherLeads(NodeId asker, int segment) {
-    if (!context.self().equals(context.primaryOf(segment))) {
-      context.tellWhoLeads(asker, segment);
     }
   }
 
@@ -455,7 +430,7 @@ public final class RequestDispatcher {
     timeouts.tick(now.monotonicNanos());
     goOn(now);
     endOldDoubts(now);
-    rejectedPipelines.expire(now.monotonicNanos());
+    refusals.tick(now.monotonicNanos());
     answers.tick();
     deferrals.tick(now.monotonicNanos());
     tryAgain(now);

@@ -3,12 +3,15 @@ package io.starling.node.forwarding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LoopCounter;
 import io.starling.node.replication.protocol.Now;
+import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
+import io.starling.node.routing.LargeLock;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
@@ -42,6 +45,7 @@ class RequestDispatcherPipelineTest {
 
   private void pass(Duration time) {
     nowNanos += time.toNanos();
+    context.nanos = nowNanos;
     dispatcher.tick(now());
   }
 
@@ -84,6 +88,51 @@ class RequestDispatcherPipelineTest {
     context.taken.get(1).receive(Reply.OK);
     assertEquals(List.of("answered"), first);
     assertEquals(List.of(), second);
+  }
+
+  @Test
+  void laterRequestsWaitForAnOutgrownOneHoweverLongItRuns() {
+    List<String> first = pipeline("LRANGE k 0 -1");
+    List<String> second = pipeline("LLEN k");
+
+    dispatcher.answered(new ForwardMessage.Answer(100, Outgrown.REPLY), now());
+    dispatcher.answered(new NotServedHere(104), now());
+    for (int seconds = 0; seconds < 60; seconds++) {
+      pass(Duration.ofSeconds(1));
+    }
+    assertEquals(List.of(2, 1), List.of(context.sent.size(), context.large.size()));
+
+    context.large.getFirst().accept(Reply.OK);
+    dispatcher.tryAgain(now());
+    assertEquals(List.of(List.of("answered"), List.of()), List.of(first, second));
+    assertEquals(List.of("LLEN", true), List.of(sentCommand(2), context.forward(2).resumes()));
+  }
+
+  @Test
+  void aPrimaryRefusesWhatFollowsAnOutgrownRequest() {
+    context.primary = SELF;
+    dispatcher.serveForwarded(OTHER, new Forward(7, request("SORT k STORE j", 1)), now());
+    context.taken.getFirst().receive(Outgrown.REPLY);
+    dispatcher.serveForwarded(OTHER, new Forward(8, request("DEL k", 1)), now());
+    dispatcher.serveForwarded(OTHER, new Forward(9, request("DEL k", 2)), now());
+
+    assertEquals(
+        List.of(new ForwardMessage.Answer(7, Outgrown.REPLY), new NotServedHere(8)), context.sent);
+    assertEquals(2, context.taken.size());
+  }
+
+  @Test
+  void aRequestWaitsForALargeLockUpToTheSetting() {
+    context.primary = SELF;
+    List<String> told = pipeline("INCR k");
+    for (int seconds = 0; seconds <= context.lockTimeout().toSeconds(); seconds++) {
+      context.taken.getLast().receive(LargeLock.REPLY);
+      pass(Duration.ofSeconds(1));
+    }
+    assertEquals(List.of(), told);
+
+    context.taken.getLast().receive(LargeLock.REPLY);
+    assertEquals(List.of("TRYAGAIN"), told);
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random transactions on the real view, behind queued writes and while garbage is being freed. */
@@ -80,11 +81,14 @@ class KeyspaceAgainstRedisTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {8, 10})
-  void transactionsAcrossSegmentsGiveTheSameReplies(long seed) throws IOException {
+  @CsvSource({"8, false", "10, false", "12, true", "14, true"})
+  void transactionsAcrossSegmentsGiveTheSameReplies(long seed, boolean large) throws IOException {
     Random random = new Random(seed);
     CommandTemplates templates = new CommandTemplates(ON_KEYS, random, word -> fill(word, random));
     TransactionGroup cluster = new TransactionGroup(1);
+    if (large) {
+      cluster.runAllOnWorkers();
+    }
     try (Differential reference = new Differential(seed)) {
       for (int step = 0; step < 1_500; step++) {
         List<List<byte[]>> commands =

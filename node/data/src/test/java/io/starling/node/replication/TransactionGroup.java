@@ -1,10 +1,15 @@
 package io.starling.node.replication;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.starling.antientropy.copy.KeyTally;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.catalog.MemoryCatalog;
 import io.starling.node.command.Access;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.CommandServices;
+import io.starling.node.command.LargeLimits;
+import io.starling.node.command.TurnLimits;
 import io.starling.node.command.Words;
 import io.starling.node.command.engine.Programs;
 import io.starling.node.command.reply.ErrorCode;
@@ -28,6 +33,7 @@ import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.keyspace.DatabaseMap;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,6 +57,14 @@ public final class TransactionGroup implements CommandServices {
 
   final TestGroup group;
   final TransactionDriver driver;
+  final TestWorkers workers = new TestWorkers(this, done -> awaitUntil("a worker's step", done));
+  TurnLimits turnLimits = TurnLimits.DEFAULT;
+  LargeLimits limits = LargeLimits.DEFAULT;
+
+  /** Of transactions, on the loop or on a worker. */
+  int evaluations;
+
+  long evaluatedUnits;
 
   /** The driver's steps that are never delivered. */
   Predicate<Step> lost = step -> false;
@@ -108,6 +122,10 @@ public final class TransactionGroup implements CommandServices {
     group.services = this;
     SegmentRouter lossy =
         (request, reply) -> {
+          if (!request.isTransactionStep()) {
+            submit(request, reply);
+            return;
+          }
           Step step = Steps.parse(Step.parser(), request.arguments().get(1));
           if (repeated.test(step)) {
             submit(edited(request, step), dropped -> {});
@@ -124,7 +142,7 @@ public final class TransactionGroup implements CommandServices {
         new TransactionDriver(
             lossy,
             this,
-            new NoWorkers(),
+            workers,
             () -> group.nanos,
             () -> group.now().wallMillis() + driverAheadMillis,
             new SplittableRandom(1));
@@ -170,6 +188,28 @@ public final class TransactionGroup implements CommandServices {
   @Override
   public int pageBytes() {
     return pageBytes;
+  }
+
+  @Override
+  public TurnLimits turnLimits() {
+    return turnLimits;
+  }
+
+  @Override
+  public LargeLimits limits() {
+    return limits;
+  }
+
+  @Override
+  public void coordinated(List<Integer> segments, long units, long began) {
+    evaluations++;
+    evaluatedUnits += units;
+  }
+
+  /** From now on, every transaction of the driver is large. */
+  public void runAllOnWorkers() {
+    workers.enabled = true;
+    turnLimits = new TurnLimits(Long.MAX_VALUE, 11 << 20, 12 << 20, 1, 0);
   }
 
   @Override
@@ -227,8 +267,18 @@ public final class TransactionGroup implements CommandServices {
         () ->
             copies.stream()
                 .noneMatch(
-                    copy -> copy.census().hasGarbage() || copy.census().hasTransactionRecords()));
+                    copy ->
+                        copy.census().hasGarbage()
+                            || copy.census().hasTransactionRecords()
+                            || stagedFiles(copy) > 0));
+    assertEquals(0, workers.openFiles);
     copies.forEach(StoredSegment::assertOwnsAllPages);
+  }
+
+  static long stagedFiles(SegmentCopy copy) {
+    KeyTally staged = new KeyTally();
+    copy.census().addTo(staged, DatabaseMap.STAGING_SPACE);
+    return staged.keys();
   }
 
   void awaitUntil(String what, BooleanSupplier condition) {
@@ -240,6 +290,9 @@ public final class TransactionGroup implements CommandServices {
           driver.tick();
           recovery.tick(group.nanos);
           deliver();
+          while (workers.enabled && !condition.getAsBoolean() && workers.runTask()) {
+            deliver();
+          }
           return condition.getAsBoolean();
         });
   }

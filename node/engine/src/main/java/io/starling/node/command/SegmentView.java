@@ -1,6 +1,5 @@
 package io.starling.node.command;
 
-import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.Reply;
@@ -199,12 +198,12 @@ public interface SegmentView {
    * longer than an entry, this returns only where it may be stored in pages.
    */
   default void checkValue(long length) {
-    Limits.checkValue(length);
+    allowance().checkValue(length);
   }
 
   /** To be called as a reply grows, with its size so far. It reserves no memory. */
   default void checkReply(long bytes) {
-    Limits.checkReply(bytes);
+    allowance().checkReply(bytes);
   }
 
   /**
@@ -213,14 +212,16 @@ public interface SegmentView {
    *
    * @throws LimitExceededException if there is not enough
    */
-  default void hold(long bytes) {}
+  default void hold(long bytes) {
+    allowance().hold(bytes);
+  }
 
   /**
    * Whether a worker evaluates the request, under {@link CommandServices#limits}. Elsewhere, what
    * exceeds a limit of the event loop throws {@link #tooLarge}.
    */
   default boolean isLarge() {
-    return false;
+    return allowance().isLarge();
   }
 
   /**
@@ -228,7 +229,11 @@ public interface SegmentView {
    * run again as a large request, otherwise one with this message.
    */
   default LimitExceededException tooLarge(String message) {
-    return new LimitExceededException(message);
+    return allowance().tooLarge(message);
+  }
+
+  default Allowance allowance() {
+    return Allowance.FIXED;
   }
 
   /**

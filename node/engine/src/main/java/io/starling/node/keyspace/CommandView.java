@@ -1,13 +1,13 @@
 package io.starling.node.keyspace;
 
 import io.starling.antientropy.copy.KeyTally;
+import io.starling.node.command.Allowance;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.Effect;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.KeyActivity;
-import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.Pages;
 import io.starling.node.command.PrimaryState;
 import io.starling.node.command.SegmentView;
@@ -39,11 +39,6 @@ public final class CommandView implements SegmentView {
 
   /** Sweeping a retired space costs a scan, however few keys it has. */
   private static final int FLUSH_UNITS = 1_000;
-
-  /** Receives the client keys that a write changes. */
-  public interface ChangedKeys {
-    void changed(int database, Key key, boolean removed);
-  }
 
   private final ViewSource source;
   private final Overlay entries;
@@ -160,7 +155,8 @@ public final class CommandView implements SegmentView {
     charge(FLUSH_UNITS);
     for (int database = 0; database < DatabaseMap.DATABASES; database++) {
       if ((databases & (1 << database)) != 0 && tally(database).keys() > 0 && heads.hasSpaces()) {
-        store(entries.databases().flush(database, source.copy().census().highestSpace()));
+        entries.putDatabases(
+            entries.databases().flush(database, source.copy().census().highestSpace()));
       }
     }
     replacedDatabases |= databases;
@@ -171,13 +167,9 @@ public final class CommandView implements SegmentView {
     heads.requireSpaces();
     guard.checkAllKeys();
     if (first != second && tally(first).keys() + tally(second).keys() > 0) {
-      store(entries.databases().swap(first, second));
+      entries.putDatabases(entries.databases().swap(first, second));
       replacedDatabases |= (1 << first) | (1 << second);
     }
-  }
-
-  private void store(DatabaseMap databases) {
-    entries.put(StoredKeys.DATABASES, Change.system(databases.encode()));
   }
 
   @Override
@@ -264,23 +256,8 @@ public final class CommandView implements SegmentView {
   }
 
   @Override
-  public void checkValue(long length) {
-    entries.budget().checkValue(length);
-  }
-
-  @Override
-  public void checkReply(long bytes) {
-    entries.budget().checkReply(bytes);
-  }
-
-  @Override
-  public void hold(long bytes) {
-    entries.budget().hold(bytes);
-  }
-
-  @Override
-  public LimitExceededException tooLarge(String message) {
-    return entries.budget().tooLarge(message);
+  public Allowance allowance() {
+    return entries.budget();
   }
 
   @Override

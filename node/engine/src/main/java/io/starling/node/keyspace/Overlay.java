@@ -140,6 +140,10 @@ final class Overlay {
     return map == null ? databasesBefore() : map;
   }
 
+  void putDatabases(DatabaseMap databases) {
+    put(StoredKeys.DATABASES, Change.system(databases.encode()));
+  }
+
   /** The map without the request's own changes. */
   DatabaseMap databasesBefore() {
     DatabaseMap map = null;

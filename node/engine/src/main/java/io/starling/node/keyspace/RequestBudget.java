@@ -1,5 +1,6 @@
 package io.starling.node.keyspace;
 
+import io.starling.node.command.Allowance;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.CommandServices;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * about 100 ns. A request that can become large has the {@link TurnLimits}; any other has the fixed
  * {@link Limits}.
  */
-final class RequestBudget {
+final class RequestBudget implements Allowance {
   /** More than an entry takes in a message besides its key and value. */
   private static final int ENTRY_OVERHEAD_BYTES = 32;
 
@@ -117,8 +118,8 @@ final class RequestBudget {
     return outermost != null && isLimited() ? outermost.writeBytesMax() : Limits.REQUEST_BYTES_MAX;
   }
 
-  /** See {@link SegmentView#checkValue}. */
-  void checkValue(long length) {
+  @Override
+  public void checkValue(long length) {
     if (featureLevel >= FeatureLevel.ELASTIC) {
       services.limits().checkValue(length);
     }
@@ -130,7 +131,8 @@ final class RequestBudget {
     }
   }
 
-  void checkReply(long bytes) {
+  @Override
+  public void checkReply(long bytes) {
     checkHeld(bytes);
     if (bytes > Limits.REPLY_BYTES_MAX && !services.isOffline()) {
       Limits.checkReply(bytes);
@@ -138,7 +140,8 @@ final class RequestBudget {
   }
 
   /** What a command holds counts until the request ends, which is soon. */
-  void hold(long bytes) {
+  @Override
+  public void hold(long bytes) {
     heldBytes += bytes;
     checkHeld(heldBytes);
   }
@@ -180,7 +183,8 @@ final class RequestBudget {
         && !services.isOffline();
   }
 
-  LimitExceededException tooLarge(String message) {
+  @Override
+  public LimitExceededException tooLarge(String message) {
     return mayOutgrow() ? outgrown() : exceed(message);
   }
 

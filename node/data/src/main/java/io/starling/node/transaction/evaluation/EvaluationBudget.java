@@ -1,12 +1,13 @@
 package io.starling.node.transaction.evaluation;
 
+import io.starling.node.command.Allowance;
 import io.starling.node.command.Command;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.argument.Limits;
 import java.util.function.BooleanSupplier;
 
 /** Limits one evaluation of a transaction, and decides what happens where it lacks data. */
-abstract class EvaluationBudget {
+abstract class EvaluationBudget implements Allowance {
   private static final int ACCESS_UNITS = 2;
   private static final int NEW_ENTRY_UNITS = 8;
   private static final int COPIED_BYTES_PER_UNIT = 256;
@@ -30,15 +31,6 @@ abstract class EvaluationBudget {
    * @param need tells the same, and notes the need in the read set
    */
   abstract boolean require(BooleanSupplier need);
-
-  abstract void checkValue(long length);
-
-  abstract void checkReply(long bytes);
-
-  abstract void hold(long bytes);
-
-  /** See {@link SegmentView#tooLarge}. */
-  abstract LimitExceededException tooLarge(String message);
 
   abstract int featureLevel();
 

@@ -52,7 +52,7 @@ final class LoopBudget extends EvaluationBudget {
   }
 
   @Override
-  void checkValue(long length) {
+  public void checkValue(long length) {
     if (mayOutgrow) {
       services.limits().checkValue(length);
     }
@@ -63,13 +63,13 @@ final class LoopBudget extends EvaluationBudget {
   }
 
   @Override
-  void checkReply(long bytes) {
+  public void checkReply(long bytes) {
     checkHeld(bytes);
     Limits.checkReply(bytes);
   }
 
   @Override
-  void hold(long bytes) {
+  public void hold(long bytes) {
     heldBytes += bytes;
     checkHeld(heldBytes);
   }
@@ -91,7 +91,7 @@ final class LoopBudget extends EvaluationBudget {
   }
 
   @Override
-  LimitExceededException tooLarge(String message) {
+  public LimitExceededException tooLarge(String message) {
     return mayOutgrow ? Outgrown.exception() : new LimitExceededException(message);
   }
 

@@ -1,5 +1,6 @@
 package io.starling.node.transaction.evaluation;
 
+import io.starling.node.command.Allowance;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandServices;
@@ -291,28 +292,8 @@ final class SpanningView implements SegmentView {
   }
 
   @Override
-  public void checkValue(long length) {
-    budget.checkValue(length);
-  }
-
-  @Override
-  public void checkReply(long bytes) {
-    budget.checkReply(bytes);
-  }
-
-  @Override
-  public void hold(long bytes) {
-    budget.hold(bytes);
-  }
-
-  @Override
-  public boolean isLarge() {
-    return budget instanceof WorkerBudget;
-  }
-
-  @Override
-  public LimitExceededException tooLarge(String message) {
-    return budget.tooLarge(message);
+  public Allowance allowance() {
+    return budget;
   }
 
   @Override

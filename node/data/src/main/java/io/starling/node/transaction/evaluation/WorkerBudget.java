@@ -3,7 +3,6 @@ package io.starling.node.transaction.evaluation;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.LargeLimits;
-import io.starling.node.command.LimitExceededException;
 import io.starling.storage.id.FeatureLevel;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -123,24 +122,24 @@ final class WorkerBudget extends EvaluationBudget {
   }
 
   @Override
-  void hold(long bytes) {
+  public void hold(long bytes) {
     heldBytes += bytes;
     host.needMemory(lastingBytes + heldBytes);
   }
 
   @Override
-  void checkValue(long length) {
+  public void checkValue(long length) {
     limits.checkValue(length);
   }
 
   @Override
-  void checkReply(long bytes) {
+  public void checkReply(long bytes) {
     host.checkMemory(bytes);
   }
 
   @Override
-  LimitExceededException tooLarge(String message) {
-    return new LimitExceededException(message);
+  public boolean isLarge() {
+    return true;
   }
 
   @Override

@@ -59,7 +59,7 @@ public final class Staging {
   }
 
   /** The stored key of a staged file's head. */
-  static Key keyOf(TransactionId id, int file) {
+  public static Key keyOf(TransactionId id, int file) {
     ByteBuffer name =
         ByteBuffer.allocate(KEY_PREFIX.length + 2 * Long.BYTES + Integer.BYTES)
             .put(KEY_PREFIX)
