@@ -20,6 +20,8 @@ public enum Trait {
   BOUNDED_BY_SIZE,
   /** It uses what only a primary has, so it never becomes a large request. Its work is bounded. */
   STAYS_AT_PRIMARY,
+  /** One segment's part of a read across segments. */
+  PART_OF_READ,
   /** Its write may be as large as a request. */
   LARGE_WRITE,
   /** The argument at index 3 is a serialized value, which may be longer than any value. */

@@ -1,4 +1,5 @@
 package io.starling.node.command.transaction;
+import io.starling.node.command.spec.Trait;
 
 import static io.starling.node.command.spec.Tip.NO_TIPS;
 import static io.starling.node.command.spec.Trait.BOUNDED_BY_SIZE;
@@ -59,7 +60,7 @@ public final class CheckedReads {
                 : new Reply.Array(List.of(reply, Reply.number(key.quietNanos())));
           });
     }
-    return read.has(BOUNDED_BY_SIZE) ? row.traits(BOUNDED_BY_SIZE) : row;
+    return read.has(BOUNDED_BY_SIZE) ? row.traits(BOUNDED_BY_SIZE, Trait.PART_OF_READ) : row.traits(Trait.PART_OF_READ);
   }
 
   public static byte[] nameOf(Command read) {
