@@ -304,9 +304,10 @@ public final class Simulation {
   private void judge() {
     List<Operation> wrongAtOne = SeenValueCheck.check(clients.historyAtOne());
     if (!wrongAtOne.isEmpty()) {
+      trace.endAt(wrongAtOne.getFirst().completedAt());
       throw new InvariantViolatedException(
           Invariant.I4,
-          InvariantViolatedException.NO_SEGMENT,
+          segmentOf(wrongAtOne.getFirst().keys()),
           "at write level one, a read was not monotonic or returned a value never written: "
               + wrongAtOne);
     }
@@ -316,11 +317,15 @@ public final class Simulation {
       case Verdict.Undecided gaveUp -> undecided = gaveUp.keys();
       case Verdict.NotLinearizable wrong -> {
         trace.endAt(wrong.completedAt());
-        byte[] key = wrong.keys().getFirst().getBytes(StandardCharsets.ISO_8859_1);
         throw new InvariantViolatedException(
-            Invariant.I4, cluster.character().layout().segmentOfKey(key), wrong.excerpt());
+            Invariant.I4, segmentOf(wrong.keys()), wrong.excerpt());
       }
     }
+  }
+
+  private int segmentOf(List<String> keys) {
+    byte[] first = keys.getFirst().getBytes(StandardCharsets.ISO_8859_1);
+    return cluster.character().layout().segmentOfKey(first);
   }
 
   private static final class HorizonReachedException extends RuntimeException {

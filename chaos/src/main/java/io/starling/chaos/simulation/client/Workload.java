@@ -30,6 +30,7 @@ final class Workload {
   private final List<KeySlot> slots = new ArrayList<>();
   private final TreeMap<String, KeySlot> used = new TreeMap<>();
   private final TreeMap<String, KeySlot> usedAtOne = new TreeMap<>();
+  private final SegmentLayout layout;
   private final int segments;
   private final int percentAll;
   private final boolean setsDeadlines;
@@ -39,7 +40,7 @@ final class Workload {
   private long nextValue;
 
   Workload(RunCharacter character, RandomGenerator random) {
-    SegmentLayout layout = character.layout();
+    this.layout = character.layout();
     this.segments = layout.segmentCount();
     this.setsDeadlines = !character.disksFill();
     this.percentAll = random.nextBoolean() ? 0 : random.nextInt(40);
@@ -161,7 +162,7 @@ final class Workload {
     /** Reads from any copy are not judged, and must do no harm. */
     private Question atOne(int segment) {
       int number = random.nextInt(4);
-      KeySlot slot = KeySlot.of("one" + segment + "." + number, segment);
+      KeySlot slot = KeySlot.of(partner(layout, segment) + "one" + number, segment);
       String key = slot.use().getFirst();
       usedAtOne.put(key, slot);
       if (random.nextBoolean()) {
