@@ -81,7 +81,7 @@ choose_jvm_options() {
   # would be made by full collections, of up to a quarter of a second, while a node begins to serve. The young generation
   # grows only at a full collection, which a node asks for when large values have piled up in the old one (OldGarbage).
   options="-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
-    -Xms64m -XX:NewSize=32m -Xmx1g -Xss512k -XX:TrimNativeHeapInterval=2000 -XX:MetaspaceSize=128m -XX:+ExitOnOutOfMemoryError"
+    -Xms64m -XX:NewSize=32m -Xmx2g -Xss512k -XX:TrimNativeHeapInterval=2000 -XX:MetaspaceSize=128m -XX:+ExitOnOutOfMemoryError"
   if [ "$jdk_feature" -ge 25 ]; then options="$options -XX:+UseCompactObjectHeaders"; fi
   case ${STARLING_JAVA_OPTS:-} in
     *-XX:+Use*GC*) ;;
@@ -109,6 +109,8 @@ choose_jvm_options() {
       # It goes by what this process does, not by what the rehearsal did (JEP 515): that made starts a tenth shorter, and
       # pipelined reads a twelfth slower for good.
       options="$options -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+      # Large requests enlarge the heap. A young generation that grew with it would take a good part of a lease to copy.
+      case $options in *UseSerialGC*) options="$options -XX:MaxNewSize=96m" ;; esac
       runs_nodes=true
       ;;
   esac

@@ -162,11 +162,11 @@ spec:
             preStop:
               exec:
                 command: [sleep, "5"]
-          # Memory covers maxmemory, the 1 GiB heap, and 1 GiB for incoming copies, file overhead and the JVM.
+          # Memory covers maxmemory, the 2 GiB heap, and 1 GiB for incoming copies, file overhead and the JVM.
           # A CPU limit could stall a primary beyond its lease.
           resources:
-            requests: {cpu: "1", memory: 3Gi}
-            limits: {memory: 3Gi}
+            requests: {cpu: "1", memory: 4Gi}
+            limits: {memory: 4Gi}
           securityContext:
             readOnlyRootFilesystem: true
             allowPrivilegeEscalation: false

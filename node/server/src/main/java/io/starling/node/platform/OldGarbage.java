@@ -4,8 +4,11 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * Has the serial collector clear its old generation before that has grown to the limit of the heap,
@@ -16,6 +19,9 @@ import java.util.concurrent.locks.LockSupport;
  * heap from the machine, for good. After a full collection the young generation is sized anew, as
  * half of the old one, so that from then on most of them die young. A node with small values never
  * comes so far, and stays small.
+ *
+ * <p>A full collection also moves all that lives. While large requests hold much, it waits for
+ * them.
  */
 public final class OldGarbage {
   /** The pool of that collector only: others size their heaps by themselves. */
@@ -24,15 +30,25 @@ public final class OldGarbage {
   /** Leaves a young generation whose survivor space holds the largest value. */
   private static final long GARBAGE_BYTES_MIN = 192L << 20;
 
+  /** Moving more would make the pause a good part of a lease. */
+  private static final long HELD_BYTES_MAX = 64L << 20;
+
   private static final Duration LOOK = Duration.ofSeconds(1);
 
   /** One thread sees to the heap of all nodes of a process. */
   private static final AtomicBoolean WATCHED = new AtomicBoolean();
 
+  private static final List<LongSupplier> HELD = new CopyOnWriteArrayList<>();
+
   private OldGarbage() {}
 
-  /** From now on, for as long as the process lives. */
-  public static void watch() {
+  /**
+   * From now on, for as long as the process lives.
+   *
+   * @param heldBytes what the large requests of a node hold
+   */
+  public static void watch(LongSupplier heldBytes) {
+    HELD.add(heldBytes);
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals(POOL) && !WATCHED.getAndSet(true)) {
         Threads.daemon("starling-heap").newThread(() -> watch(pool)).start();
@@ -40,14 +56,24 @@ public final class OldGarbage {
     }
   }
 
+  /**
+   * What survived a collection that was not requested here may belong to a request that has ended.
+   */
   private static void watch(MemoryPoolMXBean pool) {
+    long lived = 0;
     while (!Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(LOOK.toNanos());
       MemoryUsage now = pool.getUsage();
-      if (isWorthAPause(now.getUsed(), pool.getCollectionUsage().getUsed(), now.getInit())) {
+      lived = Math.min(lived, now.getUsed());
+      if (isWorthAPause(now.getUsed(), lived, now.getInit()) && heldBytes() <= HELD_BYTES_MAX) {
         System.gc();
+        lived = pool.getCollectionUsage().getUsed();
       }
     }
+  }
+
+  private static long heldBytes() {
+    return HELD.stream().mapToLong(LongSupplier::getAsLong).sum();
   }
 
   /**

@@ -187,4 +187,8 @@ final class ClientServer {
   ClientPorts ports() {
     return ports;
   }
+
+  MemoryBudget memory() {
+    return memory;
+  }
 }

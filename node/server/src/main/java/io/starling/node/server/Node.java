@@ -8,6 +8,7 @@ import io.starling.node.admin.AdminAction;
 import io.starling.node.admin.AdminPorts;
 import io.starling.node.admin.AdminServer;
 import io.starling.node.admin.Readiness;
+import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.metrics.NodeMetrics;
@@ -149,6 +150,10 @@ public final class Node implements RunningNode {
   private void stopAsRemoved() {
     new RemovalMarker(parts.settings().data().directory()).write();
     exit.stopAsFailed(() -> stop(Duration.ZERO));
+  }
+
+  MemoryBudget memory() {
+    return clients.memory();
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,14 +65,19 @@ final class OldGarbageTest {
     public static void main(String[] arguments) throws InterruptedException {
       byte[][] values = new byte[VALUES][8 << 20];
       Arrays.fill(values, null);
-      OldGarbage.watch();
       Runtime heap = Runtime.getRuntime();
+      // A large request is running at the first look, and has ended at the second.
+      AtomicInteger looks = new AtomicInteger();
+      OldGarbage.watch(() -> looks.incrementAndGet() == 1 ? 100 * MIB : 0);
       long deadline = System.nanoTime() + TIMEOUT.toNanos();
       while (heap.totalMemory() - heap.freeMemory() > 100 * MIB) {
         if (System.nanoTime() - deadline > 0) {
           throw new AssertionError("the values are still there");
         }
         Thread.sleep(50);
+      }
+      if (looks.get() < 2) {
+        throw new AssertionError("collected during a large request");
       }
     }
   }

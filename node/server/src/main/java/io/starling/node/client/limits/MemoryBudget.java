@@ -42,6 +42,11 @@ public final class MemoryBudget {
     return largeRequests;
   }
 
+  /** The bytes of their arguments, evaluations and replies. */
+  public long heldByLargeRequests() {
+    return arguments.usedBytes() + largeRequests.usedBytes();
+  }
+
   /** The quota for large requests, from their first bytes until they are answered. */
   public TransferQuota requests() {
     return requests;
