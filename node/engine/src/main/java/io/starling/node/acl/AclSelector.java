@@ -92,7 +92,7 @@ public final class AclSelector {
     if (keys.allowsAll(READ_WRITE)) {
       return null;
     }
-    List<byte[]> named = command.keys().keysOf(arguments);
+    List<byte[]> named = command.keys().viewOf(arguments);
     for (int i = 0; i < named.size(); i++) {
       KeyUsage usage = command.keys().usageOf(arguments, i);
       int needed = (usage.reads() ? READ : 0) | (usage.writes() ? WRITE : 0);

@@ -61,14 +61,18 @@ public final class OldGarbage {
    */
   private static void watch(MemoryPoolMXBean pool) {
     long lived = 0;
+    boolean wasQuiet = true;
     while (!Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(LOOK.toNanos());
       MemoryUsage now = pool.getUsage();
       lived = Math.min(lived, now.getUsed());
-      if (isWorthAPause(now.getUsed(), lived, now.getInit()) && heldBytes() <= HELD_BYTES_MAX) {
+      // A request that was just answered may still be referred to.
+      boolean quiet = heldBytes() <= HELD_BYTES_MAX;
+      if (quiet && wasQuiet && isWorthAPause(now.getUsed(), lived, now.getInit())) {
         System.gc();
         lived = pool.getCollectionUsage().getUsed();
       }
+      wasQuiet = quiet;
     }
   }
 

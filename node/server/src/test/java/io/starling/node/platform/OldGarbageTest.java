@@ -76,8 +76,8 @@ final class OldGarbageTest {
         }
         Thread.sleep(50);
       }
-      if (looks.get() < 2) {
-        throw new AssertionError("collected during a large request");
+      if (looks.get() < 3) {
+        throw new AssertionError("collected before a second look after a large request");
       }
     }
   }

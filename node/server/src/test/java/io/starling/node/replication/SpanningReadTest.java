@@ -23,6 +23,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.id.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -160,6 +161,20 @@ class SpanningReadTest {
     release();
     assertEquals("[1, 1]", cluster.show(read));
     assertEquals("1", cluster.show(write));
+  }
+
+  /**
+   * Under its own name, a part that is too large would become a request that waits for the fences.
+   */
+  @Test
+  void theSecondRoundAlsoUsesTheCheckedReads() {
+    CompletableFuture<Reply> read = fence("MGET a b");
+    release();
+
+    assertEquals("[1, 1]", cluster.show(read));
+    assertEquals(
+        Collections.nCopies(4, "segment.mget"),
+        requests.stream().map(request -> request.command().name()).toList());
   }
 
   @ParameterizedTest

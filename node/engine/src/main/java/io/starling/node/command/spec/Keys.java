@@ -2,8 +2,10 @@ package io.starling.node.command.spec;
 
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -147,6 +149,25 @@ public record Keys(
       }
     }
     return keys;
+  }
+
+  /** The same without collecting keys at fixed positions, of which there may be millions. */
+  public List<byte[]> viewOf(List<byte[]> arguments) {
+    if (finder != null || isEmpty()) {
+      return keysOf(arguments);
+    }
+    int count = Math.floorDiv(lastIndex(arguments.size()) - first, step) + 1;
+    return new AbstractList<>() {
+      @Override
+      public byte[] get(int index) {
+        return arguments.get(first + Objects.checkIndex(index, count) * step);
+      }
+
+      @Override
+      public int size() {
+        return count;
+      }
+    };
   }
 
   /**

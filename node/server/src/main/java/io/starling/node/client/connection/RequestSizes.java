@@ -35,7 +35,7 @@ public final class RequestSizes {
       // The first argument is a key, a number, a subcommand or a script.
       longest =
           Math.max(
-              arguments.get(1).length, ArgumentList.longestOf(command.keys().keysOf(arguments)));
+              arguments.get(1).length, ArgumentList.longestOf(command.keys().viewOf(arguments)));
     }
     return longest <= Entry.VALUE_LENGTH_MAX
         ? null

@@ -1,7 +1,6 @@
 package io.starling.node.client.keys;
 
 import io.starling.node.command.Command;
-import io.starling.node.command.spec.Keys;
 import io.starling.storage.id.HashSlot;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +22,8 @@ public final class SlotWitnesses {
    * @param slots is told the slot of each key
    */
   public void add(Command command, List<byte[]> arguments, IntConsumer slots) {
-    Keys where = command.keys();
-    if (where.finder() != null || where.isEmpty()) {
-      where.keysOf(arguments).forEach(key -> slots.accept(add(key)));
-      return;
-    }
-    for (int i = where.first(); i <= where.lastIndex(arguments.size()); i += where.step()) {
-      slots.accept(add(arguments.get(i)));
+    for (byte[] key : command.keys().viewOf(arguments)) {
+      slots.accept(add(key));
     }
   }
 
