@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -38,6 +39,7 @@ public final class FakeSegment implements SegmentView {
   private CommandServices services = CommandServices.DEFAULT;
   private long work;
   private boolean large;
+  private @Nullable Entry lastDeleted;
   private long held;
   private long heldMax;
   private final FakePages pages = new FakePages(undo);
@@ -68,7 +70,15 @@ public final class FakeSegment implements SegmentView {
 
   /** Checks that the head of a key counts exactly the pages of its file. */
   public void assertPagesAreCounted(String key) {
-    Entry head = get(Key.of(key));
+    assertPagesAreCounted(get(Key.of(key)));
+  }
+
+  /** The same for the head that was deleted last, by which a real segment frees the pages. */
+  public void assertDeletedPagesAreCounted() {
+    assertPagesAreCounted(Objects.requireNonNull(lastDeleted));
+  }
+
+  private void assertPagesAreCounted(@Nullable Entry head) {
     if (head != null && head.header().isPaged()) {
       PageExtent extent = PageExtent.ofHead(head.value());
       assertEquals(pages.extentOf(extent.file(), extent.lastPage()), extent);
@@ -121,6 +131,7 @@ public final class FakeSegment implements SegmentView {
     if (get(key) != null) {
       changeCount++;
       Entry before = entries().remove(key);
+      lastDeleted = before;
       SortedMap<Key, Entry> changed = entries();
       undo.add(() -> changed.put(key, before));
     }

@@ -84,6 +84,13 @@ class LongValuesTest {
     assertEquals(Reply.number(1), call("zrank k #"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"zadd, -ERR value is not a valid float", "sscan, -ERR invalid cursor"})
+  void isNoNumber(String command, String refusal) {
+    String zeros = "0".repeat(LONG.length);
+    assertEquals(refusal, Words.show(segment.onWorker().evaluate(command, "k", zeros, "m")));
+  }
+
   private PageExtent extent() {
     return PageExtent.ofHead(segment.get(Key.of("k")).value());
   }

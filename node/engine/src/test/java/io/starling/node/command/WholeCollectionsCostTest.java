@@ -68,6 +68,17 @@ class WholeCollectionsCostTest {
     segment.assertPagesAreCounted("k");
   }
 
+  @Test
+  void aValueThatIsEmptiedAfterItPassedOnPagesIsFreedWhole() {
+    FakeSegment segment = new FakeSegment(1);
+    List<byte[]> command = new ArrayList<>(new WholeCollections(5_000).creation().get(1));
+    CommandTable.evaluate(segment, command);
+    command.set(0, Words.bytes("srem"));
+
+    assertEquals(Reply.number(5_000), CommandTable.evaluate(segment, command));
+    segment.assertDeletedPagesAreCounted();
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1_100, 15_000, 20_000})
   void manyPoppedMembersAreDistinctAndGone(int count) {

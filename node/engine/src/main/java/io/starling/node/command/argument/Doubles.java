@@ -1,6 +1,7 @@
 package io.starling.node.command.argument;
 
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.entry.Entry;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -36,9 +37,7 @@ public final class Doubles {
   /** Like {@link #parse(byte[])}, with the text of the error. */
   public static double parse(byte[] text, String refusal) {
     double value = parseShort(text, 0);
-    return Double.isNaN(value)
-        ? parseAny(new String(text, StandardCharsets.ISO_8859_1), true, refusal)
-        : value;
+    return Double.isNaN(value) ? parseAny(text, 0, text.length, true, refusal) : value;
   }
 
   /**
@@ -59,10 +58,7 @@ public final class Doubles {
     while (end < text.length && text[end] != 0) {
       end++;
     }
-    return end == from
-        ? 0
-        : parseAny(
-            new String(text, start, end - start, StandardCharsets.ISO_8859_1), false, refusal);
+    return end == from ? 0 : parseAny(text, start, end, false, refusal);
   }
 
   /** Plain decimals that need only one rounding; NaN for any other text. */
@@ -89,7 +85,13 @@ public final class Doubles {
     return start > from ? -value : value;
   }
 
-  private static double parseAny(String text, boolean checkRange, String refusal) {
+  private static double parseAny(
+      byte[] bytes, int from, int to, boolean checkRange, String refusal) {
+    // Parsing copies the text several times.
+    if (to - from > Entry.VALUE_LENGTH_MAX) {
+      throw new RefusedException(refusal);
+    }
+    String text = new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
     Matcher parts = NUMBER.matcher(text);
     if (!parts.matches()) {
       throw new RefusedException(refusal);

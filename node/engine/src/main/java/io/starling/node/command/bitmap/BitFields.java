@@ -1,5 +1,6 @@
 package io.starling.node.command.bitmap;
 
+import io.starling.node.command.HeldBytes;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.Integers;
@@ -15,6 +16,9 @@ import java.util.OptionalLong;
 /** BITFIELD and BITFIELD_RO. All operations are parsed before the first one runs. */
 final class BitFields {
   private static final int UNITS_PER_OPERATION = 10;
+
+  /** For the parsed operations and their replies. */
+  private static final long BYTES_PER_ARGUMENT = 32;
 
   private enum Verb {
     GET(2),
@@ -53,11 +57,11 @@ final class BitFields {
   private BitFields() {}
 
   static Reply bitfield(SegmentView view, List<byte[]> arguments) {
-    return run(view, Key.of(arguments.get(1)), parse(arguments));
+    return run(view, Key.of(arguments.get(1)), parse(view, arguments));
   }
 
   static Reply readOnly(SegmentView view, List<byte[]> arguments) {
-    List<Operation> operations = parse(arguments);
+    List<Operation> operations = parse(view, arguments);
     if (operations.stream().anyMatch(operation -> operation.verb() != Verb.GET)) {
       throw new RefusedException("BITFIELD_RO only supports the GET subcommand");
     }
@@ -89,7 +93,8 @@ final class BitFields {
     return new Reply.Array(replies);
   }
 
-  private static List<Operation> parse(List<byte[]> arguments) {
+  private static List<Operation> parse(SegmentView view, List<byte[]> arguments) {
+    new HeldBytes(view).growTo(BYTES_PER_ARGUMENT * arguments.size());
     List<Operation> operations = new ArrayList<>();
     FieldType.Overflow overflow = FieldType.Overflow.WRAP;
     for (int at = 2; at < arguments.size(); ) {

@@ -9,6 +9,7 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.paged.Dictionary;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.nio.charset.StandardCharsets;
@@ -65,6 +66,9 @@ public final class ElementScan {
   }
 
   public static long cursor(List<byte[]> arguments) {
+    if (arguments.get(2).length > Entry.VALUE_LENGTH_MAX) {
+      throw new RefusedException("invalid cursor");
+    }
     String text = new String(arguments.get(2), StandardCharsets.ISO_8859_1);
     try {
       return text.startsWith("-")

@@ -1,5 +1,6 @@
 package io.starling.node.command.geo;
 
+import io.starling.node.command.HeldBytes;
 import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ArgumentReader;
@@ -9,7 +10,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.zset.ScoreUpdate;
 import io.starling.node.command.zset.SortedSetValue;
 import io.starling.storage.entry.Key;
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -34,16 +35,36 @@ final class GeoMembers {
     if (reader.remaining() % 3 != 0 || (onlyNew && onlyExisting)) {
       throw RefusedException.syntaxError();
     }
-    List<byte[]> zadd =
-        new ArrayList<>(arguments.subList(0, arguments.size() - reader.remaining()));
-    while (reader.hasNext()) {
-      int next = arguments.size() - reader.remaining();
-      GeoText.chargeParsing(view, arguments.subList(next, next + 2));
-      zadd.add(
-          Integers.format(GeoCell.of(GeoText.readPoint(reader), GeoCell.BITS_MAX).firstScore()));
-      zadd.add(reader.next());
+    int first = arguments.size() - reader.remaining();
+    new HeldBytes(view).growTo((long) Long.BYTES * reader.remaining() / 3);
+    long[] scores = new long[reader.remaining() / 3];
+    for (int i = 0; i < scores.length; i++) {
+      GeoText.chargeParsing(view, arguments.subList(first + 3 * i, first + 3 * i + 2));
+      scores[i] = GeoCell.of(GeoText.readPoint(reader), GeoCell.BITS_MAX).firstScore();
+      reader.next();
     }
-    return ScoreUpdate.zadd(view, zadd);
+    return ScoreUpdate.zadd(view, withScores(arguments, first, scores));
+  }
+
+  /** A view of the arguments in which a score replaces each position, from an index on. */
+  private static List<byte[]> withScores(List<byte[]> arguments, int first, long[] scores) {
+    return new AbstractList<>() {
+      @Override
+      public byte[] get(int index) {
+        if (index < first) {
+          return arguments.get(index);
+        }
+        int member = (index - first) / 2;
+        return (index - first) % 2 == 0
+            ? Integers.format(scores[member])
+            : arguments.get(first + 3 * member + 2);
+      }
+
+      @Override
+      public int size() {
+        return first + 2 * scores.length;
+      }
+    };
   }
 
   static Reply geopos(SegmentView view, List<byte[]> arguments) {

@@ -12,7 +12,6 @@ import io.starling.node.command.stream.value.GroupPosition;
 import io.starling.node.command.stream.value.IdRange;
 import io.starling.node.command.stream.value.PendingEntry;
 import io.starling.node.command.stream.value.StreamId;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -75,20 +74,20 @@ final class Claim {
   }
 
   private Reply claimListed(ConsumerGroup group, List<byte[]> idsAndOptions) {
-    List<StreamId> ids = new ArrayList<>();
-    for (byte[] argument : idsAndOptions) {
-      StreamId id = IdArguments.exactOrNull(argument);
-      if (id == null) {
-        break;
-      }
-      ids.add(id);
+    int count = 0;
+    while (count < idsAndOptions.size()
+        && IdArguments.exactOrNull(idsAndOptions.get(count)) != null) {
+      count++;
     }
-    readOptions(new ArgumentReader(idsAndOptions, ids.size()));
+    readOptions(new ArgumentReader(idsAndOptions, count));
     boolean advances = lastId.isAfter(group.position().lastDelivered());
     if (advances) {
       group.moveTo(new GroupPosition(lastId, group.position().entriesRead()));
     }
-    ids.forEach(id -> examine(group, id, group.pending().get(id)));
+    for (byte[] text : idsAndOptions.subList(0, count)) {
+      StreamId id = IdArguments.exact(text);
+      examine(group, id, group.pending().get(id));
+    }
     if (advances || changes() > 0) {
       group.stream().save();
     }

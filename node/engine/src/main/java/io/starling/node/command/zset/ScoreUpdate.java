@@ -45,8 +45,9 @@ public final class ScoreUpdate {
     }
     double[] scores = new double[pairs.size() / 2];
     for (int i = 0; i < scores.length; i++) {
-      view.charge(Doubles.parseUnits(pairs.get(2 * i)));
-      scores[i] = Doubles.parse(pairs.get(2 * i));
+      byte[] text = pairs.get(2 * i);
+      view.charge(Doubles.parseUnits(text));
+      scores[i] = Doubles.parse(text);
     }
     SortedSetValue set = SortedSetValue.open(view, Key.of(arguments.get(1)));
     double result = Double.NaN;
