@@ -32,7 +32,7 @@ public enum Invariant {
   I29("MGET and EXISTS never see part of a transaction across segments"),
   I30("a transaction has one time for all expiries"),
   I31("blocking pops and moves lose and duplicate no element"),
-  I32("after faults stop, no client stays blocked on a list that has elements"),
+  I32("no client stays blocked on a list that has elements, or times out beside an earlier push"),
   I33("a blocking pop takes from the first of its keys that has elements"),
   I34("SCAN returns every key that exists throughout, and none that never exists meanwhile"),
   I35("a script is atomic and applied at most once, within and across segments"),

@@ -12,6 +12,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope;
 import io.starling.node.command.ForeignKey;
+import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.blocking.BlockingCall;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -167,12 +168,13 @@ final class PortConnection implements Caller {
   }
 
   private void block(BlockingCall call, ReplyReceiver reply) {
-    SimulatedWait wait = new SimulatedWait(this, call, reply);
-    if (call.keyCount() == 1 && segmentsOf(List.of(call.arguments())).size() > 1) {
-      requests.runAlone(wait::start);
+    Runnable start = () -> new SimulatedWait(this, call, reply).start();
+    if (BlockedCommand.startsAlone(call)
+        || (call.keyCount() == 1 && segmentsOf(List.of(call.arguments())).size() > 1)) {
+      requests.runAlone(start);
     } else {
       requests.hold();
-      wait.start();
+      start.run();
     }
   }
 

@@ -3,7 +3,7 @@ package io.starling.chaos.simulation.connection;
 import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.blocking.BlockingCall;
-import io.starling.node.command.observe.WaiterId;
+import io.starling.node.command.blocking.LocalWaits;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -15,8 +15,7 @@ final class SimulatedWait implements BlockedCommand.Driver {
 
   private final PortConnection connection;
   private final PortNode node;
-  private final BlockingCall call;
-  private final long number;
+
   private final ReplyReceiver client;
   private final BlockedCommand command;
   private final long startedNanos;
@@ -27,20 +26,16 @@ final class SimulatedWait implements BlockedCommand.Driver {
   SimulatedWait(PortConnection connection, BlockingCall call, ReplyReceiver client) {
     this.connection = connection;
     this.node = connection.node();
-    this.call = call;
-    this.number = connection.nextId() * BlockedCommand.PARTS_MAX;
+
     this.client = client;
     this.startedNanos = node.nanoTime();
-    this.command =
-        new BlockedCommand(
-            call,
-            new WaiterId(node.process().id(), number),
-            node.cluster().character().layout()::segmentOfKey,
-            this);
+    LocalWaits waits =
+        node.process().services().waiters().of(() -> new WaitHost(node, connection::nextId));
+    this.command = new BlockedCommand(call, waits, this);
   }
 
   void start() {
-    node.process().services().waiters().add(number, command);
+
     command.advance();
   }
 
@@ -66,8 +61,13 @@ final class SimulatedWait implements BlockedCommand.Driver {
   }
 
   @Override
-  public void runAcrossSegments(Consumer<Reply> reply) {
-    connection.runAcrossSegments(call.arguments(), reply::accept);
+  public int database() {
+    return connection.context().database();
+  }
+
+  @Override
+  public void runAcrossSegments(List<byte[]> arguments, Consumer<Reply> reply) {
+    connection.runAcrossSegments(arguments, reply::accept);
   }
 
   @Override
@@ -91,7 +91,7 @@ final class SimulatedWait implements BlockedCommand.Driver {
   @Override
   public void finished(Reply reply) {
     timers++;
-    node.process().services().waiters().remove(number);
+
     client.receive(reply);
   }
 }

@@ -85,6 +85,17 @@ final class BrokenConnections {
     };
   }
 
+  /** Every keep-alive confirms that its keys are empty. */
+  static Sabotage trustsEmptyLines() {
+    return rewriting(
+        List.of("segment.wait-keep"),
+        reply ->
+            reply instanceof Reply.Array(List<Reply> items)
+                    && items.getFirst() instanceof Reply.Bulk(byte[] findings)
+                ? Reply.array(new Reply.Bulk(new byte[findings.length]), items.getLast())
+                : reply);
+  }
+
   static Sabotage scansPastErrors() {
     Reply lastPage = Reply.array(Reply.Bulk.of("0"), Reply.EMPTY_ARRAY);
     return rewriting(

@@ -288,6 +288,10 @@ public enum PlantedBug {
       List.of(I33),
       "a pop overlooks a transaction between its first attempts",
       BrokenConnections::guardsNoAttempt),
+  TRUSTED_EMPTY_LINE(
+      List.of(I32, I33),
+      "a pop trusts that the keys of its shared lines are still empty",
+      BrokenConnections::trustsEmptyLines),
   SKIPPED_SEGMENT(
       List.of(I34),
       "SCAN skips a segment that answers with an error",

@@ -1,35 +1,41 @@
 package io.starling.chaos.simulation.services;
 
-import io.starling.node.command.blocking.BlockedCommand;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import io.starling.node.command.blocking.LocalWaits;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The blocking commands of one process' clients, by their first waiter number. */
+/** The {@link LocalWaits} of one process. */
 public final class Waiters {
 
-  private final Map<Long, BlockedCommand> byNumber = new TreeMap<>();
+  private @Nullable LocalWaits waits;
 
-  public void add(long number, BlockedCommand command) {
-    byNumber.put(number, command);
-  }
-
-  public void remove(long number) {
-    byNumber.remove(number);
+  /** They are created for the first blocking command, since most runs have none. */
+  public LocalWaits of(Supplier<LocalWaits.Host> host) {
+    if (waits == null) {
+      waits = new LocalWaits(host.get());
+    }
+    return waits;
   }
 
   public boolean isEmpty() {
-    return byNumber.isEmpty();
+    return waits == null || waits.isIdle();
   }
 
   public void wake(long number) {
-    BlockedCommand command = byNumber.get(number - Math.floorMod(number, BlockedCommand.PARTS_MAX));
-    if (command != null) {
-      command.wake(number);
+    if (waits != null) {
+      waits.wake(number);
+    }
+  }
+
+  public void tick() {
+    if (waits != null) {
+      waits.tick();
     }
   }
 
   public void epochChanged(int segment) {
-    List.copyOf(byNumber.values()).forEach(command -> command.epochChanged(it -> it == segment));
+    if (waits != null) {
+      waits.epochChanged(changed -> changed == segment);
+    }
   }
 }

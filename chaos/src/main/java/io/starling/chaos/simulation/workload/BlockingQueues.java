@@ -92,7 +92,8 @@ final class BlockingQueues extends ConnectionWorkload {
     }
     popping++;
     consumer.send(
-        String.join(" ", "BRPOP", first, second, timeout),
+        String.join(
+            " ", random.nextBoolean() ? "BRPOP" : "BRPOP " + idleLists(), first, second, timeout),
         response -> {
           popping--;
           idle.add(consumer);

@@ -7,6 +7,9 @@ import io.starling.chaos.simulation.check.Observation;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.connection.SimulatedConnection;
 import io.starling.node.routing.Ordering;
+import io.starling.storage.id.SegmentLayout;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -22,6 +25,8 @@ abstract class ConnectionWorkload {
    * @param ids numbers that are unique in the run
    */
   record Setup(Cluster cluster, String prefix, LongSupplier ids) {}
+
+  private static final int IDLE_LISTS = 5;
 
   final Cluster cluster;
   final String prefix;
@@ -53,6 +58,22 @@ abstract class ConnectionWorkload {
   /** A key that was never used. */
   final String newKey() {
     return prefix + ids.getAsLong();
+  }
+
+  /** So many lists that stay empty that a pop which also names them waits in shared lines. */
+  final String idleLists() {
+    SegmentLayout layout = cluster.character().layout();
+    List<String> keys = new ArrayList<>();
+    int segment = -1;
+    for (int i = 0; keys.size() < IDLE_LISTS; i++) {
+      String key = prefix + "idle" + i;
+      int next = layout.segmentOfKey(key.getBytes(StandardCharsets.US_ASCII));
+      if (next != segment || layout.segmentCount() == 1) {
+        keys.add(key);
+        segment = next;
+      }
+    }
+    return String.join(" ", keys);
   }
 
   final long nowNanos() {

@@ -45,7 +45,7 @@ enum WorkloadKind {
       case SPLIT_READS -> List.of(Invariant.I26, Invariant.I29);
       case TWIN_DEADLINES -> List.of(Invariant.I30);
       case BLOCKING_QUEUES -> List.of(Invariant.I31, Invariant.I32);
-      case KEY_PRIORITY -> List.of(Invariant.I33);
+      case KEY_PRIORITY -> List.of(Invariant.I32, Invariant.I33);
       case SCANS -> List.of(Invariant.I34);
       case SCRIPTED_TRANSFERS -> List.of(Invariant.I35);
       case SNAPSHOTS_OF_TRANSFERS -> List.of(Invariant.I36);

@@ -70,8 +70,7 @@ final class CommandExecution {
     this.stream = stream;
     this.disksHaveRoom = () -> !followers.tooManyDisksFull();
     this.space = new SpaceAdmission(replica, context, followers, pending.queue());
-    this.services =
-        new PrimaryServices(replica, context, pending.queue(), locks.recentChanges(), space);
+    this.services = new PrimaryServices(replica, context, pending.queue(), locks, space);
     this.observers = services.observers();
     this.damage = replica.damage();
   }

@@ -11,7 +11,6 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.observers.KeyObservers;
 import io.starling.node.observers.ObservedSegment;
 import io.starling.node.routing.Levels.WriteLevel;
-import io.starling.node.transaction.participant.RecentChanges;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import java.util.List;
@@ -23,7 +22,7 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
   private final ReplicaState replica;
   private final ReplicaContext context;
   private final WriteQueue queue;
-  private final RecentChanges recentChanges;
+  private final SegmentLocks locks;
   private final SpaceAdmission space;
   private final KeyObservers observers;
 
@@ -31,12 +30,12 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
       ReplicaState replica,
       ReplicaContext context,
       WriteQueue queue,
-      RecentChanges recentChanges,
+      SegmentLocks locks,
       SpaceAdmission space) {
     this.replica = replica;
     this.context = context;
     this.queue = queue;
-    this.recentChanges = recentChanges;
+    this.locks = locks;
     this.space = space;
     this.observers = new KeyObservers(this, replica.configuration().epoch());
   }
@@ -62,7 +61,16 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
 
   @Override
   public long quietNanos(List<byte[]> keys) {
-    return recentChanges.quietNanos(keys, context.nanos());
+    return locks.recentChanges().quietNanos(keys, context.nanos());
+  }
+
+  @Override
+  public boolean isHeldByLargeRequest(DatabaseKey key) {
+    return locks.hasLargeGrant()
+        && locks.isLockedByLarge(
+            replica
+                .view(queue.changes(), context.now().wallMillis(), () -> false)
+                .storedKey(key.database(), key.key()));
   }
 
   @Override

@@ -119,6 +119,10 @@ final class SegmentLocks implements LockQueue.Server {
     return table.hasLargeGrant();
   }
 
+  boolean isLockedByLarge(Key stored) {
+    return table.isLockedByLarge(stored);
+  }
+
   private boolean ignoresLocks(SegmentRequest request) {
     return request.isStatistics()
         || (request.levels().read() == Levels.ReadLevel.ONE

@@ -85,7 +85,10 @@ public record Command(
 
   /** Whether a segment may answer it {@link Outgrown}. */
   public boolean mayOutgrow() {
-    return runsAgainAsItIs() || has(Trait.PART_OF_READ) || has(Trait.CARRIES_BLOCKING_COMMAND);
+    return runsAgainAsItIs()
+        || has(Trait.PART_OF_READ)
+        || has(Trait.CARRIES_BLOCKING_COMMAND)
+        || has(Trait.TRIAL);
   }
 
   /**

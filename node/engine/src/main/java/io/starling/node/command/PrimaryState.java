@@ -1,6 +1,7 @@
 package io.starling.node.command;
 
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.Reply;
@@ -19,6 +20,11 @@ public interface PrimaryState {
 
   /** Whether so many backups are far over their limits that no script may add data. */
   default boolean areBackupsFull() {
+    return false;
+  }
+
+  /** Whether a request on this key would have to wait for a large one, perhaps for minutes. */
+  default boolean isHeldByLargeRequest(DatabaseKey key) {
     return false;
   }
 

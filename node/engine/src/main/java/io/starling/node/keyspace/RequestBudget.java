@@ -54,7 +54,10 @@ final class RequestBudget implements Allowance {
     if (outermost == null) {
       outermost = command;
       TurnLimits turn = services.turnLimits();
-      nextCheckUnits = Math.min(nextCheckUnits, turn.workUnits());
+      // A blocking command must be able to find nothing and wait, which it cannot as a large one.
+      if (!command.has(Trait.CARRIES_BLOCKING_COMMAND) && !command.has(Trait.TRIAL)) {
+        nextCheckUnits = Math.min(nextCheckUnits, turn.workUnits());
+      }
       uncheckedWriteBytes = turn.writeBytes();
     }
   }

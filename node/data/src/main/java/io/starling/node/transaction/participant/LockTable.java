@@ -87,7 +87,7 @@ public final class LockTable {
     return !largeGrants.isEmpty();
   }
 
-  boolean isLockedByLarge(Key stored) {
+  public boolean isLockedByLarge(Key stored) {
     return hasLargeGrant() && hasHolder(stored, Grant::isLarge);
   }
 

@@ -4,6 +4,7 @@ import static io.starling.node.command.CommandFlags.EDIT_SLOW;
 import static io.starling.node.command.CommandFlags.READ_SLOW;
 import static io.starling.node.command.spec.Keys.NO_KEYS;
 import static io.starling.node.command.spec.Trait.CARRIES_BLOCKING_COMMAND;
+import static io.starling.node.command.spec.Trait.TRIAL;
 import static io.starling.node.command.spec.Trait.UNMETERED;
 
 import io.starling.node.command.Access;
@@ -35,6 +36,10 @@ public final class BlockingAttempts {
       Reply.failure(
           ErrorCode.NOGROUP, "the consumer group this client was blocked on no longer exists");
 
+  /** A waiter does not queue for such a lock, so that its timeout can still end it. */
+  private static final Reply HELD =
+      Reply.failure(ErrorCode.TRYAGAIN, "the awaited key is in use by a large request");
+
   private final NestedEvaluator nested;
 
   public BlockingAttempts(NestedEvaluator nested) {
@@ -47,7 +52,9 @@ public final class BlockingAttempts {
             Access.rows(
                 WaitRequest.ATTEMPT, arity, NO_KEYS, this::attempt, CARRIES_BLOCKING_COMMAND),
             CommandGroup.INTERNAL.of(
-                Row.internal(WaitRequest.RENEW, arity, READ_SLOW, this::renew).traits(UNMETERED),
+                Row.internal(WaitRequest.RENEW, arity, READ_SLOW, this::renew)
+                    .traits(UNMETERED, TRIAL),
+                Row.internal(KeepAlive.NAME, 2, READ_SLOW, KeepAlive::evaluate).traits(UNMETERED),
                 Row.internal(WaitRequest.CANCEL, arity, READ_SLOW, BlockingAttempts::cancel)
                     .traits(UNMETERED),
                 Row.internal(WaitRequest.RECALL, arity, EDIT_SLOW, BlockingAttempts::recall)))
@@ -61,8 +68,13 @@ public final class BlockingAttempts {
     if (call.leavesReceipt() && Receipts.isSettled(view, request)) {
       return Reply.failure(ErrorCode.TRYAGAIN, "the attempt was given up before it arrived");
     }
-    Reply reply =
-        request.hasTicket() ? laterAttempt(view, request, call) : firstAttempt(view, request, call);
+    return request.hasTicket()
+        ? laterAttempt(view, request, call)
+        : withReceipt(view, request, call, firstAttempt(view, request, call));
+  }
+
+  private static Reply withReceipt(
+      SegmentView view, WaitRequest request, BlockingCall call, Reply reply) {
     if (call.leavesReceipt() && (reply instanceof Reply.Array || reply instanceof Reply.Bulk)) {
       Receipts.store(view, request, reply);
     }
@@ -76,13 +88,15 @@ public final class BlockingAttempts {
     int savepoint = view.savepoint();
     Reply reply = retry(view, request.type(), call, interest);
     if (reply != null) {
-      waits.remove(request.waiter());
-      return reply;
+      // The receipt may still outgrow the turn, and then the waiter keeps its place.
+      Reply stored = withReceipt(view, request, call, reply);
+      waits.served(interest);
+      return stored;
     }
     // An empty group read notes the time. Two groups would wake each other with that forever.
     view.rollBackTo(savepoint);
     waits.endTurns(interest);
-    return new WaitRequest.Blocked(0, request).toReply();
+    return isHeld(view, interest) ? HELD : new WaitRequest.Blocked(0, request).toReply();
   }
 
   private Reply firstAttempt(SegmentView view, WaitRequest request, BlockingCall call) {
@@ -117,6 +131,9 @@ public final class BlockingAttempts {
     List<Integer> ready = new ArrayList<>();
     for (int i = 0; i < call.keyCount(); i++) {
       DatabaseKey key = new DatabaseKey(view.context().database(), Key.of(call.keys().get(i)));
+      if (view.primary().isHeldByLargeRequest(key)) {
+        continue;
+      }
       boolean hasType = view.typeOf(key) == type;
       if (!hasType && call.readsAsGroup()) {
         return STREAM_GONE;
@@ -135,20 +152,53 @@ public final class BlockingAttempts {
     return blockOf(view) == null ? reply : null;
   }
 
-  /** A trial that is rolled back, so that a failover never leaves an idle waiter with UNKNOWN. */
+  /** It changes nothing, so that a failover never leaves an idle waiter with UNKNOWN. */
   private Reply renew(SegmentView view, List<byte[]> arguments) {
     WaitRequest request = WaitRequest.decode(arguments);
     BlockingCall call = callOf(request);
     Interest interest = interest(view, request, call);
     view.primary().waits().register(interest);
+    Finding finding =
+        call.readsStreams() ? tryStreams(view, call, interest) : lookAtTypes(view, interest);
+    boolean held = finding != Finding.READY && isHeld(view, interest);
+    // No attempt will follow.
+    if (held || (request.shared() && finding != Finding.READY)) {
+      view.primary().waits().endTurns(interest);
+    }
+    if (held) {
+      return HELD;
+    }
+    return request.shared()
+        ? Findings.of(view, List.of(finding)).toReply()
+        : Reply.number(finding.code());
+  }
+
+  private static Finding lookAtTypes(SegmentView view, Interest interest) {
+    Finding finding = Finding.EMPTY;
+    for (DatabaseKey key : interest.keys()) {
+      ValueType type = view.primary().isHeldByLargeRequest(key) ? null : view.typeOf(key);
+      if (type == interest.type()) {
+        if (view.primary().waits().mayTake(interest, key)) {
+          return Finding.READY;
+        }
+        finding = Finding.AWAITS_TURN;
+      } else if (type != null && interest.shared()) {
+        finding = Finding.OTHER_TYPE;
+      }
+    }
+    return finding;
+  }
+
+  /** Reads one entry of each stream, and undoes that. */
+  private Finding tryStreams(SegmentView view, BlockingCall call, Interest interest) {
     int savepoint = view.savepoint();
-    boolean ready = retry(view, request.type(), call, interest) != null;
+    boolean ready = retry(view, ValueType.STREAM, call.forOneEntry(), interest) != null;
     view.rollBackTo(savepoint);
-    boolean awaitsTurn =
-        !ready
-            && !call.readsStreams()
-            && interest.keys().stream().anyMatch(key -> view.typeOf(key) == request.type());
-    return awaitsTurn ? WaitRequest.AWAITS_TURN : Reply.flag(ready);
+    return ready ? Finding.READY : Finding.EMPTY;
+  }
+
+  private static boolean isHeld(SegmentView view, Interest interest) {
+    return interest.keys().stream().anyMatch(view.primary()::isHeldByLargeRequest);
   }
 
   private static Reply recall(SegmentView view, List<byte[]> arguments) {
@@ -172,7 +222,11 @@ public final class BlockingAttempts {
         || !command.accepts(request.command().size())) {
       throw RefusedException.syntaxError();
     }
-    return BlockingCall.of(command, request.command());
+    BlockingCall call = BlockingCall.of(command, request.command());
+    if (request.shared() && (call.keyCount() != 1 || call.readsStreams())) {
+      throw RefusedException.syntaxError();
+    }
+    return call;
   }
 
   private static Interest interest(SegmentView view, WaitRequest request, BlockingCall call) {
@@ -180,11 +234,18 @@ public final class BlockingAttempts {
     List<DatabaseKey> keys =
         call.keys().stream().map(key -> new DatabaseKey(database, Key.of(key))).distinct().toList();
     if (call.readsAsGroup()) {
-      return new Interest(request.waiter(), request.ticket(), keys, "group " + call.group(), null);
+      return new Interest(
+          request.waiter(),
+          request.ticket(),
+          keys,
+          "group " + call.group(),
+          null,
+          /* shared= */ false);
     }
     // XREAD takes nothing away, so each reader has a queue of its own.
     String queue = call.readsStreams() ? request.waiter().toString() : request.type().name();
-    return new Interest(request.waiter(), request.ticket(), keys, queue, request.type());
+    return new Interest(
+        request.waiter(), request.ticket(), keys, queue, request.type(), request.shared());
   }
 
   private static Effect.@Nullable Block blockOf(SegmentView view) {

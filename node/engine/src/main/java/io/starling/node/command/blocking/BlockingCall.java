@@ -9,6 +9,7 @@ import io.starling.node.command.spec.BlockingForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * A call of a command with the BLOCKING flag, and where in it the awaited keys are.
@@ -93,5 +94,19 @@ public record BlockingCall(
     }
     narrowed.addAll(rest);
     return narrowed;
+  }
+
+  /** The same for a range of indices. */
+  List<byte[]> narrowedTo(int from, int to) {
+    return to - from == keyCount
+        ? arguments
+        : narrowedTo(IntStream.range(from, to).boxed().toList());
+  }
+
+  /** The same stream read, for at most one entry of each stream. */
+  BlockingCall forOneEntry() {
+    List<byte[]> limited = new ArrayList<>(arguments);
+    limited.addAll(firstKey - 1, List.of("COUNT".getBytes(ISO_8859_1), Integers.format(1)));
+    return of(command, limited);
   }
 }

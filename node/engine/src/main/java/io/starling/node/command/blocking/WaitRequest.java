@@ -19,21 +19,21 @@ import org.jspecify.annotations.Nullable;
  * @param attempt its latest one
  * @param ticket its place in line; that of a {@link Guard} until its first attempt has blocked
  * @param type of the awaited values; meaningless without a ticket
+ * @param shared whether the waiter is a {@link SharedLine}, which needs feature level 3
  * @param command the client's command for the keys of this segment
  */
 public record WaitRequest(
-    WaiterId waiter, AttemptId attempt, long ticket, ValueType type, List<byte[]> command) {
+    WaiterId waiter,
+    AttemptId attempt,
+    long ticket,
+    ValueType type,
+    boolean shared,
+    List<byte[]> command) {
   /** Evaluates the command. The reply is the command's, or a {@link Blocked}. */
   static final String ATTEMPT = "segment.attempt";
 
-  /**
-   * Renews the registration. Only reads; the reply is 1 if an attempt is due, {@link #AWAITS_TURN},
-   * or else 0.
-   */
+  /** Registers the waiter again. It only reads, and is answered with {@link Findings}. */
   static final String RENEW = "segment.wait-renew";
-
-  /** The reply to a renewal if a key has elements, but it is an earlier waiter's turn. */
-  static final Reply AWAITS_TURN = Reply.number(2);
 
   /** Asks for the outcome of an attempt that was answered UNKNOWN; see {@link Receipts#recall}. */
   static final String RECALL = "segment.wait-recall";
@@ -44,6 +44,15 @@ public record WaitRequest(
   static final int HEADER_ARGUMENTS = 2;
 
   private static final int HEADER_BYTES = 6 * Long.BYTES;
+
+  /** Follows the name of the type in the header of a shared line. */
+  private static final String SHARED = "*";
+
+  /** The request of a single waiter. */
+  WaitRequest(
+      WaiterId waiter, AttemptId attempt, long ticket, ValueType type, List<byte[]> command) {
+    this(waiter, attempt, ticket, type, /* shared= */ false, command);
+  }
 
   /** The reply to an attempt that found nothing. It travels as a push, which no command replies. */
   record Blocked(long timeoutMillis, WaitRequest next) {
@@ -73,13 +82,18 @@ public record WaitRequest(
     return ticket > 0;
   }
 
+  boolean isGuarded() {
+    return ticket < 0;
+  }
+
   /** The next attempt. Only one without a ticket can be guarded. */
   WaitRequest withAttempt(AttemptId next, Guard guard) {
-    return new WaitRequest(waiter, next, hasTicket() ? ticket : guard.ticket(), type, command);
+    return new WaitRequest(
+        waiter, next, hasTicket() ? ticket : guard.ticket(), type, shared, command);
   }
 
   List<byte[]> encode(String name) {
-    byte[] typeName = type.name().getBytes(US_ASCII);
+    byte[] typeName = (shared ? type.name() + SHARED : type.name()).getBytes(US_ASCII);
     ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES + typeName.length);
     header.putLong(waiter.node().high()).putLong(waiter.node().low()).putLong(waiter.number());
     header.putLong(attempt.connection()).putLong(attempt.serial());
@@ -94,11 +108,15 @@ public record WaitRequest(
     try {
       WaiterId waiter =
           new WaiterId(new NodeId(header.getLong(), header.getLong()), header.getLong());
+      AttemptId attempt = new AttemptId(header.getLong(), header.getLong());
+      long ticket = header.getLong();
+      String type = US_ASCII.decode(header).toString();
       return new WaitRequest(
           waiter,
-          new AttemptId(header.getLong(), header.getLong()),
-          header.getLong(),
-          ValueType.valueOf(US_ASCII.decode(header).toString()),
+          attempt,
+          ticket,
+          ValueType.valueOf(type.replace(SHARED, "")),
+          type.endsWith(SHARED),
           commandOf(arguments));
     } catch (BufferUnderflowException | IllegalArgumentException malformed) {
       throw RefusedException.syntaxError();

@@ -84,12 +84,16 @@ public final class WaitQueues {
 
   /** Tickets follow the wall clock, so that they keep their order under the next primary. */
   public long nextTicket(long wallMillis) {
-    lastTicket = Math.max(lastTicket + 1, wallMillis * TICKETS_PER_MILLI);
+    lastTicket = Math.max(lastTicket + 1, ticketAt(wallMillis));
     return lastTicket;
   }
 
+  public static long ticketAt(long wallMillis) {
+    return wallMillis * TICKETS_PER_MILLI;
+  }
+
   /**
-   * Adds or renews a waiter.
+   * Adds or renews a waiter. A shared one moves to the place of its ticket.
    *
    * @throws RefusedException if there is no room for it
    */
@@ -100,7 +104,8 @@ public final class WaitQueues {
         throw new RefusedException("too many clients are blocked on keys of this segment");
       }
       bytes += interest.bytes();
-      lastTicket = Math.max(lastTicket, interest.ticket());
+      // A shared ticket is only an estimate of this clock.
+      lastTicket = Math.max(lastTicket, interest.shared() ? 0 : interest.ticket());
       for (DatabaseKey key : interest.keys()) {
         queues
             .computeIfAbsent(key, unused -> new LinkedHashMap<>())
@@ -108,9 +113,52 @@ public final class WaitQueues {
             .add(interest);
       }
     }
+    boolean moves =
+        known != null && interest.shared() && interest.ticket() != known.interest().ticket();
+    if (known != null && moves) {
+      move(known.interest(), interest);
+    }
     registrations.putLast(
         interest.waiter(),
-        new Registration(known == null ? interest : known.interest(), nanos.getAsLong()));
+        new Registration(known == null || moves ? interest : known.interest(), nanos.getAsLong()));
+  }
+
+  private void move(Interest before, Interest after) {
+    DatabaseKey key = before.keys().getFirst();
+    QueueId id = new QueueId(key, before.queue());
+    boolean couldTake = mayTake(before, key);
+    SortedSet<Interest> queue = waiters(id);
+    queue.remove(before);
+    queue.add(after);
+    if (couldTake && !queue.first().waiter().equals(after.waiter())) {
+      endTurns(after);
+      due.add(id);
+    }
+  }
+
+  /** Renews a waiter and returns what it waits for; null if it is not registered. */
+  public @Nullable Interest extend(WaiterId waiter) {
+    Registration known = registrations.get(waiter);
+    if (known == null) {
+      return null;
+    }
+    registrations.putLast(waiter, new Registration(known.interest(), nanos.getAsLong()));
+    return known.interest();
+  }
+
+  /** Whether a waiter was woken for this key, and has not come yet. */
+  public boolean hasTurn(Interest interest, DatabaseKey key) {
+    return !turns.isEmpty() && hasTurn(interest, new QueueId(key, interest.queue()));
+  }
+
+  /** An attempt has taken data. A shared registration stays, for the next in its line. */
+  public void served(Interest interest) {
+    if (interest.shared()) {
+      due.add(new QueueId(interest.keys().getFirst(), interest.queue()));
+      endTurns(interest);
+    } else {
+      remove(interest.waiter());
+    }
   }
 
   /** Whether a registered waiter was woken for this key, or has nobody before it. */

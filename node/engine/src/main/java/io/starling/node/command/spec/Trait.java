@@ -60,6 +60,8 @@ public enum Trait {
   CARRIES_TRANSACTION,
   /** Its arguments are a header and a client's blocking command. */
   CARRIES_BLOCKING_COMMAND,
+  /** It only tries whether a command would find data. Outgrowing its turn tells that as well. */
+  TRIAL,
   /** A step of a transaction across segments. */
   TRANSACTION_STEP,
   /** No client is waiting for its work, so it counts in no load, latency or error figure. */

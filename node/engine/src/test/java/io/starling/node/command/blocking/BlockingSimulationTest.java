@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class BlockingSimulationTest {
   @Test
   void waitersAreServedPromptlyInOrderAndLoseNothing() {
-    for (long seed = 0; seed < Long.getLong("blocking.seeds", 100); seed++) {
+    for (long seed = 0; seed < Long.getLong("blocking.seeds", 200); seed++) {
       List<String> history = assertDoesNotThrow(new BlockingSimulation(seed)::run, "seed " + seed);
       assertTrue(history.stream().anyMatch(line -> line.contains("served")), "seed " + seed);
     }

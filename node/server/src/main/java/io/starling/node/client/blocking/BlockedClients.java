@@ -1,5 +1,6 @@
 package io.starling.node.client.blocking;
 
+import io.netty.channel.EventLoop;
 import io.starling.node.acl.AclUsers;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.Arguments;
@@ -15,7 +16,7 @@ import io.starling.node.command.argument.Limits;
 import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.blocking.BlockingCall;
-import io.starling.node.command.observe.WaiterId;
+import io.starling.node.command.blocking.LocalWaits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -50,9 +52,10 @@ public final class BlockedClients implements ConnectionExtension {
   private final SegmentRouter router;
   private final CrossSegment across;
   private final ClusterView cluster;
-  private final Map<Long, ClientWait> byNumber = new ConcurrentHashMap<>();
+  private final Map<EventLoop, LoopWaits> byLoop = new ConcurrentHashMap<>();
+  private final List<LoopWaits> loops = new CopyOnWriteArrayList<>();
   private final Map<Long, ClientWait> byConnection = new ConcurrentHashMap<>();
-  private final AtomicLong nextNumber;
+
   private final AtomicLong attempts = new AtomicLong();
   private final long seed;
   private final long[] epochs;
@@ -68,7 +71,7 @@ public final class BlockedClients implements ConnectionExtension {
     this.router = router;
     this.cluster = cluster;
     this.seed = seed;
-    this.nextNumber = new AtomicLong(seed * BlockedCommand.PARTS_MAX);
+
     this.epochs = new long[cluster.layout().segmentCount()];
   }
 
@@ -100,8 +103,7 @@ public final class BlockedClients implements ConnectionExtension {
     }
     if (refusal != null) {
       reply.receive(refusal);
-    } else if (movesAcrossSegments(connection, call)) {
-      // Not within an attempt: that would never end if the connection closed first.
+    } else if (BlockedCommand.startsAlone(call) || movesAcrossSegments(connection, call)) {
       connection.holdUntilAnswered();
       connection.whenAllBeforeAreAnswered(() -> start(connection, call, reply));
     } else {
@@ -114,9 +116,14 @@ public final class BlockedClients implements ConnectionExtension {
         && across.isNeeded(connection, call.command().keys().keysOf(call.arguments()));
   }
 
+  private synchronized LoopWaits addLoop(EventLoop loop) {
+    long firstNumber = seed * LoopWaits.LOOPS_MAX + loops.size();
+    loops.add(new LoopWaits(loop, firstNumber, router, cluster, across.level()));
+    return loops.getLast();
+  }
+
   private void start(Connection connection, BlockingCall call, ReplyReceiver reply) {
-    long number = nextNumber.getAndAdd(BlockedCommand.PARTS_MAX);
-    WaiterId first = new WaiterId(cluster.self(), number);
+    LocalWaits waits = byLoop.computeIfAbsent(connection.loop(), this::addLoop).waits();
     ClientWait wait =
         new ClientWait(
             connection,
@@ -124,16 +131,14 @@ public final class BlockedClients implements ConnectionExtension {
             router,
             across,
             () -> new AttemptId(seed + connection.id(), attempts.incrementAndGet()),
-            driver -> new BlockedCommand(call, first, cluster.layout()::segmentOfKey, driver));
-    byNumber.put(number, wait);
-    checkEpochsSoon();
+            driver -> new BlockedCommand(call, waits, driver));
     byConnection.put(connection.id(), wait);
+    checkEpochsSoon();
     connection.session().noteKeyCommand(call.command(), call.arguments());
     connection.session().accesses(cluster.layout().segmentOfKey(call.keys().getFirst()));
     connection.holdUntilAnswered();
     wait.start(
         answer -> {
-          byNumber.remove(number);
           byConnection.remove(connection.id());
           reply.receive(answer);
         });
@@ -144,21 +149,21 @@ public final class BlockedClients implements ConnectionExtension {
 
   /** A primary has woken a waiter of this node; any thread. */
   public void wake(long number) {
-    ClientWait wait = byNumber.get(number - Math.floorMod(number, BlockedCommand.PARTS_MAX));
-    if (wait != null) {
-      wait.post(command -> command.wake(number));
+    int index = Math.floorMod(number, LoopWaits.LOOPS_MAX);
+    if (index < loops.size()) {
+      loops.get(index).post(waits -> waits.wake(number));
     }
   }
 
   /** Ends the waits that are no longer permitted, ahead of any later wake-up; any thread. */
   public void usersChanged(AclUsers before, AclUsers after) {
     Predicate<String> changed = user -> !Objects.equals(before.get(user), after.get(user));
-    byNumber.values().forEach(wait -> wait.post(command -> wait.recheck(changed)));
+    byConnection.values().forEach(wait -> wait.post(command -> wait.recheck(changed)));
   }
 
   /** Like {@link #usersChanged}, after a change that concerns every user. */
   public void recheckAll() {
-    byNumber.values().forEach(wait -> wait.post(command -> wait.recheck(user -> true)));
+    byConnection.values().forEach(wait -> wait.post(command -> wait.recheck(user -> true)));
   }
 
   /** Has waiters register with each new primary, until the executor stops. */
@@ -178,7 +183,7 @@ public final class BlockedClients implements ConnectionExtension {
 
   private void checkEpochs() {
     checkScheduled.set(false);
-    if (byNumber.isEmpty()) {
+    if (byConnection.isEmpty() && loops.stream().noneMatch(LoopWaits::isActive)) {
       return;
     }
     checkEpochsSoon();
@@ -189,14 +194,14 @@ public final class BlockedClients implements ConnectionExtension {
       epochs[segment] = epoch;
     }
     if (!changed.isEmpty()) {
-      byNumber.values().forEach(wait -> wait.post(command -> command.epochChanged(changed::get)));
+      loops.forEach(loop -> loop.post(waits -> waits.epochChanged(changed::get)));
     }
   }
 
   @Override
   public void onDrain() {
     stopping = true;
-    byNumber.values().forEach(wait -> wait.post(command -> command.interrupt(STOPPING)));
+    byConnection.values().forEach(wait -> wait.post(command -> command.interrupt(STOPPING)));
   }
 
   @Override
@@ -208,7 +213,7 @@ public final class BlockedClients implements ConnectionExtension {
   public void onAbandoned(Connection connection) {
     ClientWait wait = byConnection.get(connection.id());
     if (wait != null) {
-      wait.command().abandon();
+      wait.abandon();
     }
   }
 

@@ -28,7 +28,12 @@ final class ClientWait implements BlockedCommand.Driver {
   private final long startedNanos;
   private final List<Consumer<Reply>> receivers = new ArrayList<>(1);
   private @Nullable Future<?> timer;
+
+  /** Of a transaction that waits for the connection's earlier replies. */
+  private @Nullable Consumer<Reply> postponed;
+
   private boolean blocked;
+  private boolean abandoned;
 
   ClientWait(
       Connection connection,
@@ -94,8 +99,35 @@ final class ClientWait implements BlockedCommand.Driver {
   }
 
   @Override
-  public void runAcrossSegments(Consumer<Reply> reply) {
-    across.run(connection, arguments, reply::accept);
+  public void runAcrossSegments(List<byte[]> attempt, Consumer<Reply> reply) {
+    if (abandoned) {
+      reply.accept(Reply.NIL);
+      return;
+    }
+    postponed = reply;
+    connection.whenAllBeforeAreAnswered(
+        () -> {
+          if (postponed != null) {
+            postponed = null;
+            across.run(connection, attempt, reply::accept);
+          }
+        });
+  }
+
+  /** The client is gone, so the earlier replies of its connection may never be sent. */
+  void abandon() {
+    abandoned = true;
+    Consumer<Reply> waiting = postponed;
+    postponed = null;
+    command.abandon();
+    if (waiting != null) {
+      waiting.accept(Reply.NIL);
+    }
+  }
+
+  @Override
+  public int database() {
+    return connection.session().context().database();
   }
 
   @Override
