@@ -27,6 +27,7 @@ class CommandNamesTest {
           "Denial",
           "ForeignKey",
           "NestedCommands",
+"RequestSizes",
           "Session",
           "SubscribeCommands",
           "CommandCatalogue",
