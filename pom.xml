@@ -654,6 +654,7 @@
               <exclude>io/starling/chaos/simulation/seeds/**</exclude>
               <exclude>io/starling/chaos/checker/OrderSearch*</exclude>
               <exclude>io/starling/chaos/simulation/membership/Chance*</exclude>
+              <exclude>io/starling/chaos/simulation/world/Coroutine*</exclude>
             </excludes>
             <!-- Maven may run on a JDK older than the one that compiles: its classes are then unknown, not wrong. -->
             <failOnMissingClasses>false</failOnMissingClasses>
