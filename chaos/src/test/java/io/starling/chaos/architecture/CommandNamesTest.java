@@ -27,7 +27,7 @@ class CommandNamesTest {
           "Denial",
           "ForeignKey",
           "NestedCommands",
-"RequestSizes",
+          "RequestSizes",
           "Session",
           "SubscribeCommands",
           "CommandCatalogue",

@@ -79,7 +79,7 @@ final class Deferrals {
     }
     for (Attempt attempt : order.waiting()) {
       PipelineOrder.Line line = attempt.line();
-      if (line != null && line.isHeld()) {
+      if (line != null && line.holdsBack(attempt)) {
         attempt.stepAside();
         attempt.restart(nowNanos + timeoutNanos);
         held++;

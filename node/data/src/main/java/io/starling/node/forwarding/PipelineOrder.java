@@ -9,7 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -30,10 +32,14 @@ final class PipelineOrder {
   /** The requests of one connection for one segment, while some of them wait or are in doubt. */
   static final class Line {
     private final Name name;
+
+    /** The turns of its outgrown requests, which count as in doubt. */
+    private final SortedSet<Long> outgrown = new TreeSet<>();
+
     private long doubtedSinceNanos;
     private int waiting;
     private int inDoubt;
-    private int large;
+
     private long stuckIn;
     private long begunIn;
 
@@ -46,14 +52,14 @@ final class PipelineOrder {
       return waiting > 0 && nowNanos - doubtedSinceNanos >= longestNanos;
     }
 
-    /** Whether one of its requests runs as a large one. */
-    boolean isHeld() {
-      return large > 0;
+    /** Whether a request is behind one that runs as a large one. */
+    boolean holdsBack(Attempt attempt) {
+      return !outgrown.isEmpty() && outgrown.first() < attempt.turn();
     }
 
-    /** Whether its next request may go on, in this round of trying. */
-    boolean mayGoOn(long round) {
-      return inDoubt == 0 && stuckIn != round;
+    /** Whether its next request may go on in this round. An outgrown one awaits those before it. */
+    boolean mayGoOn(Attempt attempt, long round) {
+      return inDoubt == outgrown.size() && !holdsBack(attempt) && stuckIn != round;
     }
 
     /** One of its requests still waits: so do those behind it, in this round. */
@@ -94,7 +100,7 @@ final class PipelineOrder {
     doubt(attempt, nowNanos);
     Line line = attempt.line();
     if (line != null) {
-      line.large++;
+      line.outgrown.add(attempt.turn());
     }
   }
 
@@ -102,7 +108,7 @@ final class PipelineOrder {
   boolean releaseLine(Attempt attempt) {
     Line line = attempt.line();
     if (line != null) {
-      line.large--;
+      line.outgrown.remove(attempt.turn());
     }
     return settle(attempt);
   }
@@ -162,7 +168,7 @@ final class PipelineOrder {
     line.inDoubt--;
     inDoubt--;
     forgetIfEmpty(line);
-    return line.inDoubt == 0 && line.waiting > 0;
+    return line.inDoubt == line.outgrown.size() && line.waiting > 0;
   }
 
   /**
@@ -188,7 +194,7 @@ final class PipelineOrder {
         leave(each);
         refuse.accept(each);
       } else if (!unserved.get(group)
-          && (line == null || line.mayGoOn(round))
+          && (line == null || line.mayGoOn(each, round))
           && !held.test(each)) {
         each.goOn(line == null || line.begins(round));
         leave(each);

@@ -109,6 +109,20 @@ class RequestDispatcherPipelineTest {
   }
 
   @Test
+  void anEarlierRequestThatComesBackPassesAnOutgrownOne() {
+    List<String> first = pipeline("GET k");
+    List<String> unused = pipeline("LRANGE j 0 -1");
+
+    dispatcher.answered(new ForwardMessage.Answer(104, Outgrown.REPLY), now());
+    dispatcher.answered(new NotServedHere(100), now());
+    pass(Duration.ofSeconds(1));
+
+    assertEquals("GET", sentCommand(2));
+    dispatcher.answered(new ForwardMessage.Answer(108, Reply.NIL), now());
+    assertEquals(List.of("answered"), first);
+  }
+
+  @Test
   void aPrimaryRefusesWhatFollowsAnOutgrownRequest() {
     context.primary = SELF;
     dispatcher.serveForwarded(OTHER, new Forward(7, request("SORT k STORE j", 1)), now());

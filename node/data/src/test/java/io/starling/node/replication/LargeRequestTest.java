@@ -292,6 +292,45 @@ class LargeRequestTest {
   }
 
   @Test
+  void keysThatKeepExpiringDoNotRestartAScriptForEachOfThem() {
+    cluster.await(
+        cluster.eval(
+            "for i = 1, 500 do redis.call('SET', '{b}' .. i, 1, 'PX', 60000 + i * 1000) end"));
+    cluster.aheadMillis[0] = 56_000;
+    cluster.steps =
+        step -> {
+          cluster.aheadMillis[0] += step.hasLock() ? 1_000 : 0;
+          return step;
+        };
+    cluster.evaluations = 0;
+
+    cluster.await(cluster.eval("for i = 1, 500 do redis.call('GET', '{b}' .. i) end"));
+
+    assertTrue(cluster.evaluations <= 8, cluster.evaluations + " evaluations");
+  }
+
+  @Test
+  void manyLockedKeysExpireInSeveralSteps() {
+    cluster.await(
+        cluster.eval("for i = 0, 6999 do redis.call('SET', '{b}' .. i, 1, 'EX', 600) end"));
+
+    IntSummaryStatistics removals = new IntSummaryStatistics();
+    cluster.lockReplies =
+        locked -> {
+          removals.accept(locked.getExpiryCount());
+          cluster.aheadMillis[0] = removals.getCount() < 3 ? 0 : 700_000;
+          return locked;
+        };
+
+    Reply reply = cluster.await(cluster.multi("EXISTS" + words(" {b}%d", 7_000)));
+
+    assertEquals(Reply.array(Reply.number(0)), reply);
+    assertEquals(3, removals.getMax());
+    cluster.aheadMillis[0] = 0;
+    assertEquals("1", length(0, "DBSIZE"));
+  }
+
+  @Test
   void aTransactionWithTooManyRoundsBecomesLarge() {
     cluster.turnLimits = TurnLimits.DEFAULT;
     cluster.await(cluster.eval("for i = 1, 99 do redis.call('SET', 'k' .. i, 'k' .. i + 1) end"));

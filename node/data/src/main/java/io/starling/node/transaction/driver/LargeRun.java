@@ -2,6 +2,7 @@ package io.starling.node.transaction.driver;
 
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.ForeignKey;
 import io.starling.node.command.LimitExceededException;
@@ -62,6 +63,7 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
   private StageSteps staged = new StageSteps(Access.EDIT);
   private boolean evaluating;
   private boolean readsAreComplete;
+  private boolean interrupted;
   private long readBytes;
   private long renewedNanos;
   private long progressNanos;
@@ -147,7 +149,7 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
     return Duration.ofDays(1);
   }
 
-  /** Gives up if it has not come as far as an evaluation for too long, or keeps losing its work. */
+  /** Gives up if it has made no progress for too long, or keeps losing its work. */
   @Override
   void failed(Reply cause) {
     readsAreComplete = false;
@@ -228,7 +230,8 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
     services.scriptStatistics().discard();
     basis = reads().basis();
     staged = new StageSteps(Access.EDIT);
-    LargeEvaluation evaluation = new LargeEvaluation(reads(), this, seed, guessed);
+    LargeEvaluation evaluation = new LargeEvaluation(reads(), this, seed, guessed, interrupted);
+    interrupted = false;
     long began = services.coordinating();
     try {
       Evaluated result = evaluation.evaluate(command, transaction());
@@ -240,7 +243,8 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
       }
       awaitStaged(0);
       return result;
-    } catch (Interruption interrupted) {
+    } catch (Interruption e) {
+      interrupted = true;
       return null;
     } finally {
       services.coordinated(reads().segments(), evaluation.workUnits(), began);
@@ -272,6 +276,7 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
     sender().router().submit(fetchStep(segment, names), replies::add);
     worker().await(() -> !replies.isEmpty());
     if (replies.getFirst() instanceof Reply.Bulk(byte[] bytes)) {
+      progressNanos = host.nanos();
       return Steps.parse(Locked.parser(), bytes).getPagesList();
     }
     failed(replies.getFirst());
@@ -285,7 +290,7 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
 
   @Override
   public void beginStaging(boolean grows) {
-    staged = new StageSteps(grows ? Access.GROW : Access.EDIT);
+    staged = new StageSteps(grows && command.is(CommandFlag.DENYOOM) ? Access.GROW : Access.EDIT);
   }
 
   @Override
@@ -306,6 +311,7 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
       failed(failure);
       throw new Interruption();
     }
+    progressNanos = host.nanos();
   }
 
   private void renewAtTicks() {

@@ -53,15 +53,19 @@ public final class LargeEvaluation {
 
   /**
    * @param guessedBefore how many evaluations of the request have guessed
+   * @param interrupted whether the last one lost its work in a wait, as when keys keep expiring.
+   *     This one then guesses at once
    */
-  public LargeEvaluation(ReadSet reads, Host host, long seed, int guessedBefore) {
+  public LargeEvaluation(
+      ReadSet reads, Host host, long seed, int guessedBefore, boolean interrupted) {
     UndoLog undo = new UndoLog(UNDO_WEIGHT_MAX);
     int shift = reads.forbidsGuesses() ? WAITS_SHIFT_MAX : 2 * guessedBefore;
+    long waits = (long) host.settings().firstWaits() << Math.min(WAITS_SHIFT_MAX, shift);
     this.host = host;
     this.budget =
         new WorkerBudget(
             host,
-            (long) host.settings().firstWaits() << Math.min(WAITS_SHIFT_MAX, shift),
+            interrupted && !reads.forbidsGuesses() ? Long.MIN_VALUE : waits,
             reads.bytes() / KNOWN_KEY_BYTES);
     this.pages = new WorkerPages(host, undo, budget);
     this.view = new SpanningView(reads, host.worker().services(), seed, undo, budget, pages);

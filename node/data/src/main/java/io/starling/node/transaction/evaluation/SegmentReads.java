@@ -276,6 +276,7 @@ public final class SegmentReads {
     }
     if (keepsTime()) {
       nextDeadlineMillis = reply.getNextDeadlineMillis();
+      outdated = nextDeadlineMillis <= nowMillis;
     } else {
       reply.getHeadsList().forEach(lookup -> noteDeadline(lookup.getHead().getExpireAtMillis()));
     }

@@ -26,6 +26,9 @@ final class GrantExpiry {
   /** Entries of a whole segment that are visited to remove expired keys before a count. */
   private static final int SEARCH_ENTRIES_MAX = 2_048;
 
+  /** For a large request, which repeats the step while a deadline is due. */
+  private static final int REMOVALS_MAX = 2_048;
+
   private record Deadline(long millis, Key stored) {}
 
   /** Of the keys that were alive when they were last judged. */
@@ -65,7 +68,8 @@ final class GrantExpiry {
 
     boolean deadlinePassed = nextDeadlineMillis <= nowMillis;
     if (deadlinePassed) {
-      while (!deadlines.isEmpty() && deadlines.element().millis() <= nowMillis) {
+      int left = lock.getLarge() ? REMOVALS_MAX : Integer.MAX_VALUE;
+      while (left-- > 0 && !deadlines.isEmpty() && deadlines.element().millis() <= nowMillis) {
         judge(view, deadlines.remove().stored());
       }
       nextDeadlineMillis = deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.element().millis();
