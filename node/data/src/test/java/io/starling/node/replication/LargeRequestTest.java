@@ -327,7 +327,7 @@ class LargeRequestTest {
     assertEquals(Reply.array(Reply.number(0)), reply);
     assertEquals(3, removals.getMax());
     cluster.aheadMillis[0] = 0;
-    assertEquals("1", length(0, "DBSIZE"));
+    assertEquals("0", length(0, "EXISTS" + words(" {b}%d", 7_000)));
   }
 
   @Test
