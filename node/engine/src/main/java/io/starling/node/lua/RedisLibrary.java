@@ -1,7 +1,5 @@
 package io.starling.node.lua;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.starling.node.command.engine.Digest;
 import io.starling.node.command.engine.ScriptHost;
 import io.starling.node.command.reply.ErrorCode;
@@ -142,11 +140,7 @@ final class RedisLibrary {
         machine.budget().allocate(shared ? 0 : string.length());
         command.add(Strings.bytes(string));
       } else {
-        command.add(
-            machine
-                .numbers()
-                .general(in.get(i).todouble(), Numbers.DIGITS_EXACT)
-                .getBytes(ISO_8859_1));
+        command.add(machine.numbers().generalBytes(in.get(i).todouble(), Numbers.DIGITS_EXACT));
       }
     }
     return command;

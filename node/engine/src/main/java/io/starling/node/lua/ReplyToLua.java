@@ -13,6 +13,11 @@ import org.luaj.vm2.LuaValue;
 record ReplyToLua(Machine machine, boolean resp3) {
   LuaValue convert(Reply reply) {
     machine.budget().step(1);
+    // Until the JVM has optimized it, the switch costs more than converting a string.
+    return reply instanceof Reply.Bulk bulk ? machine.string(bulk.bytes()) : convertAny(reply);
+  }
+
+  private LuaValue convertAny(Reply reply) {
     return switch (reply) {
       case Reply.Bulk bulk -> machine.string(bulk.bytes());
       case Reply.Number number -> LuaValue.valueOf((double) number.value());

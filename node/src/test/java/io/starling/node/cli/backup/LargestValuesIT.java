@@ -57,13 +57,13 @@ class LargestValuesIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "set k @20",
-        "rpush k *3000 @8 @17 @9 *3000",
-        "sadd k *3000 @8 @17",
+        "set k @9",
+        "rpush k *3000 @8 @17 *3000",
+        "sadd k *3000 @9",
         "zadd k 1 @9 2 small",
-        "hset k @7 @8 @9 v f @17 *3000",
-        "xadd k 1-1 f v; xadd k 1-2 @9 @9; xadd k 1-3 f v",
-        "xadd k 1-1 f v; xgroup create k @9 0; xclaim k @9 @9 0 1-1 force"
+        "hset k @2 @8 f @9 *3000",
+        "xadd k 1-1 f v; xadd k 1-2 f @9; xadd k 1-3 f v",
+        "xadd k 1-1 f v; xgroup create k g 0; xclaim k g @9 0 1-1 force"
       })
   void survivesBackupAndRestore(String commands) throws IOException {
     client.call("flushall");

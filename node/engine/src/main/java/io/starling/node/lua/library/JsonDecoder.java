@@ -92,10 +92,13 @@ final class JsonDecoder {
       machine.budget().step(count / 3);
       bufferedChars += count;
       machine.budget().cover(BUFFERED_BYTES_PER_CHAR * bufferedChars);
+      byte[] bytes = json.m_bytes;
+      int from = json.m_offset + at;
       for (int i = 0; i < count; i++) {
-        int c = json.luaByte(at++);
+        int c = bytes[from + i] & 0xff;
         into[offset + i] = (char) (c < 0x80 ? c : RAW_BYTES + c);
       }
+      at += count;
       return count == 0 && length > 0 ? -1 : count;
     }
 
@@ -153,8 +156,12 @@ final class JsonDecoder {
   }
 
   private LuaString string(JsonParser parser) throws IOException {
-    String text = parser.getText();
-    Output out = new Output(machine.budget(), text.length());
+    char[] chars = parser.getTextCharacters();
+    int from = parser.getTextOffset();
+    int length = parser.getTextLength();
+    Output out = new Output(machine.budget(), length);
+    int ascii = out.appendAscii(chars, from, length);
+    String text = ascii == length ? "" : new String(chars, from + ascii, length - ascii);
     int at = 0;
     while (at < text.length()) {
       machine.budget().visit(at);

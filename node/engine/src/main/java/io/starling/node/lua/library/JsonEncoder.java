@@ -114,15 +114,17 @@ final class JsonEncoder {
 
   private void writeString(LuaString string) {
     out.write('"');
-    for (int i = 0; i < string.length(); i++) {
+    int copied = 0;
+    for (int i = 0; i < string.m_length; i++) {
       machine.budget().visit(i);
-      int c = string.luaByte(i);
+      int c = string.m_bytes[string.m_offset + i] & 0xff;
       if (c < ' ' || c == '"' || c == '\\' || c == '/' || c == 0x7f) {
+        out.append(string, copied, i);
         writeEscape(c);
-      } else {
-        out.write(c);
+        copied = i + 1;
       }
     }
+    out.append(string, copied, string.m_length);
     out.write('"');
   }
 

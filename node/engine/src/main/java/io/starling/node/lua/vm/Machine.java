@@ -190,7 +190,7 @@ public final class Machine {
   public LuaString toText(LuaValue value) {
     return value instanceof LuaString string
         ? string
-        : string(numbers.general(value.todouble(), Numbers.DIGITS));
+        : string(numbers.generalBytes(value.todouble(), Numbers.DIGITS));
   }
 
   /** A number or numeric string as a number; nil for all else. */

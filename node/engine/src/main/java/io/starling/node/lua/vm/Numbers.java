@@ -20,6 +20,9 @@ public final class Numbers {
   /** Significant digits that identify any double. */
   public static final int DIGITS_EXACT = 17;
 
+  /** So many digits fit a long, and ten to this power is a double. */
+  private static final int PLAIN_LENGTH_MAX = 18;
+
   private static final Pattern NUMBER =
       Pattern.compile(
           "\\s*+([+-]?+)(?:((?:\\d++\\.?+\\d*+|\\.\\d++)(?:e[+-]?+\\d++)?+)"
@@ -36,14 +39,33 @@ public final class Numbers {
   /** The number that a string spells, or nil. */
   public LuaValue parse(LuaString string) {
     budget.step(1 + string.m_length / 4);
-    long integer = 0;
-    int at = 0;
-    while (at < Math.min(string.m_length, DIGITS_EXACT) && Character.isDigit(string.luaByte(at))) {
-      integer = integer * 10 + string.luaByte(at++) - '0';
+    double plain = string.m_length <= PLAIN_LENGTH_MAX ? parsePlain(string) : Double.NaN;
+    return Double.isNaN(plain) ? parseGeneral(string) : LuaValue.valueOf(plain);
+  }
+
+  /**
+   * Digits with an optional minus sign and point; NaN for all else. A quotient of two doubles is
+   * rounded correctly, so the result is exact if they are.
+   */
+  private static double parsePlain(LuaString string) {
+    int start = string.m_length > 0 && string.luaByte(0) == '-' ? 1 : 0;
+    long digits = 0;
+    long divisor = 0;
+    for (int at = start; at < string.m_length; at++) {
+      int c = string.luaByte(at);
+      if (c >= '0' && c <= '9') {
+        digits = digits * 10 + c - '0';
+        divisor *= 10;
+      } else if (c == '.' && divisor == 0 && at > start) {
+        divisor = 1;
+      } else {
+        return Double.NaN;
+      }
     }
-    return at > 0 && at == string.m_length
-        ? LuaValue.valueOf((double) integer)
-        : parseGeneral(string);
+    if (start == string.m_length || (divisor > 0 && digits > 1L << 53)) {
+      return Double.NaN;
+    }
+    return (double) (start == 0 ? digits : -digits) / (double) Math.max(1, divisor);
   }
 
   private LuaValue parseGeneral(LuaString string) {
@@ -81,12 +103,16 @@ public final class Numbers {
 
   /** The conversion {@code %g}. */
   public String general(double value, int digits) {
+    return new String(generalBytes(value, digits), ISO_8859_1);
+  }
+
+  public byte[] generalBytes(double value, int digits) {
     if (Math.abs(value) < 1e14 && value == Math.rint(value) && digits >= DIGITS) {
       budget.step(2);
     } else {
       chargeConversion(value, digits);
     }
-    return new String(Doubles.format(value, digits), ISO_8859_1);
+    return Doubles.format(value, digits);
   }
 
   /** The conversion {@code %#g}, which keeps trailing zeros. */

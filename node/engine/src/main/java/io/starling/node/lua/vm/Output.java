@@ -52,6 +52,19 @@ public final class Output extends OutputStream {
     write(text.getBytes(ISO_8859_1), 0, text.length());
   }
 
+  /** Appends characters up to the first that is not ASCII, and returns their number. */
+  public int appendAscii(char[] chars, int from, int length) {
+    reserve(length);
+    int count = 0;
+    while (count < length && chars[from + count] < 0x80) {
+      bytes[size + count] = (byte) chars[from + count];
+      count++;
+    }
+    size += count;
+    budget.scan(count);
+    return count;
+  }
+
   public int size() {
     return size;
   }
