@@ -71,7 +71,7 @@ class LargeScriptTest {
         "local function f(n) if n > 0 then f(n - 1, big()) end end f(40)",
         "local f local function g(n) return f(n, big()) end f = function(n) if n > 0 then g(n - 1) end end f(40)",
         "local function f(n) ('ab'):gsub('.', function(c) if c == 'a' then return big() elseif n > 0 then f(n - 1) end end) end f(40)",
-        "local function f(n) local t = {big(), 1, 2} table.sort(t, function() t[1], t[2] = 0, 0 if n > 0 then local m = n n = 0 f(m - 1) end end) end f(40)",
+        "local function f(n) local t = {1, 2, big()} table.sort(t, function() t[3] = 0 if n > 0 then local m = n n = 0 f(m - 1) end end) end f(40)",
         "local s = big() redis.call('set', 'k', s) local t = {} for i = 1, 40 do t[i] = 'k' end redis.call('mget', unpack(t))",
         "cjson.decode('[' .. ('{},'):rep(2e5) .. '1]')",
         "local s = 'x' for i = 1, 24 do s = s .. s end"
