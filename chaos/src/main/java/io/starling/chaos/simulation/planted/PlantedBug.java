@@ -311,7 +311,7 @@ public enum PlantedBug {
       "later requests of a connection pass one that has become large",
       BrokenLargeRequests::letsFollowersPass),
   UNLOCKED_LARGE_REQUEST(
-      List.of(I4),
+      List.of(I4, I21, I22, I28, I36),
       "a large request reads its keys without locking them",
       BrokenLargeRequests::locksNothing),
   LOST_FETCHED_PAGES(
@@ -331,7 +331,7 @@ public enum PlantedBug {
       "an anchor stores its log without a commit record",
       BrokenLargeRequests::decidesWithoutRecord),
   UNLOCKED_LOG(
-      List.of(I4, I17, I19, I20, I21, I22),
+      List.of(I4, I17, I19, I20, I21, I22, I36),
       "a new primary does not lock the keys of a log that it applies",
       BrokenLargeRequests::restoresOtherLocks),
   HALF_APPLIED_LOG(
