@@ -18,7 +18,6 @@ import io.starling.node.lua.vm.ScriptError;
 import io.starling.node.lua.vm.SourceCompiler;
 import io.starling.node.lua.vm.Strings;
 import io.starling.node.lua.vm.Table;
-import io.starling.node.transaction.proto.TransactionProto.Invocation;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
