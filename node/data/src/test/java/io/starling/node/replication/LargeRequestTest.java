@@ -277,9 +277,9 @@ class LargeRequestTest {
     cluster.evaluations = 0;
     cluster.evaluatedUnits = 0;
     String follow =
-        "local at = 1 while at <= %d do at = redis.call('GET', '%s' .. at) + 0 end return at";
-    assertEquals(
-        Reply.number(links + 1L), cluster.await(cluster.eval(follow.formatted(links, prefix))));
+        "local at = 1 while at <= %d do at = redis.call('GET', '%s' .. at) + 0 end return at"
+            .formatted(links, prefix);
+    assertEquals(Reply.number(links + 1L), cluster.await(cluster.eval(follow)));
     assertTrue(cluster.evaluations <= 8, cluster.evaluations + " evaluations");
     return cluster.evaluatedUnits;
   }

@@ -1,5 +1,4 @@
 package io.starling.node.command.transaction;
-import io.starling.node.command.spec.Trait;
 
 import static io.starling.node.command.spec.Tip.NO_TIPS;
 import static io.starling.node.command.spec.Trait.BOUNDED_BY_SIZE;
@@ -14,6 +13,7 @@ import io.starling.node.command.Row;
 import io.starling.node.command.SegmentCommand;
 import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import java.util.List;
 
 /**
@@ -60,7 +60,9 @@ public final class CheckedReads {
                 : new Reply.Array(List.of(reply, Reply.number(key.quietNanos())));
           });
     }
-    return read.has(BOUNDED_BY_SIZE) ? row.traits(BOUNDED_BY_SIZE, Trait.PART_OF_READ) : row.traits(Trait.PART_OF_READ);
+    return read.has(BOUNDED_BY_SIZE)
+        ? row.traits(BOUNDED_BY_SIZE, Trait.PART_OF_READ)
+        : row.traits(Trait.PART_OF_READ);
   }
 
   public static byte[] nameOf(Command read) {
