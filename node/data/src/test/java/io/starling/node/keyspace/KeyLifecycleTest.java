@@ -190,7 +190,8 @@ class KeyLifecycleTest {
   }
 
   @Test
-  void aHugeMsetIsAcceptedAloneButNotInATransaction() {
+  void belowLevelThreeAHugeMsetIsAcceptedAloneButNotInATransaction() {
+    segment.level = FeatureLevel.DATA_TYPES;
     String mset =
         "MSET"
             + IntStream.range(0, 120_000)
@@ -202,6 +203,7 @@ class KeyLifecycleTest {
 
   @Test
   void theWriteLimitCountsTheOverheadOfEntries() {
+    segment.level = FeatureLevel.DATA_TYPES;
     CommandView view = segment.newView();
     view.begin(CommandTable.find(Words.bytes("copy")));
     byte[] page = new byte[1024 - StoredKeys.page(1, 1).length() - 32];
@@ -211,6 +213,7 @@ class KeyLifecycleTest {
 
   @Test
   void aMillionElementsCanBeReadInRangesAndTheirKeyIsFoundAmongThePages() {
+    segment.level = FeatureLevel.DATA_TYPES;
     segment.pageBytes = Pages.PAGE_BYTES;
     IntStream.range(0, 50).forEach(i -> run("RPUSH big" + " abc".repeat(20_000)));
     Reply half = segment.evaluate(List.of(Words.of("LRANGE", "big", "500000", "-1"))).getFirst();
@@ -223,7 +226,8 @@ class KeyLifecycleTest {
   }
 
   @Test
-  void onlyLongCommandsOnCollectionsHaveADeadline() {
+  void belowLevelThreeOnlyLongCommandsOnCollectionsHaveADeadline() {
+    segment.level = FeatureLevel.DATA_TYPES;
     segment.late = true;
     assertEquals("1", run("RPUSH list a"));
     assertEquals("OK", run("SET string " + "x".repeat(4 << 20)));

@@ -27,7 +27,11 @@ class ReclaimerTest {
   }
 
   private void fill(String key, int elements) {
-    assertEquals("" + elements, submit("RPUSH " + key + ELEMENT.repeat(elements)));
+    for (int length = 0; length < elements; ) {
+      int count = Math.min(1_000, elements - length);
+      length += count;
+      assertEquals("" + length, submit("RPUSH " + key + ELEMENT.repeat(count)));
+    }
   }
 
   private SegmentCopy copy(char node) {

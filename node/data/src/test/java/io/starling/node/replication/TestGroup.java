@@ -5,6 +5,7 @@ import io.starling.node.replication.protocol.AuditSettings;
 import io.starling.node.replication.protocol.LoadSettings;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ final class TestGroup {
   private static final int TICKS_MAX = 3_000;
 
   final ReplicaSettings settings;
+  final int featureLevel;
   CommandServices services = CommandServices.DEFAULT;
   final List<TestNode> nodes = new ArrayList<>();
   private final TreeMap<NodeId, TestNode> byId = new TreeMap<>();
@@ -32,7 +34,12 @@ final class TestGroup {
   }
 
   TestGroup(int size, int segments, ReplicaSettings settings) {
+    this(size, segments, settings, FeatureLevel.LATEST);
+  }
+
+  TestGroup(int size, int segments, ReplicaSettings settings, int featureLevel) {
     this.settings = settings;
+    this.featureLevel = featureLevel;
     List<NodeId> ids = LongStream.rangeClosed(1, size).mapToObj(low -> new NodeId(0, low)).toList();
     for (NodeId id : ids) {
       TestNode node = new TestNode(this, id, ids, segments);

@@ -23,7 +23,6 @@ import io.starling.node.shard.ShardOutput;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
-import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.segment.SegmentStore;
@@ -70,7 +69,7 @@ final class TestNode implements ShardOutput {
             group.now());
     for (int segment = 0; segment < segments; segment++) {
       Configuration founded =
-          new Configuration(segment, 1, members.get(0), members, FeatureLevel.LATEST);
+          new Configuration(segment, 1, members.get(0), members, group.featureLevel);
       shard.add(new SegmentRecord(ChainState.of(founded), CopyMarks.EMPTY.equalTo(1)), true);
     }
     shard.start(group.now());

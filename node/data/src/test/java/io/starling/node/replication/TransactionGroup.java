@@ -20,6 +20,7 @@ import io.starling.node.lua.LuaEngine;
 import io.starling.node.lua.LuaSettings;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
+import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
@@ -32,6 +33,7 @@ import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
 import java.util.ArrayDeque;
@@ -116,9 +118,13 @@ public final class TransactionGroup implements CommandServices {
   }
 
   TransactionGroup(int nodes, int segments) {
+    this(nodes, segments, FeatureLevel.LATEST);
+  }
+
+  TransactionGroup(int nodes, int segments, int featureLevel) {
     layout = new SegmentLayout(segments);
     aheadMillis = new long[segments];
-    group = new TestGroup(nodes, layout().segmentCount());
+    group = new TestGroup(nodes, layout().segmentCount(), ReplicaSettings.DEFAULT, featureLevel);
     group.services = this;
     SegmentRouter lossy =
         (request, reply) -> {

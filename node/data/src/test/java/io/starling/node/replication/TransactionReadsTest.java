@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.node.command.Pages;
 import io.starling.node.command.Words;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.id.FeatureLevel;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -20,7 +21,9 @@ class TransactionReadsTest {
   private static final String ELEMENT = "x".repeat(500);
   private static final int ELEMENTS_PER_MIB = 2_000;
 
-  private final TransactionGroup cluster = new TransactionGroup(1);
+  /** At a later level, most of these requests would become large. */
+  private final TransactionGroup cluster = new TransactionGroup(1, 4, FeatureLevel.DATA_TYPES);
+
   private int replies;
   private long replyBytes;
 

@@ -26,7 +26,15 @@ import redis.clients.jedis.params.SetParams;
 /** Subscribers on one real node, and the publisher on another. */
 class PubSubIT {
   private static final Map<Setting, String> SETTINGS =
-      Map.of(Setting.LOOPS, "2", Setting.WARM_UP, "0s", Setting.RAMP, "0s");
+      Map.of(
+          Setting.LOOPS,
+          "2",
+          Setting.WARM_UP,
+          "0s",
+          Setting.RAMP,
+          "0s",
+          Setting.SCRIPT_TIME_LIMIT,
+          "200ms");
 
   /** The keys and channels with the tag b. */
   private static final int SEGMENT_OF_B = 0;

@@ -130,12 +130,12 @@ class BlockingIT {
   }
 
   @Test
-  void aTransactionWhoseReplyIsTooLargeIsUndone() throws Exception {
+  void aTransactionWhoseReplyOutgrowsItsLoopIsAppliedOnce() throws Exception {
     other.call("setrange a 7000000 x");
     String reply =
-        other.call("multi", "set {a}2 1", "get a", "get a", "get a", "get a", "get a", "exec");
-    assertTrue(reply.startsWith("EXECABORT"));
-    assertEquals("0", other.call("exists {a}2"));
+        other.call("multi", "incr {a}2", "get a", "get a", "get a", "get a", "get a", "exec");
+    assertTrue(reply.length() > 35_000_000);
+    assertEquals("1", other.call("get {a}2"));
   }
 
   @Test

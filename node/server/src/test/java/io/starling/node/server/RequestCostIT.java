@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** What counts as the work of a request. The node is alone, so no deadline applies. */
+/** What counts as the work of a request. One with too much for an event loop becomes large. */
 class RequestCostIT {
   private static final String KEY = "k".repeat(200);
 
@@ -65,21 +65,34 @@ class RequestCostIT {
             "acl setuser app reset on nopass +@all" + patterns("~") + " ~k*", "auth app x"));
   }
 
+  private long largeRequests() throws IOException, InterruptedException {
+    String name = "starling_large_requests_total ";
+    return node.page("/metrics")
+        .lines()
+        .filter(line -> line.startsWith(name))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length())))
+        .sum();
+  }
+
+  private void assertBecomesLarge(String call) throws IOException, InterruptedException {
+    long before = largeRequests();
+    assertEquals("1", repeat(call));
+    RealNode.await("a large request", this::largeRequests, count -> count > before);
+  }
+
   @Test
-  void aScriptPaysForItsAclChecks() throws IOException {
-    assertEquals("1", repeat("call('incr', KEYS[1])"));
+  void aScriptPaysForItsAclChecks() throws Exception {
     restrict();
-    assertTrue(repeat("pcall('incr', KEYS[1])").contains("work limit"));
-    assertTrue(repeat("acl_check_cmd('incr', KEYS[1])").contains("work limit"));
+    assertBecomesLarge("call('incr', KEYS[1])");
+    assertBecomesLarge("acl_check_cmd('incr', KEYS[1])");
     assertEquals("2000", client.call("get " + KEY));
   }
 
   @Test
-  void aScriptPaysForMatchingItsPublications() throws IOException {
-    assertEquals("1", repeat("call('publish', KEYS[1], i)"));
+  void aScriptPaysForMatchingItsPublications() throws Exception {
     try (LineClient subscriber = new LineClient(node.port())) {
       subscriber.call("psubscribe" + patterns(""));
-      assertTrue(repeat("pcall('publish', KEYS[1], i)").contains("work limit"));
+      assertBecomesLarge("call('publish', KEYS[1], i)");
     }
   }
 
