@@ -609,6 +609,7 @@
               <exclude>io/starling/node/client/CommandDispatch*</exclude>
               <exclude>io/starling/node/client/DiagnosticCommands*</exclude>
               <exclude>io/starling/node/client/GreetingCommands*</exclude>
+              <exclude>io/starling/node/client/InputMemory*</exclude>
               <exclude>io/starling/node/client/ServerCommands*</exclude>
               <exclude>io/starling/node/client/acl/**</exclude>
               <exclude>io/starling/node/client/blocking/**</exclude>

@@ -16,14 +16,14 @@ public record ClientLimits(
   private static final int MAXCLIENTS_MAX = 1_000_000;
   private static final long BUFFER_BYTES_MIN = 16L << 20;
   private static final long BUFFER_BYTES_MAX = 1L << 30;
-  private static final long QUERY_BYTES_MAX = 4L << 30;
+
   private static final Duration IDLE_TIMEOUT_MIN = Duration.ofSeconds(1);
   private static final Duration IDLE_TIMEOUT_MAX = Duration.ofDays(30);
 
   public ClientLimits {
     Range.check(Setting.MAXCLIENTS, maxclients, 1, MAXCLIENTS_MAX);
     Range.check(
-        Setting.CLIENT_QUERY_BUFFER_LIMIT, queryBufferBytes, BUFFER_BYTES_MIN, QUERY_BYTES_MAX);
+        Setting.CLIENT_QUERY_BUFFER_LIMIT, queryBufferBytes, BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);
     Range.check(
         Setting.CLIENT_OUTPUT_BUFFER_LIMIT, outputBufferBytes, BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);
     if (!idleTimeout.isZero()) {

@@ -259,8 +259,8 @@ public enum Setting {
   CLIENT_QUERY_BUFFER_LIMIT(
       Group.CLIENTS,
       "BYTES",
-      "1gb",
-      "Maximum size of a request, a transaction, or the unprocessed input of a connection."),
+      "64mb",
+      "Maximum unprocessed input of a connection. A large request that is being received does not count."),
   CLIENT_OUTPUT_BUFFER_LIMIT(
       Group.CLIENTS, "BYTES", "64mb", "Close a connection whose unread replies exceed this size."),
   TIMEOUT(

@@ -129,10 +129,11 @@ class LargeRequestTest {
       client.exchange(request("ECHO", LONG), onlyValues);
       client.exchange(request("DEL", "a", LONG), onlyValues);
 
-      port.setLimits(new ClientLimits(100, 16L << 20, 16L << 20, Duration.ZERO));
       client.exchange(
-          "MULTI\r\n" + request("SET", "a", LONG).repeat(2) + "EXEC\r\n",
-          "+OK\r\n+QUEUED\r\n-ERR a transaction is limited to 16777216 bytes (client-query-buffer-limit)\r\n-EXECABORT");
+          "MULTI\r\n" + request("SET", "a", LONG).repeat(4), "+OK\r\n" + "+QUEUED\r\n".repeat(4));
+      client.exchange(
+          request("SET", "a", LONG) + "EXEC\r\n",
+          "-ERR a request or transaction is limited to 44040192 bytes by the heap of this node (-Xmx in STARLING_JAVA_OPTS)\r\n-EXECABORT");
     }
     assertEquals(0, started.size());
     assertEquals(0, port.memory.arguments().usedBytes());
@@ -140,6 +141,7 @@ class LargeRequestTest {
 
   @Test
   void transactionsThatTogetherExceedTheHeapTakeTurns() throws Exception {
+    port.setLimits(new ClientLimits(100, 16L << 20, 16L << 20, Duration.ZERO));
     String transaction =
         "MULTI\r\n" + request("SET", "a", "x".repeat(1 << 20)).repeat(30) + "EXEC\r\n";
     int bound = port.bind(PortMode.PLAIN);

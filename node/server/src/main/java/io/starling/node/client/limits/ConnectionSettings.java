@@ -27,6 +27,9 @@ public record ConnectionSettings(
   /** Without large requests, and of a command that no segment evaluates. */
   public static final int ARGUMENT_COUNT_MAX = 1024 * 1024;
 
+  /** Of a large request or transaction. Its share of a heap below 16 GiB is less. */
+  private static final long LARGE_REQUEST_BYTES_MAX = 4L << 30;
+
   /** Settings of which the limits of requests follow from those of clients. */
   public static ConnectionSettings of(
       ClientLimits limits, Credentials credentials, boolean protectedMode, Levels levels) {
@@ -60,8 +63,9 @@ public record ConnectionSettings(
   }
 
   private ConnectionSettings with(ClientLimits changed, int countMax, int lengthMax) {
-    RequestLimits requested =
-        RequestLimits.authenticated(countMax, lengthMax, changed.queryBufferBytes());
+    long bytesMax =
+        countMax > ARGUMENT_COUNT_MAX ? LARGE_REQUEST_BYTES_MAX : changed.queryBufferBytes();
+    RequestLimits requested = RequestLimits.authenticated(countMax, lengthMax, bytesMax);
     return new ConnectionSettings(
         changed, requested, credentials, protectedMode, levels, ordering, latency);
   }

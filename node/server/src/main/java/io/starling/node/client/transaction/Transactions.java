@@ -109,11 +109,10 @@ public final class Transactions implements ConnectionExtension {
           ? QUEUED
           : FULL;
     }
-    long bytesMax = settings.limits().queryBufferBytes();
+    long bytesMax = settings.requests().requestBytesMax();
     return queue.bytes() <= bytesMax
         ? QUEUED
-        : Arguments.error(
-            "a transaction is limited to " + bytesMax + " bytes (client-query-buffer-limit)");
+        : Arguments.error("a transaction is limited to " + bytesMax + " bytes");
   }
 
   private @Nullable Reply refusal(Connection connection, Command command, List<byte[]> arguments) {
