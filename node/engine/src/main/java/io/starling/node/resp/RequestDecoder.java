@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * what Redis 7 accepts ({@code networking.c}: processMultibulkBuffer, processInlineBuffer),
  * including that the two bytes after an argument are skipped unread.
  *
- * <p>Up to {@link #FREE_BYTES} of a request, arrays grow with the bytes that arrived. Beyond that,
- * each argument waits for its {@link Memory} and is allocated once. An incomplete line is left in
- * the buffer (at most {@link #LINE_LENGTH_MAX} bytes of it); everything else is consumed at once.
+ * <p>Arrays grow with the bytes that arrived. Beyond {@link #FREE_BYTES} of a request, each
+ * argument first waits for its {@link Memory}. An incomplete line is left in the buffer (at most
+ * {@link #LINE_LENGTH_MAX} bytes of it); everything else is consumed at once.
  *
  * <p>An argument that is longer than allowed is read past: {@link #takeTooLong} tells of it, and
  * the connection can go on. So is a request for which there is no memory ({@link #takeRefused}).
@@ -35,6 +35,7 @@ public final class RequestDecoder {
 
   private static final int ARGUMENTS_AT_FIRST = 16;
   private static final int PARTIAL_BYTES_AT_FIRST = 16 * 1024;
+  private static final int ALLOCATED_PER_ARRIVED_BYTE = 32;
   private static final int PAYLOAD_INDEX = 3;
   private static final int CRLF_LENGTH = 2;
   private static final int NO_LENGTH = -1;
@@ -250,7 +251,9 @@ public final class RequestDecoder {
     if (skipped > 0) {
       return skip(in);
     }
-    if (requestBytes > FREE_BYTES && partial == null && !reserve(in)) {
+    if (requestBytes > FREE_BYTES
+        && partial == null
+        && !memory.reserve(requestBytes, argumentCount == announcedCount - 1)) {
       return false;
     }
     int length = announcedLength;
@@ -260,18 +263,22 @@ public final class RequestDecoder {
       add(argument);
       return true;
     }
-    return readPartially(in);
+    return (requestBytes <= FREE_BYTES || allocateWhole(in)) && readPartially(in);
   }
 
-  private boolean reserve(ByteBuf in) {
-    if (!memory.reserve(requestBytes, argumentCount == announcedCount - 1)) {
-      return false;
-    }
-    if (in.readableBytes() >= announcedLength + CRLF_LENGTH) {
+  /** Ends the growth of the argument's array once enough has arrived. False if it has to wait. */
+  private boolean allocateWhole(ByteBuf in) {
+    byte[] begun = partial == null ? EMPTY : partial;
+    long arrived = (long) partialLength + in.readableBytes();
+    if (begun.length == announcedLength || arrived * ALLOCATED_PER_ARRIVED_BYTE < announcedLength) {
       return true;
     }
-    partial = memory.allocate(announcedLength);
-    return partial != null;
+    byte[] whole = memory.allocate(announcedLength);
+    if (whole != null) {
+      System.arraycopy(begun, 0, whole, 0, partialLength);
+      partial = whole;
+    }
+    return whole != null;
   }
 
   /** Reads "$length": false if the line is incomplete. */
