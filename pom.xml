@@ -623,7 +623,6 @@
               <exclude>io/starling/node/client/stats/**</exclude>
               <exclude>io/starling/node/client/transaction/**</exclude>
               <exclude>io/starling/node/controlloop/**</exclude>
-              <exclude>io/starling/node/lua/vm/LiveMemory*</exclude>
               <exclude>io/starling/node/disk/**</exclude>
               <exclude>io/starling/node/importing/**</exclude>
               <exclude>io/starling/node/input/**</exclude>

@@ -1,9 +1,8 @@
 package io.starling.node.lua.vm;
 
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.LuaClosure;
@@ -27,7 +26,10 @@ final class LiveMemory {
   private final Budget budget;
   private final int mark;
   private final Deque<LuaValue> unvisited = new ArrayDeque<>();
-  private final Set<Object> counted = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** Functions, chunks and arrays, which are equal only to themselves. */
+  private final Set<Object> counted = new LinkedHashSet<>();
+
   private final LuaString[] recent = new LuaString[RECENT_STRINGS];
   private long bytes;
 
