@@ -68,5 +68,10 @@ public interface SegmentRouter {
     default boolean stepAside() {
       return reserve(NO_ROOM);
     }
+
+    /** False if its request is known to be far smaller than a message to a segment. */
+    default boolean mayAnswerLargeArguments() {
+      return true;
+    }
   }
 }

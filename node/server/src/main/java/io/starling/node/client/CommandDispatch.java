@@ -260,7 +260,7 @@ final class CommandDispatch {
   }
 
   void route(Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
-    if (across.isLarge(connection, arguments)) {
+    if (across.isLarge(connection, arguments, reply)) {
       across.runLarge(connection, command, arguments, reply);
       return;
     }

@@ -47,6 +47,11 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
     return RequestLimits.isLarge(arguments) && connection.settings().takesLargeRequests();
   }
 
+  /** The same, without a look at the arguments if the receiver of their reply knows better. */
+  public boolean isLarge(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
+    return reply.mayAnswerLargeArguments() && isLarge(connection, arguments);
+  }
+
   /** Runs a {@linkplain #isLarge large} command on keys, if the rules of its port allow it. */
   public void runLarge(
       Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
@@ -94,7 +99,8 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
   /** Like {@link Connection#route}, for keys in any segments. */
   public void route(
       Connection connection, Command command, List<byte[]> arguments, ReplyReceiver reply) {
-    if (isLarge(connection, arguments) || !isNeeded(connection, command.keys().keysOf(arguments))) {
+    if (isLarge(connection, arguments, reply)
+        || !isNeeded(connection, command.keys().keysOf(arguments))) {
       connection.route(command, arguments, reply);
       return;
     }

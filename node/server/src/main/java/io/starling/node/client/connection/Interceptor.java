@@ -20,4 +20,9 @@ public record Interceptor(ReplyReceiver client, Consumer<Reply> handler) impleme
   public boolean reserve(long replyBytes) {
     return client.reserve(replyBytes);
   }
+
+  @Override
+  public boolean mayAnswerLargeArguments() {
+    return client.mayAnswerLargeArguments();
+  }
 }

@@ -149,6 +149,11 @@ public final class PendingReply extends Place implements ReplyReceiver {
     return requestBytes;
   }
 
+  @Override
+  public boolean mayAnswerLargeArguments() {
+    return requestBytes > RequestDecoder.FREE_BYTES;
+  }
+
   RespVersion version() {
     return version;
   }

@@ -49,7 +49,7 @@ final class ScriptRouting {
     if (command.isWritingScript()) {
       connection.session().noteWrite();
     }
-    if (across.isLarge(connection, arguments)) {
+    if (across.isLarge(connection, arguments, reply)) {
       across.runLarge(connection, command, arguments, reply);
       return;
     }
