@@ -107,12 +107,16 @@ public final class Machine {
 
   /** Counts values as live until the running builtin returns, or else until the run ends. */
   public void keep(Varargs values) {
-    kept = new Kept(live -> live.add(values), kept);
+    if (budget.isLarge()) {
+      kept = new Kept(live -> live.add(values), kept);
+    }
   }
 
   /** The same for an array that may still change, and whose own memory is paid for. */
   public void keep(LuaValue[] values) {
-    kept = new Kept(live -> live.add(values), kept);
+    if (budget.isLarge()) {
+      kept = new Kept(live -> live.add(values), kept);
+    }
   }
 
   private long reachableBytes() {

@@ -18,6 +18,7 @@ import io.starling.node.resp.ArgumentList;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.script.Scripting;
 import io.starling.storage.id.SegmentLayout;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -116,7 +117,8 @@ public final class ScriptExtension implements ConnectionExtension {
     if (source == null) {
       return arguments;
     }
-    List<byte[]> eval = new ArgumentList();
+    List<byte[]> eval =
+        arguments instanceof ArgumentList ? new ArgumentList() : new ArrayList<>(arguments.size());
     eval.add(Ascii.spells(arguments.getFirst(), "evalsha") ? EVAL : EVAL_RO);
     eval.add(source);
     eval.addAll(arguments.subList(2, arguments.size()));
