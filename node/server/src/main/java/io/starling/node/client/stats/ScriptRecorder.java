@@ -119,7 +119,9 @@ final class ScriptRecorder implements ScriptStatistics {
       calls.held = false;
     }
     held.clear();
-    handled.clear();
+    if (!handled.isEmpty()) {
+      handled.clear();
+    }
     lines.clear();
     denials.clear();
     dropped = 0;
