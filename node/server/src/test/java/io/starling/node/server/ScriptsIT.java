@@ -262,7 +262,10 @@ class ScriptsIT {
     } finally {
       setMaxmemory("0");
     }
-    awaitSuccess(() -> client.set("m", "1"));
+    // Each primary learns from its backups that they have room again.
+    for (String tag : TAGS) {
+      awaitSuccess(() -> client.eval(INCREMENT, 1, tag + "room"));
+    }
   }
 
   @Test
