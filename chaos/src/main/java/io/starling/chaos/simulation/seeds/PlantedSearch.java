@@ -1,6 +1,5 @@
 package io.starling.chaos.simulation.seeds;
 
-
 import io.starling.chaos.report.Table;
 import io.starling.chaos.simulation.RunReport;
 import io.starling.chaos.simulation.RunSetup;
