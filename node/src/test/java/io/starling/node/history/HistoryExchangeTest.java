@@ -137,6 +137,27 @@ class HistoryExchangeTest {
     assertEquals(8, minutesKnown(D));
   }
 
+  @Test
+  void theHistoryOfAnOnlyCopyFollowsMovesThatNoTickHasSeen() {
+    configure(1, A, A);
+    minutes(30);
+
+    tellOfThreeDaysAgo(B);
+    configure(3, C, C);
+    minutes(1);
+
+    assertTrue(knowsOfThreeDaysAgo(C));
+    assertEquals(31, minutesKnown(C));
+    minutes(10);
+    sent.clear();
+    minutes(20);
+    assertEquals(List.of(), sent);
+
+    configure(4, C, A, C);
+    minutes(1);
+    assertArrayEquals(history(C), history(A));
+  }
+
   private long minutesKnown(NodeId node) {
     LoadHistory<SegmentQuantity> history = books.get(node).ofSegment(0);
     assertNotNull(history);

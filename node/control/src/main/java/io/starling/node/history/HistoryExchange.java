@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Whoever is asked may be about to learn it himself, and messages are lost: in the first minutes
  * each question is repeated, at growing distances.
  *
- * <p>Who is no member any more goes on answering for an hour, and then forgets.
+ * <p>Who is no member any more goes on answering for an hour, and then forgets. The node with a
+ * segment's only copy may not have seen who had it before, so former members send it their history
+ * unasked.
  */
 public final class HistoryExchange {
   private static final long EVERY_MILLIS = 600_000;
@@ -57,7 +59,7 @@ public final class HistoryExchange {
    *
    * @param primary at the last tick
    * @param former the primary before it; null if none is known
-   * @param askAtMillis when to ask next, if it is a member
+   * @param askAtMillis when to ask or send next
    * @param pauseMillis how long to wait then for the time after
    * @param toldAtMillis up to when it knows the history; 0 if it knows none
    * @param memberAtMillis when it was last seen to be a member
@@ -75,13 +77,15 @@ public final class HistoryExchange {
           : new Part(next, primary, nowMillis, FIRST_PAUSE_MILLIS, toldAtMillis, memberAtMillis);
     }
 
-    Part asMember(long nowMillis) {
-      return new Part(primary, former, askAtMillis, pauseMillis, toldAtMillis, nowMillis);
+    /** One that has stopped sending as a former member must ask again as a backup. */
+    Part asMember(boolean leads, long nowMillis) {
+      long askAt = askAtMillis == Long.MAX_VALUE && !leads ? nowMillis : askAtMillis;
+      return new Part(primary, former, askAt, pauseMillis, toldAtMillis, nowMillis);
     }
 
-    /** A primary has nothing more to learn after a while: nobody else observes the segment. */
-    Part asked(boolean leads, long nowMillis) {
-      boolean isLast = leads && pauseMillis == EVERY_MILLIS;
+    /** After a while a primary has nothing more to learn, and a former member nothing to send. */
+    Part asked(boolean ends, long nowMillis) {
+      boolean isLast = ends && pauseMillis == EVERY_MILLIS;
       long next = isLast ? Long.MAX_VALUE : nowMillis + pauseMillis;
       long pause = Math.min(EVERY_MILLIS, PAUSE_GROWTH * pauseMillis);
       return new Part(primary, former, next, pause, toldAtMillis, memberAtMillis);
@@ -119,7 +123,9 @@ public final class HistoryExchange {
               .computeIfAbsent(segment, unused -> begin(configuration, nowMillis))
               .ledBy(configuration.primary(), nowMillis);
       if (configuration.hasMember(self)) {
-        part = part.asMember(nowMillis);
+        part = part.asMember(configuration.primary().equals(self), nowMillis);
+      }
+      if (configuration.hasMember(self) || owesHistory(configuration)) {
         visitAtMillis = Math.min(visitAtMillis, part.askAtMillis());
         if (nowMillis >= part.askAtMillis() && book.takes(segment)) {
           due.put(segment, configuration);
@@ -129,6 +135,12 @@ public final class HistoryExchange {
     }
     askLongestDue(due, nowMillis);
     book.forgetIf(segment -> isForgotten(parts.get(segment), nowMillis));
+  }
+
+  private boolean owesHistory(Configuration configuration) {
+    return !configuration.hasMember(self)
+        && configuration.members().size() == 1
+        && book.ofSegment(configuration.segment()) != null;
   }
 
   /** Those that were never asked about come before those that are asked about again. */
@@ -142,9 +154,16 @@ public final class HistoryExchange {
             entry -> {
               Configuration configuration = Objects.requireNonNull(due.get(entry.getKey()));
               Part part = entry.getValue();
-              ask(configuration, part);
-              boolean leads = configuration.primary().equals(self);
-              parts.put(entry.getKey(), part.asked(leads, nowMillis));
+              boolean owes = owesHistory(configuration);
+              if (owes) {
+                output.send(
+                    configuration.primary(),
+                    new HistoryReply(entry.getKey(), book.since(entry.getKey(), 0)));
+              } else {
+                ask(configuration, part);
+              }
+              boolean ends = owes || configuration.primary().equals(self);
+              parts.put(entry.getKey(), part.asked(ends, nowMillis));
             });
   }
 

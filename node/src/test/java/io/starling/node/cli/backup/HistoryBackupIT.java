@@ -13,6 +13,7 @@ import io.starling.forecast.history.SegmentQuantity;
 import io.starling.forecast.scaling.DemandHistory;
 import io.starling.node.admin.AdminClient;
 import io.starling.node.admin.HistoryReport;
+import io.starling.node.admin.StatusReport;
 import io.starling.node.cli.Screen;
 import io.starling.node.server.RealNode;
 import io.starling.node.settings.Setting;
@@ -66,10 +67,17 @@ class HistoryBackupIT {
       first.awaitReady(2);
       second.awaitReady(2);
       second.takeOver(1);
-      assertTrue(run(first, new RestoreCommand()).contains("added to its neighbours"));
+      String restored = run(first, new RestoreCommand());
+      assertTrue(restored.contains("added to its neighbours"), restored);
+      assertFalse(restored.contains("Warning"), restored);
       second.takeOver(1);
-      RealNode.await("the history", () -> readsPerSecond(second, 1), reads -> reads > 0);
-      assertEquals(32 + 64, readsPerSecond(second, 1), 1);
+      // Placement may move the segment again.
+      double reads =
+          RealNode.await(
+              "the history",
+              () -> readsPerSecond(leads(second, 1) ? second : first, 1),
+              found -> found > 0);
+      assertEquals(32 + 64, reads, 1);
       RealNode.await(
           "the event", () -> act(second, "events", Map.of()), events -> events.contains("sale"));
     }
@@ -120,6 +128,11 @@ class HistoryBackupIT {
   private RealNode found(String name, int segments) throws Exception {
     return RealNode.found(
         directory.resolve(name), Map.of(Setting.REPLICAS, "1", Setting.SEGMENTS, "" + segments));
+  }
+
+  private static boolean leads(RealNode node, int segment) throws IOException {
+    StatusReport status = new AdminClient(node.admin()).status(true);
+    return status.segments().get(segment).primary().equals(status.nodeId());
   }
 
   private static String reads(int perSecond) {
