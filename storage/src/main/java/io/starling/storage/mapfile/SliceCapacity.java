@@ -15,10 +15,7 @@ final class SliceCapacity {
   /** Entries from this size on use {@link SearchHints}. */
   private static final int LARGE_CHUNKS = 32;
 
-  /**
-   * For a smaller entry, room further behind the first free chunk is left for Chronicle Map to
-   * find.
-   */
+  /** A smaller entry does so too, if it finds no room this close to the first free chunk. */
   private static final int SEARCH_CHUNKS_MAX = 4096;
 
   private static final Memory MEMORY = OS.memory();
@@ -89,10 +86,14 @@ final class SliceCapacity {
       return NONE;
     }
     long bits = bitsOf(slice);
+    SearchHints hint = hints[(int) slice];
     int first =
-        chunks < LARGE_CHUNKS
+        chunks < LARGE_CHUNKS && (hint == null || hint.start(chunks) == 0)
             ? find(bits, lowest, lowest + (long) SEARCH_CHUNKS_MAX, chunks)
-            : findFromHint((int) slice, bits, lowest, chunks);
+            : NONE;
+    if (first == NONE) {
+      first = findFromHint((int) slice, bits, lowest, chunks);
+    }
     if (first == NONE) {
       return NONE;
     }
