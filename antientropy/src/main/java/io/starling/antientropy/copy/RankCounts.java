@@ -11,7 +11,10 @@ final class RankCounts {
   private static final int ROW = 32;
   private static final int[] UNUSED = new int[0];
 
-  /** Rows are allocated on first use: a segment may have many small spaces. */
+  /**
+   * Rows are allocated on first use, and dropped when they are found empty: a segment may have many
+   * small spaces.
+   */
   private final int[][] rows = new int[ScanOrder.LEAF_COUNT / ROW][];
 
   RankCounts() {
@@ -28,11 +31,18 @@ final class RankCounts {
 
   /** The first rank from this one on that has an entry; {@link ScanOrder#LEAF_COUNT} if none. */
   int next(int fromRank) {
-    int rank = fromRank;
-    while (rank < ScanOrder.LEAF_COUNT
-        && (rows[rank / ROW].length == 0 || rows[rank / ROW][rank % ROW] == 0)) {
-      rank++;
+    for (int row = fromRank / ROW; row < rows.length; row++) {
+      int[] counts = rows[row];
+      int from = Math.max(0, fromRank - row * ROW);
+      for (int within = from; within < counts.length; within++) {
+        if (counts[within] != 0) {
+          return row * ROW + within;
+        }
+      }
+      if (from == 0 && counts.length > 0) {
+        rows[row] = UNUSED;
+      }
     }
-    return rank;
+    return ScanOrder.LEAF_COUNT;
   }
 }
