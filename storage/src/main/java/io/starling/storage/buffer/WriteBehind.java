@@ -26,6 +26,7 @@ public final class WriteBehind {
   private static final long SEAL_AFTER_NANOS = 500_000_000;
   private static final long STEP_BYTES = 512 << 10;
   private static final long NO_ROUND = -1;
+  private static final int BULK_DIVISOR = 8;
 
   /** The journal and the file system, as seen from the loop. */
   public interface Disk {
@@ -130,6 +131,14 @@ public final class WriteBehind {
   /** Whether writers should wait for the disk. Waiting does not help a map that cannot grow. */
   public boolean isBacklogged() {
     return bytes >= delayAt && !stuck;
+  }
+
+  /**
+   * Whether bulk writers should wait for the next round, so that others need not. Every round
+   * starts with room for them.
+   */
+  public boolean isRoundFull() {
+    return open.bytes() >= Math.max(syncAt, delayAt / BULK_DIVISOR) && !stuck;
   }
 
   /** The journal position up to which every change is in its map. For any thread. */

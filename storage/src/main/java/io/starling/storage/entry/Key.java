@@ -65,6 +65,7 @@ public final class Key implements Comparable<Key> {
         && Arrays.equals(bytes, key.bytes);
   }
 
+  /** Intents store it, so it must not change. */
   @Override
   public int hashCode() {
     return Long.hashCode(placementHash);

@@ -161,6 +161,17 @@ class WriteBehindTest implements WriteBehind.Disk {
   }
 
   @Test
+  void bulkWritersWaitBeforeOthersAndOnlyUntilTheNextRound() {
+    assertFalse(buffer.isRoundFull());
+    put(KEY, 1 << 20);
+    assertTrue(buffer.isRoundFull());
+    assertFalse(buffer.isBacklogged());
+
+    buffer.tick(0);
+    assertFalse(buffer.isRoundFull());
+  }
+
+  @Test
   void whatTheMapRefusesKeepsItsJournalUntilItIsDeleted() {
     put(KEY, 10);
     full = true;

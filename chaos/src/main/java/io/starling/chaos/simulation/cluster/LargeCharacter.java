@@ -33,7 +33,6 @@ public record LargeCharacter(
         new WorkerSettings(
             random.nextBoolean() ? random.nextInt(8, 100) : random.nextInt(100, 1_000),
             random.nextInt(4) == 0 ? random.nextInt(100, 600) : 1 << 20,
-            random.nextInt(1, 6),
             random.nextInt(3),
             64 << random.nextInt(6),
             1_000L << random.nextInt(6)),

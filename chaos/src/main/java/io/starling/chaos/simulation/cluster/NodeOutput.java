@@ -109,6 +109,11 @@ final class NodeOutput implements ShardOutput {
   }
 
   @Override
+  public boolean isDiskBackloggedForBulk() {
+    return machine.disk().stores().isRoundFull();
+  }
+
+  @Override
   public void whenLogDurable(Runnable then) {
     machine.disk().syncJournal(() -> process.inLoop(then));
   }

@@ -7,7 +7,7 @@ import io.starling.node.keyspace.CommandView;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.participant.Staging;
-import io.starling.node.transaction.proto.TransactionProto.KeyName;
+import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.node.transaction.proto.TransactionProto.Step.KindCase;
@@ -66,6 +66,10 @@ final class BrokenLargeRequests {
         });
   }
 
+  static Sabotage pinsNothing() {
+    return wrapping(BrokenSteps.evaluating(KindCase.PIN, (view, step) -> Reply.OK));
+  }
+
   static Sabotage keepsStagedFiles() {
     return afterStep(
         KindCase.STAGE,
@@ -81,21 +85,17 @@ final class BrokenLargeRequests {
 
   /** An intent names a key that the log does not change, in place of those that it does. */
   static Sabotage restoresOtherLocks() {
-    return wrapping(
-        BrokenSteps.evaluating(
-            KindCase.DECIDE,
-            (view, step) -> {
-              Step.Builder broken = step.toBuilder();
-              if (step.getDecide().getChanges().hasLog()) {
-                broken
-                    .getDecideBuilder()
-                    .getChangesBuilder()
-                    .getLogBuilder()
-                    .clearKeys()
-                    .addKeys(KeyName.getDefaultInstance());
-              }
-              return BrokenSteps.take(view, broken);
-            }));
+    return afterStep(
+        KindCase.DECIDE,
+        (view, step) -> {
+          Changes.Builder changes = step.getDecide().getChanges().toBuilder();
+          int anchor = changes.hasLog() ? step.getDecide().getParticipantsList().getLast() : 0;
+          Key intent = TransactionRecord.intent(Steps.decode(step.getId()), anchor).keyOfPart(0);
+          if (changes.hasLog() && view.storedEntries().header(intent) != null) {
+            changes.getLogBuilder().setLockHashes(Steps.wrap(new byte[Integer.BYTES]));
+            view.storedEntries().putSystem(intent, changes.build().toByteArray());
+          }
+        });
   }
 
   static Sabotage decidesWithoutRecord() {

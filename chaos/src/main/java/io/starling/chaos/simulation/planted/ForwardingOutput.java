@@ -59,6 +59,11 @@ class ForwardingOutput implements ShardOutput {
   }
 
   @Override
+  public boolean isDiskBackloggedForBulk() {
+    return real.isDiskBackloggedForBulk();
+  }
+
+  @Override
   public void whenLogDurable(Runnable then) {
     real.whenLogDurable(then);
   }

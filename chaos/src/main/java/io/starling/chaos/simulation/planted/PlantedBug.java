@@ -326,6 +326,10 @@ public enum PlantedBug {
       List.of(I21, I22),
       "the staged files of a prepared request expire",
       BrokenLargeRequests::expiresStagedFiles),
+  UNPINNED_REQUEST(
+      List.of(I21),
+      "a snapshot passes a large request that has released a segment",
+      BrokenLargeRequests::pinsNothing),
   UNRECORDED_LOG(
       List.of(I23),
       "an anchor stores its log without a commit record",

@@ -127,6 +127,10 @@ public final class BufferedStores {
     return buffer.isBacklogged();
   }
 
+  public boolean isRoundFull() {
+    return buffer.isRoundFull();
+  }
+
   /** The version of each key with a value. Damaged entries count, and the node notices nothing. */
   public Map<Key, Version> values(int segment) {
     SimulatedStore map = Objects.requireNonNull(maps.get(segment));

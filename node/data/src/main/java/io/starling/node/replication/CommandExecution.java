@@ -75,6 +75,10 @@ final class CommandExecution {
     this.damage = replica.damage();
   }
 
+  SegmentLocks locks() {
+    return locks;
+  }
+
   KeyObservers observers() {
     return observers;
   }
@@ -111,6 +115,7 @@ final class CommandExecution {
     return (crowded && !stream.isBlocked())
         || (stream.awaitsPassingBatch() && !followers.tooManyDisksFull())
         || context.output().isDiskBacklogged()
+        || (locks.isStepOfLarge(request) && context.output().isDiskBackloggedForBulk())
         || replica.ownCopy().snapshots().isBacklogged()
         || (request.mayNeedMemory() && context.eviction().mustWait(context.nanos()));
   }

@@ -49,6 +49,11 @@ public final class PeerStalls {
     stalled(peer, tookNanos, nowNanos);
   }
 
+  /** A peer expects a long garbage collection. It counts as the longest stall. */
+  public void warned(NodeId peer, long nowNanos) {
+    stalled(peer, STALL_MAX * leaseNanos, nowNanos);
+  }
+
   private void stalled(NodeId peer, long nanos, long nowNanos) {
     if (nanos <= STALL_MAX * leaseNanos && nanos > worstNanos(peer, nowNanos)) {
       worst.put(peer, new Stall(nanos, nowNanos));

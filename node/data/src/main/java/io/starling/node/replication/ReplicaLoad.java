@@ -13,6 +13,7 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.keyspace.TransactionRecord;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
 import java.util.List;
@@ -28,6 +29,12 @@ public final class ReplicaLoad {
   public static boolean isBacklogged(Replica replica, SegmentRequest request, boolean large) {
     Leader leader = request.is(CommandFlag.WRITE) ? replica.leader().orElse(null) : null;
     return leader != null && leader.execution().isBacklogged(request, large) && replica.isServing();
+  }
+
+  /** Whether a record is the intent of a large request, at its primary. */
+  public static boolean isLargeIntent(Replica replica, TransactionRecord record) {
+    return record.kind() == TransactionRecord.Kind.INTENT
+        && replica.leader().filter(it -> it.execution().locks().isOfLarge(record)).isPresent();
   }
 
   /** Bytes of the values that a request's keys hold here; 0 if all values here are small. */

@@ -8,6 +8,7 @@ import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.participant.LockQueue;
 import io.starling.node.transaction.participant.LockTable;
 import io.starling.node.transaction.participant.LockWait;
@@ -117,6 +118,14 @@ final class SegmentLocks implements LockQueue.Server {
 
   boolean hasLargeGrant() {
     return table.hasLargeGrant();
+  }
+
+  boolean isStepOfLarge(SegmentRequest request) {
+    return active && table.hasLargeGrant(id -> Steps.connectionOf(id) == request.connection());
+  }
+
+  boolean isOfLarge(TransactionRecord intent) {
+    return table.hasLargeGrant(intent.id()::equals);
   }
 
   boolean isLockedByLarge(Key stored) {

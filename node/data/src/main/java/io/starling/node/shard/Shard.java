@@ -12,6 +12,7 @@ import io.starling.node.replication.CopyComparison;
 import io.starling.node.replication.KeyspaceCounters;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaContext;
+import io.starling.node.replication.ReplicaLoad;
 import io.starling.node.replication.ReplicaTicker;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
@@ -140,6 +141,11 @@ public final class Shard {
 
     heartbeats.disconnected(peer);
     replicas.all().forEach(replica -> replica.disconnected(peer));
+  }
+
+  /** A node may soon be silent for a moment. */
+  public void warnedOfPause(NodeId peer, Now now) {
+    context.stalls().warned(peer, now.monotonicNanos());
   }
 
   /** Large values are moving between the nodes. */
@@ -331,7 +337,12 @@ public final class Shard {
         copy.census()
             .records(kind)
             .forEach(
-                record -> found.add(new TransactionRecovery.Stored(replica.segment(), record)));
+                record ->
+                    found.add(
+                        new TransactionRecovery.Stored(
+                            replica.segment(),
+                            record,
+                            ReplicaLoad.isLargeIntent(replica, record))));
       }
     }
     return found;

@@ -39,7 +39,14 @@ public final class Steps {
   /** Above the numbers of client connections. */
   private static final long CONNECTION_BIT = 1L << 62;
 
+  private static final int LARGE_LOCK_OVERHEAD_BYTES = 60;
+
   private Steps() {}
+
+  /** What a large request's lock takes at the primary, with the key's deadline. */
+  public static long largeLockBytes(Key key) {
+    return 2L * key.length() + LARGE_LOCK_OVERHEAD_BYTES;
+  }
 
   public static Step.Builder of(TransactionId id) {
     return Step.newBuilder().setId(encode(id));
@@ -52,14 +59,19 @@ public final class Steps {
   public static SegmentRequest request(int segment, Step step, Access access, WriteLevel level) {
     KeyName key = firstKey(step);
     boolean renews = step.hasFetch() && step.getFetch().getPagesCount() == 0;
-    long attempt = step.getId().getDriver() + step.getId().getAttempt();
+    long connection = connectionOf(decode(step.getId()));
     return new SegmentRequest(
         segment,
         key == null
             ? TransactionRequests.step(access, step.toByteArray())
             : TransactionRequests.step(access, step.toByteArray(), key.getKey().toByteArray()),
         new Levels(level, Levels.ReadLevel.PRIMARY, Levels.FollowerRead.OVER),
-        CONNECTION_BIT | ((renews ? ~attempt : attempt) & (CONNECTION_BIT - 1)));
+        renews ? connection ^ (CONNECTION_BIT - 1) : connection);
+  }
+
+  /** That of an attempt's steps, other than renewals. */
+  public static long connectionOf(TransactionId id) {
+    return CONNECTION_BIT | ((id.driver() + id.attempt()) & (CONNECTION_BIT - 1));
   }
 
   private static @Nullable KeyName firstKey(Step step) {

@@ -153,6 +153,23 @@ class LargeRequestTest {
     assertEquals(100, ((Reply.Array) replies.getFirst()).items().size());
   }
 
+  @Test
+  void aNewPrimaryLocksOnlyTheKeysOfALog() {
+    cluster.lost = Step::hasResolve;
+    cluster.await(cluster.multi("MSET" + words(" {b}%d 1", 2_000)));
+    cluster.group.cutOff(cluster.group.awaitPrimary(0));
+    cluster.group.ticks(200);
+    cluster.group.awaitPrimary(0);
+
+    CompletableFuture<Reply> other = cluster.plain(0, "LLEN b");
+    cluster.deliver();
+    assertEquals(Reply.number(300), other.getNow(null));
+    CompletableFuture<Reply> changed = cluster.plain(0, "STRLEN {b}1999");
+    cluster.deliver();
+    assertFalse(changed.isDone());
+    assertEquals("1", length(0, "STRLEN {b}1999"));
+  }
+
   /** Lets a request hold b, and keeps it from its Prepare step until the result is run. */
   private Runnable holdTheList() {
     cluster.lost = Step::hasPrepare;
@@ -213,6 +230,20 @@ class LargeRequestTest {
     Runnable finish = holdTheList();
     assertEquals(Reply.number(300), ((Reply.Array) cluster.await(snapshot())).items().getFirst());
     finish.run();
+  }
+
+  @Test
+  void aSnapshotWaitsForARequestThatHasReleasedASegment() {
+    cluster.lost = Step::hasDecide;
+    CompletableFuture<Reply> unused = cluster.multi("GET c; LTRIM b 100 199");
+    cluster.awaitUntil("the Decide step", () -> cluster.lastLost != null);
+    assertEquals(Reply.OK, cluster.await(cluster.plain(1, "SET c later")));
+
+    CompletableFuture<Reply> snapshot = snapshot();
+    cluster.deliver();
+    cluster.submit(cluster.lastLost.request(), cluster.lastLost.receiver());
+
+    assertEquals(Reply.number(100), ((Reply.Array) cluster.await(snapshot)).items().getFirst());
   }
 
   @Test
@@ -341,6 +372,20 @@ class LargeRequestTest {
     assertEquals(1, cluster.driver.counters().large().sum());
   }
 
+  @Test
+  void aTransactionThatIsOnlySlowBecomesLargeAtItsDeadline() {
+    cluster.turnLimits = TurnLimits.DEFAULT;
+    long until = cluster.group.nanos + TransactionDriver.DEADLINE.toNanos();
+    cluster.lost = step -> step.hasLock() && cluster.lastLost == null;
+    CompletableFuture<Reply> result = cluster.eval("return #redis.call('LINDEX', 'b', 150)");
+    cluster.awaitUntil("its deadline", () -> cluster.group.nanos > until);
+
+    cluster.submit(cluster.lastLost.request(), cluster.lastLost.receiver());
+
+    assertEquals(Reply.number(10), cluster.await(result));
+    assertEquals(1, cluster.driver.counters().large().sum());
+  }
+
   private String failureOf(CompletableFuture<Reply> result) {
     return ((Reply.Failure) cluster.await(result)).text();
   }
@@ -378,6 +423,15 @@ class LargeRequestTest {
     memory.release(others);
     assertTrue(cluster.await(result) instanceof Reply.Array);
     assertEquals("299", length(0, "LLEN b"));
+  }
+
+  @Test
+  void deletedValuesCountWhileTheyAreOnTheHeap() {
+    cluster.workers.memory = new RequestMemory(100_000);
+    String script =
+        "for i = 1, 200 do redis.call('SET', i, string.rep('x', 1000)) redis.call('DEL', i) end";
+    String failure = failureOf(cluster.eval(script));
+    assertTrue(failure.contains("large-request-memory"), failure);
   }
 
   @Test

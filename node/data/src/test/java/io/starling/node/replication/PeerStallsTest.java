@@ -47,6 +47,14 @@ class PeerStallsTest {
   }
 
   @Test
+  void oneThatHasWarnedOfAPauseIsWaitedFor() {
+    group.nodes.forEach(node -> node.shard.warnedOfPause(primary.id, group.now()));
+    group.ticks(100);
+
+    assertTrue(standsStillFor(110));
+  }
+
+  @Test
   void butNotForLongerThanItWouldGoOnItself() {
     assertTrue(standsStillFor(42));
     group.cutOff(primary);

@@ -19,7 +19,7 @@ final class TestWorkers implements Workers {
 
   boolean enabled;
   RequestMemory memory = new RequestMemory(64 << 20);
-  WorkerSettings settings = new WorkerSettings(600, 1 << 20, 4, 2, 1_024, 4_096);
+  WorkerSettings settings = new WorkerSettings(600, 1 << 20, 2, 1_024, 4_096);
 
   /** The worker's node has died: no task runs any more. */
   boolean dead;

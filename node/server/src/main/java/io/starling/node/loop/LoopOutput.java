@@ -92,6 +92,11 @@ record LoopOutput(
   }
 
   @Override
+  public boolean isDiskBackloggedForBulk() {
+    return buffer.isRoundFull();
+  }
+
+  @Override
   public void whenLogDurable(Runnable then) {
     syncs.await(then);
   }

@@ -282,6 +282,10 @@ public final class NodeLoop {
     dispatcher.timeouts().noteBulkTraffic();
   }
 
+  void warnedOfPause(NodeId peer) {
+    shard.warnedOfPause(peer, nextInTurn());
+  }
+
   void disconnected(NodeId peer) {
     Now now = nextInTurn();
     shard.disconnected(peer, now);

@@ -89,6 +89,9 @@ public final class NodeLoops {
     // A bundle is not bulk traffic, however long it is.
     transport.onMessage(
         PeerKind.BUNDLE, (kind, from, payload) -> dropIfMalformed(from, payload, this::bundle));
+    transport.onMessage(
+        PeerKind.PAUSE_WARNING,
+        (kind, from, payload) -> loops.forEach(loop -> loop.run(() -> loop.warnedOfPause(from))));
     transport.addListener(
         new PeerListener() {
           @Override

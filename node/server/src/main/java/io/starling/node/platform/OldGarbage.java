@@ -21,7 +21,8 @@ import java.util.function.LongSupplier;
  * comes so far, and stays small.
  *
  * <p>A full collection also moves all that lives. While large requests hold much, it waits for
- * them.
+ * them. Peers are warned meanwhile, since the collector may not wait, and one look before a
+ * collection.
  */
 public final class OldGarbage {
   /** The pool of that collector only: others size their heaps by themselves. */
@@ -39,6 +40,7 @@ public final class OldGarbage {
   private static final AtomicBoolean WATCHED = new AtomicBoolean();
 
   private static final List<LongSupplier> HELD = new CopyOnWriteArrayList<>();
+  private static final List<Runnable> WARNINGS = new CopyOnWriteArrayList<>();
 
   private OldGarbage() {}
 
@@ -46,8 +48,10 @@ public final class OldGarbage {
    * From now on, for as long as the process lives.
    *
    * @param heldBytes what the large requests of a node hold
+   * @param warning tells its peers that a long pause is likely
    */
-  public static void watch(LongSupplier heldBytes) {
+  public static void watch(LongSupplier heldBytes, Runnable warning) {
+    WARNINGS.add(warning);
     HELD.add(heldBytes);
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       if (pool.getName().equals(POOL) && !WATCHED.getAndSet(true)) {
@@ -61,18 +65,21 @@ public final class OldGarbage {
    */
   private static void watch(MemoryPoolMXBean pool) {
     long lived = 0;
-    boolean wasQuiet = true;
+    boolean wasDue = false;
     while (!Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(LOOK.toNanos());
       MemoryUsage now = pool.getUsage();
       lived = Math.min(lived, now.getUsed());
       // A request that was just answered may still be referred to.
       boolean quiet = heldBytes() <= HELD_BYTES_MAX;
-      if (quiet && wasQuiet && isWorthAPause(now.getUsed(), lived, now.getInit())) {
+      boolean due = quiet && isWorthAPause(now.getUsed(), lived, now.getInit());
+      if (due && wasDue) {
         System.gc();
         lived = pool.getCollectionUsage().getUsed();
+      } else if (due || !quiet) {
+        WARNINGS.forEach(Runnable::run);
       }
-      wasQuiet = quiet;
+      wasDue = due && !wasDue;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.starling.node.server;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.IoEventLoopGroup;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.membership.OwnHostName;
@@ -17,6 +18,8 @@ import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.status.ClusterPicture;
 import io.starling.node.tls.NodeTls;
+import io.starling.node.wire.PeerKind;
+import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -150,6 +153,15 @@ public final class Node implements RunningNode {
   private void stopAsRemoved() {
     new RemovalMarker(parts.settings().data().directory()).write();
     exit.stopAsFailed(() -> stop(Duration.ZERO));
+  }
+
+  /** Asks the other nodes not to take a garbage collection for a failure. Any thread. */
+  void warnOfPause() {
+    for (NodeId peer : parts.liveNodes()) {
+      if (!peer.equals(parts.disk().nodeId())) {
+        boolean unused = parts.transport().send(peer, PeerKind.PAUSE_WARNING, (ByteBuf out) -> {});
+      }
+    }
   }
 
   MemoryBudget memory() {

@@ -19,7 +19,7 @@ public final class NodeProcessLauncher {
     scheduling.ifPresent(Scheduling::lowerCompiler);
     Node node = Node.start(settings);
     scheduling.ifPresent(Scheduling::batchLoops);
-    OldGarbage.watch(node.memory()::heldByLargeRequests);
+    OldGarbage.watch(node.memory()::heldByLargeRequests, node::warnOfPause);
     return node;
   }
 }

@@ -68,7 +68,9 @@ final class OldGarbageTest {
       Runtime heap = Runtime.getRuntime();
       // A large request is running at the first look, and has ended at the second.
       AtomicInteger looks = new AtomicInteger();
-      OldGarbage.watch(() -> looks.incrementAndGet() == 1 ? 100 * MIB : 0);
+      AtomicInteger warnings = new AtomicInteger();
+      OldGarbage.watch(
+          () -> looks.incrementAndGet() == 1 ? 100 * MIB : 0, warnings::incrementAndGet);
       long deadline = System.nanoTime() + TIMEOUT.toNanos();
       while (heap.totalMemory() - heap.freeMemory() > 100 * MIB) {
         if (System.nanoTime() - deadline > 0) {
@@ -76,6 +78,7 @@ final class OldGarbageTest {
         }
         Thread.sleep(50);
       }
+      assertEquals(2, warnings.get(), "during the request, and before the collection");
       if (looks.get() < 3) {
         throw new AssertionError("collected before a second look after a large request");
       }

@@ -62,6 +62,11 @@ public interface ReplicaOutput extends CopyWorker {
     return false;
   }
 
+  /** The same for the writes of large requests, which must leave room for others. */
+  default boolean isDiskBackloggedForBulk() {
+    return false;
+  }
+
   /** Opens the copy of a segment, an empty one if there is none on disk. */
   SegmentCopy openCopy(int segment, Version floor);
 

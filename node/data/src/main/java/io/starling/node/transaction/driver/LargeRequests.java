@@ -31,6 +31,11 @@ final class LargeRequests {
     return workers.areEnabled();
   }
 
+  /** Whether requests of this node wait for memory. */
+  boolean hasQueue() {
+    return workers.memory().waitingCount() > 0;
+  }
+
   /** Whether a request is too large even to begin on the event loop. */
   boolean takes(List<byte[]> arguments) {
     TurnLimits limits = loop.services().turnLimits();
@@ -52,7 +57,7 @@ final class LargeRequests {
                   try {
                     listener.finished(reply, segments);
                   } finally {
-                    worker.execute(memory::release);
+                    worker.execute(host::release);
                   }
                 });
     loop.counters().large().increment();

@@ -6,6 +6,7 @@ import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.ForeignKey;
 import io.starling.node.command.LimitExceededException;
+import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
@@ -38,7 +39,7 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
   private static final int HOLD_FACTOR = 3;
   private static final long RENEWAL_NANOS = Duration.ofMillis(HOLD_MILLIS / 2).toNanos();
 
-  /** Bounds the replies that are on the heap together. */
+  /** Bounds the steps and replies that are on the heap together. */
   private static final int SEGMENTS_AT_ONCE = 8;
 
   private static final int STAGE_STEPS_AT_ONCE = 4;
@@ -105,13 +106,17 @@ final class LargeRun extends TransactionRun implements LargeEvaluation.Host {
   void start() {
     renewedNanos = host.nanos();
     progressNanos = renewedNanos;
-    declaredKeys().forEach(key -> reads().of(segmentOf(key)).needHead(key));
+    command.keys().forEach(transaction().arguments(), key -> declare(nameOf(key)));
     transaction().watches().keySet().forEach(reads()::of);
     if (transaction().segment() != Transaction.ANY_SEGMENT) {
       reads().of(transaction().segment());
     }
     renewAtTicks();
     advance();
+  }
+
+  private void declare(DatabaseKey key) {
+    reads().of(segmentOf(key)).needHead(key);
   }
 
   @Override

@@ -49,8 +49,13 @@ abstract class LockingRun {
   private @Nullable SegmentBarriers barriers;
   private int holdFactor = 1;
   private int conflicts;
+
+  /** Spent in rounds that met a large request or waited for one. It extends the deadline. */
   private long blockedNanos;
+
+  private boolean awaitsLarge;
   private long reservedBytes;
+  private boolean retried;
   private boolean finished;
 
   LockingRun(RunHost driver, Transaction transaction, TransactionRunner.Listener listener) {
@@ -74,7 +79,23 @@ abstract class LockingRun {
     return TransactionDriver.DEADLINE;
   }
 
-  /** Those of the incomplete segments that are asked next. */
+  /** The deadline has passed. */
+  void timedOut() {
+    driver.counters().timeouts().increment();
+    abort(
+        Reply.failure(
+            ErrorCode.TRYAGAIN,
+            "the transaction could not lock and read its keys within "
+                + deadline().toSeconds()
+                + " seconds; nothing was changed"));
+  }
+
+  /** Whether it has neither queued behind a small request nor lost an attempt. */
+  final boolean wasUnhindered() {
+    return conflicts == 0 && !retried;
+  }
+
+  /** Those of some segments that are asked next: all, or the lowest. */
   List<Integer> nextSegments(List<Integer> incomplete) {
     return incomplete;
   }
@@ -144,16 +165,11 @@ abstract class LockingRun {
   }
 
   private void lock(List<Integer> segments, boolean wait) {
+
     long sentNanos = driver.nanos();
     long leftNanos = deadline().toNanos() + blockedNanos - (sentNanos - startedNanos);
     if (leftNanos <= 0) {
-      driver.counters().timeouts().increment();
-      abort(
-          Reply.failure(
-              ErrorCode.TRYAGAIN,
-              "the transaction could not lock and read its keys within "
-                  + deadline().toSeconds()
-                  + " seconds; nothing was changed"));
+      timedOut();
       return;
     }
     boolean yields = barriers == null && !reads.holdsLocks() && leftNanos >= YIELD_NANOS_MIN;
@@ -194,8 +210,11 @@ abstract class LockingRun {
     if (!holdsReads()) {
       return;
     }
-    if (!heldByLarge.isEmpty()) {
+    if (awaitsLarge || !heldByLarge.isEmpty()) {
       blockedNanos += driver.nanos() - sentNanos;
+    }
+    awaitsLarge = !heldByLarge.isEmpty();
+    if (awaitsLarge) {
       awaitLarge(heldByLarge.getFirst());
     } else if (contended.isEmpty()) {
       advance();
@@ -285,6 +304,7 @@ abstract class LockingRun {
     if (StepStatus.LOST.is(cause)) {
       holdFactor = Math.min(HOLD_FACTOR_MAX, holdFactor + 1);
     }
+    retried = true;
     sender = driver.newAttempt(transaction.level());
     driver.counters().retries().increment();
     driver.executeAtNextTick(this, this::advance);

@@ -9,7 +9,6 @@ import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.evaluation.Evaluated;
 import io.starling.node.transaction.evaluation.LoopEvaluation;
-import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import java.util.Arrays;
 import java.util.List;
@@ -80,10 +79,25 @@ final class LoopRun extends TransactionRun {
       advance();
     } else if (reserve(
         reads().bytes()
-            + result.changes().values().stream().mapToLong(Changes::getSerializedSize).sum())) {
+            + result.changes().values().stream()
+                .mapToLong(own -> own.get().getSerializedSize())
+                .sum())) {
       commit(result);
     } else {
       failed(TransactionDriver.OUT_OF_MEMORY);
+    }
+  }
+
+  /**
+   * One that has neither queued nor failed is only slow, as on a busy node. If many are, the
+   * deadline sheds load.
+   */
+  @Override
+  void timedOut() {
+    if (mayOutgrow && wasUnhindered() && !loop.large().hasQueue()) {
+      outgrow();
+    } else {
+      super.timedOut();
     }
   }
 
@@ -116,6 +130,10 @@ final class LoopRun extends TransactionRun {
       unused |= reads().wasUsed(segmentOf(keys.get(i)), keys.get(i)) ? 0 : 1L << i;
     }
     loop.unusedKeys().note(scriptHash(), unused);
+  }
+
+  private List<DatabaseKey> declaredKeys() {
+    return command.keys().keysOf(transaction().arguments()).stream().map(this::nameOf).toList();
   }
 
   private boolean isScript() {

@@ -63,9 +63,9 @@ record StepSender(SegmentRouter router, TransactionId id, WriteLevel level) {
 
   /** Each step applies one part of a log, so this goes on while parts are left. */
   void resolve(int segment, boolean commit, Runnable ended) {
-    Step step = step(0).setResolve(Resolve.newBuilder().setCommit(commit)).build();
-    router.submit(
-        Steps.request(segment, step, Access.EDIT, WriteLevel.QUORUM),
+    resolvePart(
+        segment,
+        commit,
         reply -> {
           if (StepStatus.PENDING.is(reply)) {
             resolve(segment, commit, ended);
@@ -73,5 +73,10 @@ record StepSender(SegmentRouter router, TransactionId id, WriteLevel level) {
             ended.run();
           }
         });
+  }
+
+  void resolvePart(int segment, boolean commit, SegmentRouter.ReplyReceiver then) {
+    Step step = step(0).setResolve(Resolve.newBuilder().setCommit(commit)).build();
+    router.submit(Steps.request(segment, step, Access.EDIT, WriteLevel.QUORUM), then);
   }
 }

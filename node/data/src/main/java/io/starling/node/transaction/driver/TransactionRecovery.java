@@ -41,12 +41,17 @@ public final class TransactionRecovery {
   private static final int REQUESTS_MAX = 1_024;
   private static final int SETTLED_AT_ONCE_MAX = 8_192;
 
-  /** A record and the segment that stores it. */
-  public record Stored(int segment, TransactionRecord record) {}
+  /**
+   * A record and the segment that stores it.
+   *
+   * @param large whether it is the intent of a large request
+   */
+  public record Stored(int segment, TransactionRecord record, boolean large) {}
 
   private final SegmentRouter router;
   private final Function<TransactionRecord.Kind, List<Stored>> records;
   private final Set<Stored> inquiring = new LinkedHashSet<>();
+  private final ResolveQueue largeIntents = new ResolveQueue(1);
   private final Set<Integer> settling = new TreeSet<>();
   private final Set<Stored> inDoubt = new LinkedHashSet<>();
   private Consumer<Stored> abortedInDoubt = intent -> {};
@@ -73,7 +78,7 @@ public final class TransactionRecovery {
     List<Stored> intents = records.apply(TransactionRecord.Kind.INTENT);
     for (Stored intent : intents) {
       if (intentsAtLastScan.contains(intent)
-          && inquiring.size() < REQUESTS_MAX
+          && inquiring.size() - largeIntents.waitingCount() < REQUESTS_MAX
           && inquiring.add(intent)) {
         inquire(intent);
       }
@@ -82,6 +87,7 @@ public final class TransactionRecovery {
     inDoubt.retainAll(intentsAtLastScan);
     if (++scans % SCANS_PER_SETTLING == 0) {
       settleAll();
+      largeIntents.passStalled();
     }
   }
 
@@ -107,7 +113,9 @@ public final class TransactionRecovery {
           } else if (inDoubt.remove(intent) && StepStatus.ABORTED.is(reply)) {
             abortedInDoubt.accept(intent);
           }
-          if (StepStatus.COMMITTED.is(reply) || StepStatus.ABORTED.is(reply)) {
+          if (StepStatus.COMMITTED.is(reply) && intent.large()) {
+            largeIntents.add(sender, intent.segment(), () -> inquiring.remove(intent));
+          } else if (StepStatus.COMMITTED.is(reply) || StepStatus.ABORTED.is(reply)) {
             sender.resolve(
                 intent.segment(), StepStatus.COMMITTED.is(reply), () -> inquiring.remove(intent));
           } else {

@@ -120,10 +120,8 @@ abstract class TransactionRun extends LockingRun implements TwoPhaseCommit.Liste
     }
   }
 
-  final List<DatabaseKey> declaredKeys() {
-    return command.keys().keysOf(transaction().arguments()).stream()
-        .map(key -> new DatabaseKey(transaction().context().database(), Key.of(key)))
-        .toList();
+  final DatabaseKey nameOf(byte[] declaredKey) {
+    return new DatabaseKey(transaction().context().database(), Key.of(declaredKey));
   }
 
   final int segmentOf(DatabaseKey key) {

@@ -10,12 +10,14 @@ import io.starling.node.transaction.evaluation.ReadSet;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
 import io.starling.node.transaction.proto.TransactionProto.Decide;
+import io.starling.node.transaction.proto.TransactionProto.Pin;
 import io.starling.node.transaction.proto.TransactionProto.Prepare;
 import io.starling.node.transaction.proto.TransactionProto.Release;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /**
  * Commits an attempt that holds all of its locks. The last segment with changes is the anchor: it
@@ -30,8 +32,10 @@ record TwoPhaseCommit(
     LockingRun attempt,
     StepSender sender,
     ReadSet reads,
-    SortedMap<Integer, Changes> changes,
+    SortedMap<Integer, Supplier<Changes>> changes,
     boolean needsMemory) {
+  private static final int LARGE_STEPS_AT_ONCE = 2;
+
   /** The end of a commit; exactly one method is called. */
   interface Listener {
     void committed();
@@ -43,28 +47,57 @@ record TwoPhaseCommit(
     void unknown(Reply failure);
   }
 
+  /**
+   * A write that follows the release of a segment is ordered after this attempt. A snapshot with
+   * that write must have the attempt's changes too, so a large request first stops being passable.
+   */
   void run(Listener listener) {
-    List<SegmentRequest> votes = new ArrayList<>();
-    for (int segment : reads.segments()) {
-      Changes own = changes.get(segment);
-      Step.Builder step = sender.step(reads.of(segment).grant());
-      if (own == null) {
-        votes.add(sender.read(segment, step.setRelease(Release.getDefaultInstance())));
-      } else if (segment != anchor()) {
-        votes.add(
-            sender.write(
-                segment,
-                step.setPrepare(Prepare.newBuilder().setAnchor(anchor()).setChanges(own)),
-                accessFor(own)));
-      }
+    List<Integer> voters = new ArrayList<>(reads.segments());
+    if (changes.isEmpty()) {
+      vote(voters, listener);
+      return;
     }
+    boolean releasesSegments = voters.size() > changes.size();
+    voters.remove(Integer.valueOf(anchor()));
+    if (attempt.isLarge() && releasesSegments) {
+      Step.Builder pin = sender.step(reads.of(anchor()).grant()).setPin(Pin.getDefaultInstance());
+      requireAll(List.of(sender.read(anchor(), pin)), listener, () -> vote(voters, listener));
+    } else {
+      vote(voters, listener);
+    }
+  }
+
+  private void vote(List<Integer> voters, Listener listener) {
+    if (voters.isEmpty()) {
+      decide(listener);
+      return;
+    }
+    List<Integer> next = attempt.nextSegments(voters);
+    requireAll(
+        next.stream().map(this::voteOf).toList(),
+        listener,
+        () -> vote(voters.subList(next.size(), voters.size()), listener));
+  }
+
+  private SegmentRequest voteOf(int segment) {
+    Supplier<Changes> changed = changes.get(segment);
+    Step.Builder step = sender.step(reads.of(segment).grant());
+    if (changed == null) {
+      return sender.read(segment, step.setRelease(Release.getDefaultInstance()));
+    }
+    Changes own = changed.get();
+    step.setPrepare(Prepare.newBuilder().setAnchor(anchor()).setChanges(own));
+    return sender.write(segment, step, accessFor(own));
+  }
+
+  private void requireAll(List<SegmentRequest> steps, Listener listener, Runnable then) {
     sender.sendAll(
-        votes,
+        steps,
         replies ->
             replies.values().stream()
                 .filter(reply -> !StepStatus.OK.is(reply))
                 .findFirst()
-                .ifPresentOrElse(refusal -> abort(refusal, listener), () -> decide(listener)));
+                .ifPresentOrElse(refusal -> abort(refusal, listener), then));
   }
 
   private void decide(Listener listener) {
@@ -72,7 +105,7 @@ record TwoPhaseCommit(
       listener.committed();
       return;
     }
-    Changes own = changes.lastEntry().getValue();
+    Changes own = changes.lastEntry().getValue().get();
     boolean recorded = changes.size() > 1 || own.hasLog();
     Decide.Builder decide =
         Decide.newBuilder()
@@ -96,10 +129,12 @@ record TwoPhaseCommit(
 
   private void decided(Reply reply, Listener listener) {
     if (StepStatus.OK.is(reply)) {
-      if (changes.lastEntry().getValue().hasLog()) {
-        sender.resolve(anchor(), /* commit= */ true);
+      ResolveQueue intents =
+          new ResolveQueue(attempt.isLarge() ? LARGE_STEPS_AT_ONCE : Integer.MAX_VALUE);
+      if (changes.lastEntry().getValue().get().hasLog()) {
+        intents.add(sender, anchor(), () -> {});
       }
-      prepared().reversed().forEach(segment -> sender.resolve(segment, /* commit= */ true));
+      prepared().reversed().forEach(segment -> intents.add(sender, segment, () -> {}));
       listener.committed();
     } else if (isUnknown(reply)) {
       listener.unknown(reply);

@@ -34,6 +34,12 @@ final class WorkerHost implements RunHost {
     return memory;
   }
 
+  /** The request is answered. Its last steps may go on, and must not keep its data on the heap. */
+  void release() {
+    delayed.clear();
+    memory.release();
+  }
+
   /** Called in the event loop. */
   void tick() {
     if (tickIsQueued.compareAndSet(false, true)) {

@@ -5,9 +5,7 @@ import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Changes.DatabaseChange;
 import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
-import io.starling.node.transaction.proto.TransactionProto.KeyName;
 import io.starling.node.transaction.proto.TransactionProto.Page;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -22,17 +20,15 @@ final class ChangeLog {
   /** A part with a long value takes several pages. */
   private static final int PAGE_STEPS_MAX = 4;
 
-  private static final int NAMED_BYTES_MAX = 256 << 10;
   private static final int LOG_FILE = 0;
 
   private final LargeEvaluation.Host host;
   private final int segment;
   private final int stepBytes;
-  private final List<KeyName> named = new ArrayList<>();
+
   private Changes.Builder part = Changes.newBuilder();
   private long partBytes;
-  private long namedBytes;
-  private boolean namesAllKeys = true;
+
   private int lastPage;
   private int lastFile = LOG_FILE;
 
@@ -52,18 +48,14 @@ final class ChangeLog {
   }
 
   void addKey(KeyChange change) {
-    namedBytes += change.getName().getSerializedSize();
-    namesAllKeys &= named.size() < host.settings().namedKeys() && namedBytes < NAMED_BYTES_MAX;
-    if (namesAllKeys) {
-      named.add(change.getName());
-    }
+
     partFor(change.getSerializedSize(), 1 + change.getPagesCount()).addKeys(change);
   }
 
   /** It begins a part, since the segment would count the earlier changes of its part again. */
   void addDatabases(List<DatabaseChange> changes) {
     if (!changes.isEmpty()) {
-      namesAllKeys = false;
+
       stagePart();
       partFor(0, changes.size()).addAllDatabases(changes);
     }
@@ -76,11 +68,10 @@ final class ChangeLog {
   /** What the intent holds. */
   Changes finish() {
     if (lastPage == 0) {
-      return part.build();
+      return part.setLarge(true).build();
     }
     stagePart();
-    Changes.Log.Builder log = Changes.Log.newBuilder().setLastFile(lastFile);
-    return Changes.newBuilder().setLog(namesAllKeys ? log.addAllKeys(named) : log).build();
+    return Changes.newBuilder().setLarge(true).setLog(Changes.Log.getDefaultInstance()).build();
   }
 
   private Changes.Builder partFor(long bytes, long entries) {

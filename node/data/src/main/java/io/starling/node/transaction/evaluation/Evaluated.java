@@ -6,13 +6,15 @@ import io.starling.node.transaction.proto.TransactionProto.Changes;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 
 /**
  * The result of a transaction's evaluation.
  *
- * @param changes by segment
+ * @param changes by segment. A large request keeps them encoded until they are sent
  */
-public record Evaluated(Reply reply, SortedMap<Integer, Changes> changes, List<Effect> effects) {
+public record Evaluated(
+    Reply reply, SortedMap<Integer, Supplier<Changes>> changes, List<Effect> effects) {
   /** One that changes nothing. */
   public static Evaluated of(Reply reply) {
     return new Evaluated(reply, Collections.emptySortedMap(), List.of());

@@ -1,17 +1,19 @@
 package io.starling.node.transaction.evaluation;
 
 import io.starling.node.command.Command;
+import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.Worker;
 import io.starling.node.transaction.WorkerSettings;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Page;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** One evaluation of a large request on a worker, and the staging of its changes. */
 public final class LargeEvaluation {
   private static final long UNDO_WEIGHT_MAX = 16_384;
-  private static final int KNOWN_KEY_BYTES = 200;
+
   private static final int WAITS_SHIFT_MAX = 40;
 
   /** The run. Its methods may throw to end the evaluation, and some wait for segments. */
@@ -66,7 +68,7 @@ public final class LargeEvaluation {
         new WorkerBudget(
             host,
             interrupted && !reads.forbidsGuesses() ? Long.MIN_VALUE : waits,
-            reads.bytes() / KNOWN_KEY_BYTES);
+            reads.keyCount());
     this.pages = new WorkerPages(host, undo, budget);
     this.view = new SpanningView(reads, host.worker().services(), seed, undo, budget, pages);
   }
@@ -80,12 +82,19 @@ public final class LargeEvaluation {
     }
   }
 
-  private Changes export(int segment) {
+  private Supplier<Changes> export(int segment) {
     if (!staging) {
       staging = true;
       host.beginStaging(view.heads().growth() > 0);
     }
-    return new SegmentExport(host, view.heads(), pages, segment).run();
+    Changes changes = new SegmentExport(host, view.heads(), pages, segment).run();
+    if (changes.getKeysCount() + changes.getKeysAfterFlushCount() + changes.getPagesCount() <= 1) {
+      // It has few objects, and shares a value that may be long.
+      return () -> changes;
+    }
+    budget.keep(changes.getSerializedSize());
+    byte[] encoded = changes.toByteArray();
+    return () -> Steps.parse(Changes.parser(), encoded);
   }
 
   public boolean hasGuessed() {

@@ -9,6 +9,7 @@ import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Changes.KeyChange;
 import io.starling.storage.entry.Entry;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +55,7 @@ public final class LoopEvaluation {
     return budget.units();
   }
 
-  private Changes export(int segment) {
+  private Supplier<Changes> export(int segment) {
     SpanningHeads heads = view.heads();
     Changes.Builder changes = Changes.newBuilder().addAllDatabases(heads.databaseChanges());
     heads.export(segment, false, (name, head) -> changes.addKeys(exportKey(segment, name, head)));
@@ -62,7 +63,7 @@ public final class LoopEvaluation {
         segment, true, (name, head) -> changes.addKeysAfterFlush(exportKey(segment, name, head)));
     Changes built = changes.build();
     WriteLimit.check(built, budget);
-    return built;
+    return () -> built;
   }
 
   private KeyChange exportKey(int segment, DatabaseKey name, @Nullable Entry head) {

@@ -36,7 +36,7 @@ public final class ReadSet {
 
   /** Whether an evaluation has asked for a key. */
   public boolean wasUsed(int segment, DatabaseKey key) {
-    return segments.containsKey(segment) && of(segment).wasUsed(key);
+    return segments.containsKey(segment) && of(segment).heads().wasUsed(key);
   }
 
   /** Forgets what was read under a segment's grant. */
@@ -107,6 +107,10 @@ public final class ReadSet {
 
   public long bytes() {
     return segments.values().stream().mapToLong(SegmentReads::bytes).sum();
+  }
+
+  long keyCount() {
+    return segments.values().stream().mapToLong(segment -> segment.heads().count()).sum();
   }
 
   /** Pages that may not be needed must not take a transaction over {@link #BYTES_MAX}. */

@@ -1,53 +1,28 @@
 package io.starling.node.transaction.evaluation;
 
 import io.starling.node.command.observe.DatabaseKey;
-import io.starling.node.transaction.Steps;
-import io.starling.node.transaction.proto.TransactionProto.Head;
 import io.starling.node.transaction.proto.TransactionProto.Invocation;
-import io.starling.node.transaction.proto.TransactionProto.KeyName;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.storage.entry.EntryHeader;
-import io.starling.storage.entry.Version;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a transaction has read from one segment under its current grant, and what it still needs.
  */
 public final class SegmentReads {
-  private static final long REQUEST_BYTES_MAX = 4 << 20;
-  private static final int ITEM_OVERHEAD_BYTES = 16;
+  static final long REQUEST_BYTES_MAX = 4 << 20;
+  static final int ITEM_OVERHEAD_BYTES = 16;
 
-  private static final int REQUEST_KEYS_MAX = 2_048;
-  private static final int USED_KEYS_MAX = 1_024;
-
-  /** What a lock takes at the primary besides its key. */
-  private static final int LOCK_OVERHEAD_BYTES = 160;
-
-  /**
-   * A stored head.
-   *
-   * @param value null if it is long, and nobody has asked for it
-   */
-  record Known(EntryHeader header, byte @Nullable [] value) {}
-
-  /** An absent head has the value null. */
-  private final Map<DatabaseKey, @Nullable Known> heads = new LinkedHashMap<>();
+  private final HeadReads heads = new HeadReads();
 
   private final PageReads pages = new PageReads();
   private final Map<Invocation, Locked.Result> results = new LinkedHashMap<>();
 
-  /** With whether the value is needed. */
-  private final LinkedHashMap<DatabaseKey, Boolean> missingHeads = new LinkedHashMap<>();
-
   private final LinkedHashSet<Invocation> missingResults = new LinkedHashSet<>();
-  private final Set<DatabaseKey> used = new LinkedHashSet<>();
 
   /**
    * 0 without locks, and for a segment of release 2a0d317b, which neither tells nor takes a time.
@@ -62,7 +37,7 @@ public final class SegmentReads {
   private boolean outdated;
   private long grant;
   private long bytes;
-  private long lockedBytes;
+
   private boolean wantsWhole;
   private boolean holdsWhole;
   private boolean outOfMemory;
@@ -77,14 +52,18 @@ public final class SegmentReads {
     return grant == 0
         || outdated
         || wantsWhole != holdsWhole
-        || !missingHeads.isEmpty()
+        || heads.isIncomplete()
         || pages.isIncomplete()
         || !missingResults.isEmpty();
   }
 
   /** Roughly its memory. */
   long bytes() {
-    return bytes + pages.bytes();
+    return bytes + heads.bytes() + pages.bytes();
+  }
+
+  HeadReads heads() {
+    return heads;
   }
 
   PageReads pages() {
@@ -130,10 +109,6 @@ public final class SegmentReads {
     }
   }
 
-  private static boolean hasExpired(@Nullable Known head, long millis) {
-    return head != null && !head.header().isVisibleAt(millis);
-  }
-
   /** Rises whenever something that was read becomes void. */
   int expiryCount() {
     return expiryCount;
@@ -141,7 +116,7 @@ public final class SegmentReads {
 
   /** The size of its locks at the primary. */
   public long lockedBytes() {
-    return lockedBytes;
+    return heads.lockedBytes();
   }
 
   private void noteDeadline(long millis) {
@@ -166,21 +141,7 @@ public final class SegmentReads {
    * Returns false, and notes the need, if the head has not been read yet. So do the other needs.
    */
   public boolean needHead(DatabaseKey key) {
-    boolean known = heads.containsKey(key);
-    if (!known) {
-      missingHeads.putIfAbsent(key, false);
-    }
-    return known;
-  }
-
-  /** Like {@link #needHead}, for the head with its value. */
-  boolean needValue(DatabaseKey key) {
-    Known head = heads.get(key);
-    boolean known = head == null ? heads.containsKey(key) : head.value() != null;
-    if (!known) {
-      missingHeads.put(key, true);
-    }
-    return known;
+    return heads.need(key, /* withValue= */ false);
   }
 
   boolean needResult(Invocation query) {
@@ -196,17 +157,6 @@ public final class SegmentReads {
     return holdsWhole;
   }
 
-  boolean wasUsed(DatabaseKey key) {
-    return used.contains(key);
-  }
-
-  @Nullable Known head(DatabaseKey key) {
-    if (used.size() < USED_KEYS_MAX) {
-      used.add(key);
-    }
-    return heads.get(key);
-  }
-
   Locked.Result result(Invocation query) {
     return results.getOrDefault(query, Locked.Result.getDefaultInstance());
   }
@@ -214,15 +164,7 @@ public final class SegmentReads {
   /** A request for what is missing, or for the first part of it. */
   public Lock.Builder request() {
     Lock.Builder lock = Lock.newBuilder().setWholeSegment(wantsWhole);
-    long size = 0;
-    for (Iterator<Map.Entry<DatabaseKey, Boolean>> each = missingHeads.entrySet().iterator();
-        each.hasNext() && size < REQUEST_BYTES_MAX && lock.getKeysCount() < REQUEST_KEYS_MAX; ) {
-      Map.Entry<DatabaseKey, Boolean> missing = each.next();
-      DatabaseKey key = missing.getKey();
-      KeyName name = Steps.encode(key);
-      lock.addKeys(missing.getValue() ? name.toBuilder().setWithValue(true).build() : name);
-      size += key.key().length() + ITEM_OVERHEAD_BYTES;
-    }
+    long size = heads.addTo(lock);
     for (Iterator<Invocation> each = missingResults.iterator();
         each.hasNext() && size < REQUEST_BYTES_MAX; ) {
       Invocation query = each.next();
@@ -240,32 +182,12 @@ public final class SegmentReads {
     holdsWhole = wantsWhole;
     outOfMemory = reply.getOutOfMemory();
     backupsFull = reply.getBackupsFull();
-    for (Locked.Lookup lookup : reply.getHeadsList()) {
-      DatabaseKey key = Objects.requireNonNull(missingHeads.pollFirstEntry()).getKey();
-      if (!heads.containsKey(key)) {
-        bytes += key.observedBytes();
-        lockedBytes += key.key().length() + LOCK_OVERHEAD_BYTES;
-      }
-      bytes += lookup.getSerializedSize();
-      heads.put(key, lookup.hasHead() ? known(lookup.getHead()) : null);
-    }
+    reply.getHeadsList().forEach(heads::add);
     pages.add(reply);
     for (Locked.Result result : reply.getResultsList()) {
       results.put(missingResults.removeFirst(), result);
       bytes += result.getSerializedSize();
     }
-  }
-
-  private static Known known(Head head) {
-    int omitted = head.getOmittedLength();
-    return new Known(
-        new EntryHeader(
-            Version.ZERO,
-            head.getExpireAtMillis(),
-            head.getValueFlags(),
-            omitted + head.getValue().size(),
-            0),
-        omitted > 0 ? null : head.getValue().toByteArray());
   }
 
   private void addTime(Locked reply) {
@@ -283,20 +205,15 @@ public final class SegmentReads {
     if (reply.getExpiryCount() != expiryCount) {
       expiryCount = reply.getExpiryCount();
       expiredAtMillis = nowMillis;
-      heads.replaceAll((key, head) -> hasExpired(head, nowMillis) ? null : head);
+      heads.expireAt(nowMillis);
       results.clear();
     }
   }
 
-  /**
-   * The state after the grant is given up: nothing is known, and the same keys are needed. Those
-   * that it has not got come first, so that it waits for them.
-   */
+  /** The state after the grant is given up: nothing is known, and the same keys are needed. */
   SegmentReads unlocked() {
     SegmentReads fresh = new SegmentReads();
-    fresh.missingHeads.putAll(missingHeads);
-    heads.forEach(
-        (key, head) -> fresh.missingHeads.putIfAbsent(key, head != null && head.value() != null));
+    fresh.heads.needAll(heads);
     fresh.wantsWhole = wantsWhole;
     return fresh;
   }

@@ -8,16 +8,12 @@ import io.starling.node.transaction.proto.TransactionProto.Changes.DatabaseChang
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
-import io.starling.storage.entry.Version;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * and each flush makes a new, empty one.
  */
 final class SpanningHeads {
-  private static final Entry REMOVED = Entry.tombstone(Version.ZERO, 0);
+  private static final byte[] NO_VALUE = {};
   private static final int DATABASE_CHANGES_MAX = 256;
 
   /** Receives a changed key with its head before and after. */
@@ -48,7 +44,7 @@ final class SpanningHeads {
   private final SegmentLayout layout;
 
   /** By segment. In these keys the database is a space. */
-  private final SortedMap<Integer, Map<DatabaseKey, Entry>> written = new TreeMap<>();
+  private final Map<Integer, HeadTable> written = new LinkedHashMap<>();
 
   private final List<DatabaseChange> databaseChanges = new ArrayList<>();
   private DatabaseMap spaces = DatabaseMap.INITIAL;
@@ -89,20 +85,14 @@ final class SpanningHeads {
   @Nullable Entry get(int database, Key key) {
     int segment = segmentOf(database, key);
     DatabaseKey name = new DatabaseKey(spaceOf(database), key);
-    Entry entry = writtenIn(segment).get(name);
-    if (entry == null) {
-      SegmentReads.Known stored = stored(segment, name, /* withValue= */ true);
-      entry = stored == null ? REMOVED : pages.importHead(segment, entryOf(stored));
-    }
+    HeadTable changed = writtenIn(segment);
+    int position = changed.find(name);
+    Entry entry =
+        changed.hasHead(position) || !isStored(name.database())
+            ? changed.entryAt(position)
+            : pages.importHead(segment, read(segment, name, /* withValue= */ true).entry(name));
     budget.chargeAccess((long) key.length() + entry.value().length);
     return entry.isTombstone() ? null : entry;
-  }
-
-  /** A value that is still missing is guessed as zeros, which agrees with its header. */
-  private static Entry entryOf(SegmentReads.Known stored) {
-    byte[] value = stored.value();
-    return new Entry(
-        stored.header(), value == null ? new byte[stored.header().valueLength()] : value);
   }
 
   /** Needs no value. */
@@ -110,47 +100,49 @@ final class SpanningHeads {
     int segment = segmentOf(database, key);
     DatabaseKey name = new DatabaseKey(spaceOf(database), key);
     budget.chargeAccess(key.length());
-    Entry entry = writtenIn(segment).get(name);
-    if (entry != null) {
-      return entry.isTombstone() ? null : entry.header();
-    }
-    return storedHeader(segment, name);
+    HeadTable changed = writtenIn(segment);
+    int position = changed.find(name);
+    return changed.hasHead(position) ? changed.headerAt(position) : storedHeader(segment, name);
   }
 
   private @Nullable EntryHeader storedHeader(int segment, DatabaseKey name) {
-    SegmentReads.Known stored = stored(segment, name, /* withValue= */ false);
-    return stored == null ? null : stored.header();
+    return isStored(name.database())
+        ? read(segment, name, /* withValue= */ false).header(name)
+        : null;
   }
 
   /** The pages that a key had before the transaction; null if none. */
   @Nullable PageExtent storedPages(int segment, DatabaseKey name) {
-    SegmentReads.Known stored = stored(segment, name, /* withValue= */ false);
-    return stored == null || !stored.header().isPaged()
-        ? null
-        : PageExtent.ofHead(Objects.requireNonNull(stored.value()));
+    EntryHeader header = storedHeader(segment, name);
+    return header == null || !header.isPaged() ? null : PageExtent.ofHead(pagedHead(segment, name));
   }
 
-  private SegmentReads.@Nullable Known stored(int segment, DatabaseKey name, boolean withValue) {
-    if (!isStored(name.database())) {
-      return null;
-    }
-    SegmentReads known = reads.of(segment);
-    if (!budget.require(() -> withValue ? known.needValue(name) : known.needHead(name))) {
+  /** The head of a paged value always comes with its lock. */
+  private byte[] pagedHead(int segment, DatabaseKey name) {
+    return reads.of(segment).heads().entry(name).value();
+  }
+
+  private HeadReads read(int segment, DatabaseKey name, boolean withValue) {
+    HeadReads known = reads.of(segment).heads();
+    if (!budget.require(() -> known.need(name, withValue))) {
       budget.chargeGrowth(/* newEntry= */ true, name.key().length());
     }
-    return known.head(name);
+    return known;
   }
 
   /** Sets or, with null, removes a key whose header was asked for. */
   void put(int database, Key key, @Nullable Entry head) {
-    Entry entry = head == null ? REMOVED : head;
-    Entry before =
-        undo.put(
-            writtenIn(segmentOf(database, key)), new DatabaseKey(spaceOf(database), key), entry);
+    Entry entry = head == null ? HeadTable.REMOVED : head;
+    DatabaseKey name = new DatabaseKey(spaceOf(database), key);
+    HeadTable changed = writtenIn(segmentOf(database, key));
+    int position = changed.add(name);
+    Entry before = changed.hasHead(position) ? changed.entryAt(position) : null;
+    undo.note(name, () -> changed.set(position, before));
+    long bytesBefore = changed.valueBytes();
+    changed.set(position, entry);
     budget.chargeAccess(entry.value().length);
     budget.chargeGrowth(
-        before == null,
-        (long) entry.value().length + (before == null ? key.length() : -before.value().length));
+        before == null, changed.valueBytes() - bytesBefore + (before == null ? key.length() : 0));
   }
 
   void flush(int database) {
@@ -185,7 +177,7 @@ final class SpanningHeads {
   }
 
   void forEachChange(int segment, int space, ChangeVisitor visitor) {
-    budget.charge(writtenIn(segment).size());
+    budget.charge(writtenIn(segment).headCount());
     writtenIn(segment)
         .forEach(
             (name, entry) -> {
@@ -196,32 +188,33 @@ final class SpanningHeads {
             });
   }
 
-  private Map<DatabaseKey, Entry> writtenIn(int segment) {
-    return written.computeIfAbsent(segment, unused -> new LinkedHashMap<>());
+  private HeadTable writtenIn(int segment) {
+    return written.computeIfAbsent(segment, unused -> new HeadTable());
   }
 
   /** The bytes that the changes add to all segments together; negative if they free more. */
   long growth() {
-    long bytes = 0;
+    long[] bytes = {0};
     for (int segment : reads.segments()) {
-      for (Map.Entry<DatabaseKey, Entry> change : writtenIn(segment).entrySet()) {
-        Key key = change.getKey().key();
-        bytes += Footprint.of(key, change.getValue());
-        SegmentReads.Known old = stored(segment, change.getKey(), /* withValue= */ false);
-        if (old != null) {
-          bytes -=
-              Footprint.of(
-                  key, old.header(), Objects.requireNonNullElse(old.value(), REMOVED.value()));
-        }
-      }
+      writtenIn(segment)
+          .forEach(
+              (name, entry) ->
+                  bytes[0] += Footprint.of(name.key(), entry) - storedBytes(segment, name));
     }
-    return bytes;
+    return bytes[0];
+  }
+
+  private long storedBytes(int segment, DatabaseKey name) {
+    EntryHeader old = storedHeader(segment, name);
+    return old == null
+        ? 0
+        : Footprint.of(name.key(), old, old.isPaged() ? pagedHead(segment, name) : NO_VALUE);
   }
 
   /** In ascending order. */
   List<Integer> changedSegments() {
     return reads.segments().stream()
-        .filter(segment -> !databaseChanges.isEmpty() || !writtenIn(segment).isEmpty())
+        .filter(segment -> !databaseChanges.isEmpty() || writtenIn(segment).headCount() > 0)
         .toList();
   }
 

@@ -86,7 +86,8 @@ final class SpanningView implements SegmentView {
    *
    * @param export gives the changes of a segment, unless something was guessed
    */
-  Evaluated evaluate(Command command, Transaction transaction, IntFunction<Changes> export) {
+  Evaluated evaluate(
+      Command command, Transaction transaction, IntFunction<Supplier<Changes>> export) {
     context = transaction.context();
     onlySegment = transaction.segment();
     firstKey = () -> command.keys().firstKey(transaction.arguments());
@@ -101,7 +102,7 @@ final class SpanningView implements SegmentView {
         return Evaluated.of(
             Reply.failure(ErrorCode.OOM, "too many replicas have reached 'maxmemory'"));
       }
-      SortedMap<Integer, Changes> changes = new TreeMap<>();
+      SortedMap<Integer, Supplier<Changes>> changes = new TreeMap<>();
       heads.changedSegments().forEach(segment -> changes.put(segment, export.apply(segment)));
       return new Evaluated(reply, changes, effects);
     } catch (LimitExceededException exceeded) {

@@ -17,9 +17,6 @@ final class WorkerBudget extends EvaluationBudget {
   /** A round trip costs about as much. */
   private static final long UNITS_PER_WAIT = 2_000;
 
-  /** What a changed or guessed key takes on the heap besides its bytes. */
-  private static final int ENTRY_BYTES = 200;
-
   private static final long GUESSES_MIN = 4_096;
 
   private final LargeEvaluation.Host host;
@@ -111,7 +108,7 @@ final class WorkerBudget extends EvaluationBudget {
 
   @Override
   void chargeGrowth(boolean newEntry, long bytes) {
-    keep((newEntry ? ENTRY_BYTES : 0) + bytes);
+    keep((newEntry ? HeadTable.KEY_OVERHEAD_BYTES : 0) + bytes);
     super.chargeGrowth(newEntry, bytes);
   }
 

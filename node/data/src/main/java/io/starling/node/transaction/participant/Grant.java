@@ -1,5 +1,8 @@
 package io.starling.node.transaction.participant;
 
+import com.google.protobuf.ByteString;
+import io.starling.node.transaction.KeyIndex;
+import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.TransactionId;
@@ -17,6 +20,7 @@ final class Grant {
   }
 
   private static final int SENT_PAGES_MAX = 65_536;
+  private static final int KEY_OVERHEAD_BYTES = 160;
 
   private final TransactionId id;
   private final long token;
@@ -26,18 +30,23 @@ final class Grant {
 
   private final long ticket;
   private final Set<Key> keys = new LinkedHashSet<>();
+  private final @Nullable KeyIndex largeKeys;
   private final GrantExpiry expiry = new GrantExpiry();
   private final Set<Key> sentPages = new LinkedHashSet<>();
   private String watch = "";
   private long heldUntilNanos;
   private @Nullable TransactionRecord intent;
   private boolean hasLog;
+  private boolean pinned;
+  private long bytes;
+  private LockHashes restored = LockHashes.NONE;
   private int lastStagedFile = -1;
 
   Grant(TransactionId id, long token, long ticket, Kind kind) {
     this.ticket = ticket;
     this.fence = kind == Kind.FENCE;
     this.large = kind == Kind.LARGE;
+    this.largeKeys = large ? new KeyIndex() : null;
     this.id = id;
     this.token = token;
   }
@@ -54,6 +63,15 @@ final class Grant {
   /** Whether it is that of a large request, which may last long. */
   boolean isLarge() {
     return large;
+  }
+
+  /** Whether a snapshot may pass it: no other request is ordered after this one yet. */
+  boolean isPassable() {
+    return large && !pinned && intent == null;
+  }
+
+  void pin() {
+    pinned = true;
   }
 
   /** Whether its intent has a log, so that the copy may hold a part of its changes. */
@@ -80,7 +98,44 @@ final class Grant {
     return ticket;
   }
 
-  /** The stored keys that it locks. */
+  /** Adds a stored key; false if it has it already. */
+  boolean add(Key stored) {
+    boolean added;
+    if (largeKeys == null) {
+      added = keys.add(stored);
+    } else {
+      int next = largeKeys.size();
+      added = largeKeys.add(0, stored) == next;
+    }
+    if (added) {
+      bytes += large ? Steps.largeLockBytes(stored) : stored.length() + KEY_OVERHEAD_BYTES;
+    }
+    return added;
+  }
+
+  boolean has(Key stored) {
+    return largeKeys == null
+        ? keys.contains(stored)
+        : largeKeys.find(0, stored) != KeyIndex.ABSENT || restored.covers(stored);
+  }
+
+  /** Its locks as {@link LockHashes}; empty for the whole segment. */
+  ByteString encodeLocks() {
+    return largeKeys == null || has(LockTable.WHOLE)
+        ? ByteString.EMPTY
+        : LockHashes.encode(largeKeys);
+  }
+
+  void restoreLocks(ByteString encoded) {
+    restored = new LockHashes(encoded);
+  }
+
+  /** Roughly the memory of its locks; 0 if it has none. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** The stored keys that it locks; empty for a large request, whose keys are packed. */
   Set<Key> keys() {
     return keys;
   }

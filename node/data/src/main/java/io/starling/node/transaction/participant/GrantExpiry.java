@@ -5,11 +5,9 @@ import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +27,8 @@ final class GrantExpiry {
   /** For a large request, which repeats the step while a deadline is due. */
   private static final int REMOVALS_MAX = 2_048;
 
-  private record Deadline(long millis, Key stored) {}
-
   /** Of the keys that were alive when they were last judged. */
-  private final PriorityQueue<Deadline> deadlines =
-      new PriorityQueue<>(Comparator.comparingLong(Deadline::millis));
+  private final DeadlineQueue deadlines = new DeadlineQueue();
 
   private final Map<Key, Long> lockedAtMillis = new LinkedHashMap<>();
 
@@ -69,10 +64,10 @@ final class GrantExpiry {
     boolean deadlinePassed = nextDeadlineMillis <= nowMillis;
     if (deadlinePassed) {
       int left = lock.getLarge() ? REMOVALS_MAX : Integer.MAX_VALUE;
-      while (left-- > 0 && !deadlines.isEmpty() && deadlines.element().millis() <= nowMillis) {
-        judge(view, deadlines.remove().stored());
+      while (left-- > 0 && deadlines.firstMillis() <= nowMillis) {
+        judge(view, deadlines.removeFirst());
       }
-      nextDeadlineMillis = deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.element().millis();
+      nextDeadlineMillis = deadlines.firstMillis();
     }
     added.forEach(stored -> judge(view, stored));
     if (holdsWhole && lock.getQueriesCount() > 0 && searchedAtMillis < nowMillis) {
@@ -103,7 +98,7 @@ final class GrantExpiry {
     EntryHeader alive = view.maintenance().expireAt(stored, nowMillis);
     noteDeadline(alive);
     if (alive != null && alive.expires()) {
-      deadlines.add(new Deadline(alive.expireAtMillis(), stored));
+      deadlines.add(alive.expireAtMillis(), stored);
     }
     if (view.expiredKeys() > removed) {
       lastRemoved = stored;

@@ -61,10 +61,14 @@ final class Intents {
     }
   }
 
-  /** The stored keys that must stay locked until the changes are applied. */
+  /**
+   * The stored keys that must stay locked until the changes are applied, besides {@link
+   * LockHashes}.
+   */
   static List<Key> keysOf(CommandView view, TransactionId id, Changes changes) {
-    Changes.Log log = changes.getLog();
-    if (changes.getDatabasesCount() > 0 || (changes.hasLog() && log.getKeysCount() == 0)) {
+
+    if (changes.getDatabasesCount() > 0
+        || (changes.hasLog() && changes.getLog().getLockHashes().isEmpty())) {
       return List.of(LockTable.WHOLE);
     }
     List<Key> keys = new ArrayList<>();
@@ -74,9 +78,8 @@ final class Intents {
         keys.add(Staging.keyOf(id, change.getStagedFile()));
       }
     }
-    log.getKeysList().forEach(name -> keys.add(storedKey(view, name)));
-    for (int file = Staging.LOG; changes.hasLog() && file <= log.getLastFile(); file++) {
-      keys.add(Staging.keyOf(id, file));
+    if (changes.hasLog()) {
+      keys.add(Staging.keyOf(id, Staging.LOG));
     }
     return keys;
   }

@@ -84,7 +84,6 @@ record LockRequest(
   }
 
   private boolean mustAwait(Grant other) {
-    return !other.equals(held)
-        && !(lock.getPassesLarge() && other.isLarge() && other.intent() == null);
+    return !other.equals(held) && !(lock.getPassesLarge() && other.isPassable());
   }
 }

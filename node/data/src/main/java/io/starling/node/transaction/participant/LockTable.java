@@ -21,10 +21,11 @@ public final class LockTable {
   /** Room for four large requests that are about to lock the whole segment instead. */
   private static final long LARGE_BYTES_MAX = 128L << 20;
 
-  private static final int KEY_OVERHEAD_BYTES = 160;
   private static final int EPOCH_SHIFT = 40;
 
   private final Map<TransactionId, Grant> grants = new LinkedHashMap<>();
+
+  /** Without large requests, which are few and know their own keys. */
   private final Map<Key, Grant> owners = new LinkedHashMap<>();
 
   /** Several if a snapshot has passed a large request, or intents with logs were restored. */
@@ -61,8 +62,17 @@ public final class LockTable {
     if (stored.equals(WHOLE)) {
       return grants.values().stream().anyMatch(which);
     }
-    Grant owner = owners.get(stored);
+    Grant owner = ownerOf(stored);
     return (owner != null && which.test(owner)) || hasWholeOwner(which);
+  }
+
+  private @Nullable Grant ownerOf(Key stored) {
+    for (Grant large : largeGrants) {
+      if (large.has(stored)) {
+        return large;
+      }
+    }
+    return owners.get(stored);
   }
 
   boolean hasWholeOwner(Predicate<Grant> which) {
@@ -76,7 +86,7 @@ public final class LockTable {
    */
   boolean refuses(Key stored, Predicate<Grant> others, boolean fence) {
     if (fence) {
-      return hasHolder(stored, others.and(grant -> !grant.isFence() && !grant.keys().isEmpty()));
+      return hasHolder(stored, others.and(grant -> !grant.isFence() && grant.bytes() > 0));
     }
     return hasHolder(stored, others)
         || fencesByKey.containsKey(stored)
@@ -85,6 +95,10 @@ public final class LockTable {
 
   public boolean hasLargeGrant() {
     return !largeGrants.isEmpty();
+  }
+
+  public boolean hasLargeGrant(Predicate<TransactionId> which) {
+    return hasLargeGrant() && largeGrants.stream().map(Grant::id).anyMatch(which);
   }
 
   public boolean isLockedByLarge(Key stored) {
@@ -97,7 +111,7 @@ public final class LockTable {
   }
 
   boolean isPrepared(Key stored) {
-    Grant owner = owners.get(stored);
+    Grant owner = ownerOf(stored);
     return stored.equals(WHOLE)
         ? hasWholeOwner(grant -> grant.intent() != null)
         : owner != null && owner.intent() != null;
@@ -140,17 +154,18 @@ public final class LockTable {
     if (grant.isLarge() && !stored.equals(WHOLE) && wholeOwners.contains(grant)) {
       return true;
     }
-    if (!grant.keys().add(stored)) {
+    long bytesBefore = grant.bytes();
+    if (!grant.add(stored)) {
       return false;
     }
     if (grant.isFence()) {
       fencesByKey.merge(stored, 1, Integer::sum);
     } else if (stored.equals(WHOLE)) {
       wholeOwners.add(grant);
-    } else {
+    } else if (!grant.isLarge()) {
       owners.put(stored, grant);
     }
-    count(grant, stored, 1);
+    count(grant, grant.bytes() - bytesBefore);
     return true;
   }
 
@@ -164,13 +179,12 @@ public final class LockTable {
       } else {
         owners.remove(stored, grant);
       }
-      count(grant, stored, -1);
     }
+    count(grant, -grant.bytes());
     onRelease.run();
   }
 
-  private void count(Grant grant, Key stored, long sign) {
-    long bytes = sign * (stored.length() + KEY_OVERHEAD_BYTES);
+  private void count(Grant grant, long bytes) {
     largeBytes += grant.isLarge() ? bytes : 0;
     ordinaryBytes += grant.isLarge() ? 0 : bytes;
   }

@@ -92,6 +92,7 @@ public final class Participant {
       case RELEASE -> release(view, id, any, step.getRelease());
       case FETCH -> fetch(view, required(named), step.getFetch());
       case STAGE -> stage(view, required(named), step.getStage());
+      case PIN -> pin(exclusive(named, wait));
       case PREPARE -> prepare(view, exclusive(named, wait), step.getPrepare());
       case DECIDE -> decide(view, exclusive(named, wait), step.getDecide());
       case RESOLVE -> resolve(view, any, step.getResolve().getCommit());
@@ -244,6 +245,11 @@ public final class Participant {
     return release.hasLast() ? LockedReads.evaluate(view, release.getLast()) : Reply.OK;
   }
 
+  private static Reply pin(Grant grant) {
+    grant.pin();
+    return Reply.OK;
+  }
+
   private Reply prepare(CommandView view, Grant grant, Prepare prepare) {
     storeIntent(view, grant, prepare.getAnchor(), prepare.getChanges());
     recentChanges.note(prepare.getChanges(), nanos.getAsLong());
@@ -252,7 +258,13 @@ public final class Participant {
 
   private static void storeIntent(CommandView view, Grant grant, int anchor, Changes changes) {
     TransactionRecord intent = TransactionRecord.intent(grant.id(), anchor);
-    Intents.store(view.storedEntries(), intent, changes);
+    Changes stored =
+        changes.hasLog()
+            ? changes.toBuilder()
+                .setLog(Changes.Log.newBuilder().setLockHashes(grant.encodeLocks()))
+                .build()
+            : changes;
+    Intents.store(view.storedEntries(), intent, stored);
     grant.prepared(intent, changes);
   }
 
@@ -339,9 +351,11 @@ public final class Participant {
         requireNotLost(intent);
         Changes changes = Intents.read(view.storedEntries(), intent);
         List<Key> keys = Intents.keysOf(view, intent.id(), changes);
-        Grant.Kind kind = changes.hasLog() ? Grant.Kind.LARGE : Grant.Kind.ORDINARY;
+        Grant.Kind kind =
+            changes.getLarge() || changes.hasLog() ? Grant.Kind.LARGE : Grant.Kind.ORDINARY;
         Grant grant = locks.open(intent.id(), /* ticket= */ -1, kind);
         grant.prepared(intent, changes);
+        grant.restoreLocks(changes.getLog().getLockHashes());
         keys.forEach(stored -> locks.lock(grant, stored));
       }
     }

@@ -6,6 +6,7 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,6 +37,11 @@ public record Keys(
   public interface Finder {
     /** Never throws: malformed arguments give fewer keys or none, and evaluation refuses them. */
     List<byte[]> keysOf(List<byte[]> arguments);
+
+    /** Shows the same keys. A finder of very many should not collect them. */
+    default void forEach(List<byte[]> arguments, Consumer<byte[]> visitor) {
+      keysOf(arguments).forEach(visitor);
+    }
   }
 
   public static final Keys NO_KEYS = fixed(0, 0, 0);
@@ -149,6 +155,15 @@ public record Keys(
       }
     }
     return keys;
+  }
+
+  /** Shows the same keys, as far as possible without collecting them. */
+  public void forEach(List<byte[]> arguments, Consumer<byte[]> visitor) {
+    if (finder == null) {
+      viewOf(arguments).forEach(visitor);
+    } else {
+      finder.forEach(arguments, visitor);
+    }
   }
 
   /** The same without collecting keys at fixed positions, of which there may be millions. */

@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The rows of the transaction commands, and the evaluators of {@link TransactionRequests}. */
@@ -83,7 +84,7 @@ public final class TransactionCommands {
 
   public List<Command> internal() {
     KeySpec anyUse = KeySpec.unknown(READ_AND_UPDATE);
-    Keys ofCommands = parsedKeys(this::keysOf, anyUse);
+    Keys ofCommands = parsedKeys(new KeysOfCommands(), anyUse);
     Keys afterMessage = parsedKeys(request -> request.subList(2, request.size()), anyUse);
     SegmentCommand step = (view, request) -> view.takeStep(request.get(1));
     return Stream.of(
@@ -97,17 +98,25 @@ public final class TransactionCommands {
         .toList();
   }
 
-  private List<byte[]> keysOf(List<byte[]> request) {
-    List<byte[]> keys = new ArrayList<>();
-    for (List<byte[]> arguments : TransactionRequests.commandsOf(request).orElse(List.of())) {
-      Command command = nested.resolve(arguments);
-      if (command != null
-          && command.accepts(arguments.size())
-          && command.scope() instanceof ExecutionScope.BySegment) {
-        keys.addAll(command.keys().keysOf(arguments));
+  private final class KeysOfCommands implements Keys.Finder {
+    @Override
+    public List<byte[]> keysOf(List<byte[]> request) {
+      List<byte[]> keys = new ArrayList<>();
+      forEach(request, keys::add);
+      return keys;
+    }
+
+    @Override
+    public void forEach(List<byte[]> request, Consumer<byte[]> visitor) {
+      for (List<byte[]> arguments : TransactionRequests.commandsOf(request).orElse(List.of())) {
+        Command command = nested.resolve(arguments);
+        if (command != null
+            && command.accepts(arguments.size())
+            && command.scope() instanceof ExecutionScope.BySegment) {
+          command.keys().forEach(arguments, visitor);
+        }
       }
     }
-    return keys;
   }
 
   private Reply exec(SegmentView view, List<byte[]> request) {
