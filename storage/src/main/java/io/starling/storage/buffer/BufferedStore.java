@@ -418,8 +418,10 @@ final class BufferedStore implements SegmentStore {
         return GROUP_BYTES / 4; // It may have created a file.
       }
       long resizes = map.resizeCount();
+      long usedBefore = map.usedBytes();
       long bytes = drainGroup(Objects.requireNonNull(sealed).buffer(), prefetch);
       bytes += RESIZE_BYTES * (map.resizeCount() - resizes);
+      bytes += Math.max(0, usedBefore - map.usedBytes()); // Freed room is zeroed.
       if (nextSealed == ABSENT) {
         endDrain();
       }

@@ -201,6 +201,23 @@ class WriteBehindTest implements WriteBehind.Disk {
     assertEquals(4, mapWrites);
   }
 
+  @Test
+  void aStepCountsTheValuesThatItDeletes() {
+    for (int length : new int[] {4 << 10, 0}) {
+      syncAndDrain();
+      for (int i = 0; i < 400; i++) {
+        put(Key.of("k" + i), length);
+      }
+    }
+    synced = position;
+    mapWrites = 0;
+
+    tasks.clear();
+    buffer.tick(nanos + 1_000_000_000);
+
+    assertEquals(128, mapWrites);
+  }
+
   /** Length 0 deletes. */
   private void put(Key key, int length) {
     Version version = new Version(1, ++position);
