@@ -13,7 +13,7 @@ public final class Ascii {
       return false;
     }
     for (int i = 0; i < left.length; i++) {
-      if (lower(left[i]) != lower(right[i])) {
+      if (left[i] != right[i] && lower(left[i]) != lower(right[i])) {
         return false;
       }
     }

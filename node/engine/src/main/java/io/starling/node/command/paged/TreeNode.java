@@ -101,8 +101,8 @@ final class TreeNode {
       return cell;
     }
     int items = 0;
-    for (int i = 0; i < cell; i++) {
-      items += childItems(i);
+    for (int at = offsets, end = at + Character.BYTES * cell; at < end; at += Character.BYTES) {
+      items += (int) INT.get(bytes, charAt(bytes, at) - Integer.BYTES);
     }
     return items;
   }

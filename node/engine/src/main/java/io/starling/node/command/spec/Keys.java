@@ -81,7 +81,8 @@ public record Keys(
 
   /** As many keys as the argument at {@code countIndex} says, right after it. */
   public static Keys countedKeys(int countIndex, KeyUsage usage) {
-    return NO_KEYS.andCounted(countIndex, usage);
+    return parsedKeys(
+        arguments -> counted(arguments, countIndex), KeySpec.counted(countIndex, usage));
   }
 
   /** Keys whose positions only a parser of the command can tell. */
@@ -215,10 +216,15 @@ public record Keys(
   }
 
   private static List<byte[]> counted(List<byte[]> arguments, int countIndex) {
-    List<byte[]> rest = arguments.subList(countIndex + 1, arguments.size());
+    int first = countIndex + 1;
     try {
       long count = Integers.parseCount(arguments.get(countIndex));
-      return count > rest.size() ? List.of() : rest.subList(0, (int) count);
+      if (count > arguments.size() - first) {
+        return List.of();
+      }
+      return count == 1
+          ? List.of(arguments.get(first))
+          : new ArrayList<>(arguments.subList(first, first + (int) count));
     } catch (RefusedException malformed) {
       return List.of();
     }

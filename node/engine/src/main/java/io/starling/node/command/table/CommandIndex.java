@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandIndex {
   private static final int SPARSENESS = 4;
+  private static final int CASE_BIT = 'a' - 'A';
 
   private final byte[] @Nullable [] names;
   private final @Nullable Command[] commands;
@@ -64,7 +65,7 @@ final class CommandIndex {
   private static int hash(byte[] name) {
     int hash = name.length;
     for (byte b : name) {
-      hash = 31 * hash + Ascii.lower(b);
+      hash = 31 * hash + (b | CASE_BIT);
     }
     return hash ^ (hash >>> 15);
   }
