@@ -134,6 +134,7 @@ final class EntryFinderTest {
   void resizesEntriesAndLeavesNothingOfTheOldOnes() {
     Map<String, byte[]> held = new TreeMap<>();
     int[] outcomes = new int[3];
+    zeroAllChunks();
     for (int i = 0; i < 30_000; i++) {
       String key = "key:" + random.nextInt(700);
       byte[] value = bytes(random.nextInt(1_200));
@@ -165,6 +166,16 @@ final class EntryFinderTest {
     assertEquals(
         held.entrySet().stream().mapToInt(it -> chunks(it.getKey(), it.getValue().length)).sum(),
         takenChunksAmongZeros());
+  }
+
+  /** Unlike a new file, the memory of a map without one is not cleared. */
+  private void zeroAllChunks() {
+    VanillaChronicleMap<?, ?, ?> vanilla = (VanillaChronicleMap<?, ?, ?>) map;
+    MapGeometry geometry = MapGeometry.of(vanilla);
+    for (int slice = 0; slice < SLICES; slice++) {
+      long first = vanilla.bsAddress() + geometry.sliceOffset(slice) + geometry.chunkOffset(0);
+      OS.memory().setMemory(first, (long) geometry.chunks() * CHUNK_LENGTH, (byte) 0);
+    }
   }
 
   /** Counts the chunks that are marked as taken, and checks that all others hold zeros. */
