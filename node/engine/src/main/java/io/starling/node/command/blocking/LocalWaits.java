@@ -59,6 +59,7 @@ public final class LocalWaits {
   private final Map<LineId, SharedLine> lines = new LinkedHashMap<>();
   private final LinkedHashSet<BlockedCommand> dueCommands = new LinkedHashSet<>();
   private final Deque<Registration> dueRequests = new ArrayDeque<>();
+  private final Cancellations cancellations;
   private long lastStamp;
   private long tickedNanos;
   private boolean tickScheduled;
@@ -66,6 +67,7 @@ public final class LocalWaits {
 
   public LocalWaits(Host host) {
     this.host = host;
+    this.cancellations = new Cancellations(host::nanos, this::tickSoon);
   }
 
   /** A primary has woken a waiter. */
@@ -74,6 +76,8 @@ public final class LocalWaits {
     if (woken != null) {
       woken.holder().wokenByPrimary();
       run();
+    } else {
+      cancellations.repeat(number);
     }
   }
 
@@ -99,6 +103,7 @@ public final class LocalWaits {
     for (Registration each : registrations.values()) {
       each.tick(periodOf(each.segment(), now) != periodOf(each.segment(), before));
     }
+    cancellations.repeatAll();
     if (!isIdle()) {
       tickSoon();
       tickedNanos = now;
@@ -111,9 +116,9 @@ public final class LocalWaits {
     return Math.floorDiv(Math.floorDiv(nanos, TICK.toNanos()) + segment, TICKS_A_RENEWAL);
   }
 
-  /** Whether it has no registration and no line. */
+  /** Whether it has no registration, line or refused cancellation. */
   public boolean isIdle() {
-    return registrations.isEmpty() && lines.isEmpty();
+    return registrations.isEmpty() && lines.isEmpty() && cancellations.isEmpty();
   }
 
   void tickSoon() {
@@ -122,6 +127,10 @@ public final class LocalWaits {
       tickedNanos = host.nanos();
       host.scheduleTick();
     }
+  }
+
+  Cancellations cancellations() {
+    return cancellations;
   }
 
   Host host() {
@@ -196,7 +205,8 @@ public final class LocalWaits {
             bySegment.computeIfAbsent(next.segment(), unused -> new ArrayList<>()).add(next);
         case RENEWAL ->
             next.holder()
-                .send(WaitRequest.RENEW, reply -> answered(List.of(next), reply, Finding.READY));
+                .message(WaitRequest.RENEW)
+                .send(reply -> answered(List.of(next), reply, Finding.READY));
       }
     }
     bySegment.forEach(this::keepAlive);

@@ -1,10 +1,8 @@
 package io.starling.node.command.blocking;
 
-import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.ValueType;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,9 +195,10 @@ final class Part implements Registration.Holder {
   }
 
   @Override
-  public void send(String name, Consumer<Reply> reply) {
+  public Registration.Message message(String name) {
     renewed = true;
-    parts.driver().submit(segment, Objects.requireNonNull(request).encode(name), reply);
+    List<byte[]> encoded = Objects.requireNonNull(request).encode(name);
+    return reply -> parts.driver().submit(segment, encoded, reply);
   }
 
   @Override

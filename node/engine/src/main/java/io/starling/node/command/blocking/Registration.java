@@ -18,8 +18,8 @@ final class Registration {
 
   /** A {@link Part} or a {@link SharedLine}. */
   interface Holder {
-    /** Sends a renewal or a cancellation. */
-    void send(String name, Consumer<Reply> reply);
+    /** A renewal or a cancellation of the present registration. */
+    Message message(String name);
 
     int keyCount();
 
@@ -31,6 +31,11 @@ final class Registration {
 
     /** See {@link Findings}. */
     void found(Finding finding, long askedAt, long clock);
+  }
+
+  /** An encoded request, which can be sent again. */
+  interface Message {
+    void send(Consumer<Reply> reply);
   }
 
   /** Each includes those before it. */
@@ -97,7 +102,7 @@ final class Registration {
     active = false;
     waits.forget(this);
     if (cancel) {
-      holder.send(WaitRequest.CANCEL, ignored -> {});
+      waits.cancellations().send(id.number(), holder.message(WaitRequest.CANCEL));
     }
   }
 

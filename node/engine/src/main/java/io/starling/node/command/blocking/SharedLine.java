@@ -1,12 +1,10 @@
 package io.starling.node.command.blocking;
 
 import io.starling.node.command.observe.WaitQueues;
-import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.ValueType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,10 +167,10 @@ final class SharedLine implements Registration.Holder {
   }
 
   @Override
-  public void send(String name, Consumer<Reply> reply) {
+  public Registration.Message message(String name) {
     Member head = head();
     WaitRequest request = request(head == null ? lastTicket : head.ticket, command);
-    waits.host().submit(segment, database, request.encode(name), reply);
+    return reply -> waits.host().submit(segment, database, request.encode(name), reply);
   }
 
   @Override

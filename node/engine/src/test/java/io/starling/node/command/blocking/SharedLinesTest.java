@@ -1,6 +1,7 @@
 package io.starling.node.command.blocking;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -149,6 +150,35 @@ class SharedLinesTest extends FakeCluster {
     Worker worker = new Worker(0, WIDE + "0.1");
     pass(2_500);
     assertEquals("CLUSTERDOWN", worker.answer);
+  }
+
+  private void leaveWithRefusedCancellation() {
+    Worker gone = new Worker(0, "brpop 1 0");
+    down.add(1);
+    gone.command.interrupt(Reply.NIL_ARRAY);
+    pass(2);
+  }
+
+  @Test
+  void aRefusedCancellationDoesNotMakeALaterPopPassItsKey() {
+    leaveWithRefusedCancellation();
+    down.clear();
+    Worker worker = new Worker(0, WIDE + 0);
+
+    push(2, 1);
+    deliverWakeUps();
+    pass(30);
+
+    assertEquals("1 job", worker.answer);
+  }
+
+  @Test
+  void aCancellationIsRepeatedOnlyUntilItsRegistrationHasLapsed() {
+    leaveWithRefusedCancellation();
+    pass(4_800);
+    assertFalse(nodes.getFirst().waits.isIdle());
+    pass(400);
+    assertTrue(nodes.getFirst().waits.isIdle());
   }
 
   @Test
