@@ -12,7 +12,15 @@ import java.util.regex.Pattern;
 
 /** A workload on the keys of one hash tag or prefix, and the record of what its clients saw. */
 public abstract sealed class Application
-    permits JobQueue, FencedLock, Transfers, PageChurn, Swaps, TwinCounters, Bank, ListAppend {
+    permits JobQueue,
+        FencedLock,
+        Transfers,
+        PageChurn,
+        Swaps,
+        TwinCounters,
+        CopiedCounter,
+        Bank,
+        ListAppend {
   private static final int VIOLATIONS_MAX = 10;
 
   /** The errors that faults can cause, or a cluster that is not finalized. */

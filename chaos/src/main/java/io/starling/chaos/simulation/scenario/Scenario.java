@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.scenario;
 import io.starling.chaos.simulation.RunReport.Failure;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
+import io.starling.chaos.simulation.cluster.LargeCharacter;
 import io.starling.chaos.simulation.cluster.RunCharacter;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.chaos.simulation.planted.PlantedBug;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** A known failure of another system or of a protocol, and the bug that leads to its like here. */
@@ -143,7 +145,13 @@ public enum Scenario {
       "all nodes lose power during a transaction, with unsynced journals",
       5,
       PlantedBug.UNSYNCED_INTENT,
-      TransactionScripts::losePowerDuringCommits);
+      TransactionScripts::losePowerDuringCommits),
+  SNAPSHOTS_OF_LARGE_COMMITS(
+      "read-only anomaly",
+      "snapshots and writes arrive while the decision of a large request is late",
+      5,
+      PlantedBug.UNPINNED_REQUEST,
+      TransactionScripts::delayDecisions);
 
   /** Those in which a segment has one copy, so that nothing makes up for its loss. */
   private static final Set<Scenario> ALONE =
@@ -221,11 +229,7 @@ public enum Scenario {
 
   private Stage open(long seed, Sabotage sabotage) {
     if (runsTransactions()) {
-      Stage stage =
-          new Stage(
-              new SplittableRandom(seed),
-              random -> TransactionScripts.drawCharacter(machines, random),
-              sabotage);
+      Stage stage = new Stage(new SplittableRandom(seed), this::drawForTransactions, sabotage);
       stage.openIdle();
       return stage;
     }
@@ -238,9 +242,16 @@ public enum Scenario {
     return stage;
   }
 
+  private RunCharacter drawForTransactions(RandomGenerator random) {
+    RunCharacter drawn = TransactionScripts.drawCharacter(machines, random);
+    return this == SNAPSHOTS_OF_LARGE_COMMITS ? drawn.with(LargeCharacter.drawTiny(random)) : drawn;
+  }
+
   /** Whether its clients run transactions across segments instead of string commands. */
   public boolean runsTransactions() {
-    return this == INTERRUPTED_COMMITS || this == POWER_LOSS_DURING_COMMITS;
+    return this == INTERRUPTED_COMMITS
+        || this == POWER_LOSS_DURING_COMMITS
+        || this == SNAPSHOTS_OF_LARGE_COMMITS;
   }
 
   /** All bugs that it is written to expose. */

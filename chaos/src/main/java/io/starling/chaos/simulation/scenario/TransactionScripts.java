@@ -2,6 +2,7 @@ package io.starling.chaos.simulation.scenario;
 
 import io.starling.chaos.application.Application;
 import io.starling.chaos.application.Bank;
+import io.starling.chaos.application.CopiedCounter;
 import io.starling.chaos.application.ListAppend;
 import io.starling.chaos.application.Swaps;
 import io.starling.chaos.application.TwinCounters;
@@ -91,6 +92,18 @@ final class TransactionScripts {
         Invariant.I22,
         script.random.nextInt(4) == 0 ? Swaps::new : TwinCounters::new,
         round -> script.losePowerOnce());
+  }
+
+  /** A request has released the segment that it only read, and its decision is late. */
+  static void delayDecisions(Stage stage) {
+    TransactionScripts script = new TransactionScripts(stage);
+    script
+        .cluster
+        .stepFaults()
+        .start(
+            (sender, segment, step) ->
+                step.hasDecide() ? script.random.nextLong(SHORT_STALL.toNanos()) : 0);
+    script.play(Invariant.I21, CopiedCounter::new, round -> stage.pass(STALL_MAX));
   }
 
   private void play(
