@@ -17,6 +17,9 @@ public final class MessageKind {
   /** The leases of primaries. */
   public static final int LEASE = 5;
 
+  /** The sender expects a long garbage collection. There is no payload. */
+  public static final int PAUSE_WARNING = 6;
+
   /** The first number for kinds that are defined outside of this module. */
   public static final int FIRST_FREE = 16;
 
@@ -28,6 +31,6 @@ public final class MessageKind {
    * among themselves.
    */
   static boolean isUrgent(int kind) {
-    return kind == MEMBERSHIP || kind == AGREEMENT || kind == LEASE;
+    return kind == MEMBERSHIP || kind == AGREEMENT || kind == LEASE || kind == PAUSE_WARNING;
   }
 }

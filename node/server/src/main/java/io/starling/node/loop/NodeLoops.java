@@ -90,7 +90,7 @@ public final class NodeLoops {
     transport.onMessage(
         PeerKind.BUNDLE, (kind, from, payload) -> dropIfMalformed(from, payload, this::bundle));
     transport.onMessage(
-        PeerKind.PAUSE_WARNING,
+        MessageKind.PAUSE_WARNING,
         (kind, from, payload) -> loops.forEach(loop -> loop.run(() -> loop.warnedOfPause(from))));
     transport.addListener(
         new PeerListener() {

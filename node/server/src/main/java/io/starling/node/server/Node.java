@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.IoEventLoopGroup;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.membership.OwnHostName;
+import io.starling.gossip.transport.MessageKind;
 import io.starling.node.actions.ResetDefaultUser;
 import io.starling.node.admin.AdminAction;
 import io.starling.node.admin.AdminPorts;
@@ -18,7 +19,6 @@ import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.settings.NodeSettings;
 import io.starling.node.status.ClusterPicture;
 import io.starling.node.tls.NodeTls;
-import io.starling.node.wire.PeerKind;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -159,7 +159,8 @@ public final class Node implements RunningNode {
   void warnOfPause() {
     for (NodeId peer : parts.liveNodes()) {
       if (!peer.equals(parts.disk().nodeId())) {
-        boolean unused = parts.transport().send(peer, PeerKind.PAUSE_WARNING, (ByteBuf out) -> {});
+        boolean unused =
+            parts.transport().send(peer, MessageKind.PAUSE_WARNING, (ByteBuf out) -> {});
       }
     }
   }

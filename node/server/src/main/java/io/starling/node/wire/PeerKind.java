@@ -56,8 +56,5 @@ public final class PeerKind {
   /** Small replication and forwarding messages of one loop turn, from feature level 2. */
   public static final int BUNDLE = MessageKind.FIRST_FREE + 20;
 
-  /** The sender expects a long garbage collection. There is no payload. */
-  public static final int PAUSE_WARNING = MessageKind.FIRST_FREE + 21;
-
   private PeerKind() {}
 }

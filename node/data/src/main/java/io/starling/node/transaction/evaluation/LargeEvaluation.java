@@ -15,6 +15,7 @@ public final class LargeEvaluation {
   private static final long UNDO_WEIGHT_MAX = 16_384;
 
   private static final int WAITS_SHIFT_MAX = 40;
+  private static final int ENCODED_CHANGE_BYTES_MAX = 1 << 10;
 
   /** The run. Its methods may throw to end the evaluation, and some wait for segments. */
   public interface Host {
@@ -88,8 +89,10 @@ public final class LargeEvaluation {
       host.beginStaging(view.heads().growth() > 0);
     }
     Changes changes = new SegmentExport(host, view.heads(), pages, segment).run();
-    if (changes.getKeysCount() + changes.getKeysAfterFlushCount() + changes.getPagesCount() <= 1) {
-      // It has few objects, and shares a value that may be long.
+    long count =
+        (long) changes.getKeysCount() + changes.getKeysAfterFlushCount() + changes.getPagesCount();
+    if (changes.getSerializedSize() > count * ENCODED_CHANGE_BYTES_MAX) {
+      // It has few objects, and encoding would copy its long values.
       return () -> changes;
     }
     budget.keep(changes.getSerializedSize());

@@ -299,11 +299,18 @@ public final class Participant {
     Staging staging = new Staging(view, grant.id());
     if (!commit && !(grant.hasLog() && staging.hasBegun())) {
       staging.discard(grant.lastStagedFile());
-    } else if (!Intents.apply(view, grant.id(), Intents.read(view.storedEntries(), intent))) {
+    } else if (!Intents.apply(view, grant.id(), changesOf(view, grant, intent))) {
       return StepStatus.PENDING.reply();
     }
     Intents.remove(view.storedEntries(), intent);
     return Reply.OK;
+  }
+
+  /** An intent with a log holds only its locks, which may be too many to read at each step. */
+  private static Changes changesOf(CommandView view, Grant grant, TransactionRecord intent) {
+    return grant.hasLog() && view.storedEntries().header(intent.keyOfPart(0)) != null
+        ? Changes.newBuilder().setLog(Changes.Log.getDefaultInstance()).build()
+        : Intents.read(view.storedEntries(), intent);
   }
 
   /** ABORTED is final: a commit needs the grant, and no token is issued twice. */
