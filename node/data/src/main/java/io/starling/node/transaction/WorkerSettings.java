@@ -12,7 +12,6 @@ package io.starling.node.transaction;
  */
 public record WorkerSettings(
     int stepBytes, long lockedBytes, int firstWaits, int heapPageBytes, long firstShareBytes) {
-
   public static final WorkerSettings DEFAULT =
       new WorkerSettings(128 << 10, 30L << 20, 16, 4 << 20, 16L << 20);
 

@@ -165,7 +165,6 @@ abstract class LockingRun {
   }
 
   private void lock(List<Integer> segments, boolean wait) {
-
     long sentNanos = driver.nanos();
     long leftNanos = deadline().toNanos() + blockedNanos - (sentNanos - startedNanos);
     if (leftNanos <= 0) {

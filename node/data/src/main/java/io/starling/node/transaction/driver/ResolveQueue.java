@@ -45,7 +45,6 @@ final class ResolveQueue {
 
   private void sendNext() {
     if (sent.size() < stepsAtOnce && !waiting.isEmpty()) {
-
       Intent next = waiting.remove();
       sent.add(next);
       advanced = true;

@@ -25,10 +25,8 @@ final class ChangeLog {
   private final LargeEvaluation.Host host;
   private final int segment;
   private final int stepBytes;
-
   private Changes.Builder part = Changes.newBuilder();
   private long partBytes;
-
   private int lastPage;
   private int lastFile = LOG_FILE;
 
@@ -48,14 +46,12 @@ final class ChangeLog {
   }
 
   void addKey(KeyChange change) {
-
     partFor(change.getSerializedSize(), 1 + change.getPagesCount()).addKeys(change);
   }
 
   /** It begins a part, since the segment would count the earlier changes of its part again. */
   void addDatabases(List<DatabaseChange> changes) {
     if (!changes.isEmpty()) {
-
       stagePart();
       partFor(0, changes.size()).addAllDatabases(changes);
     }

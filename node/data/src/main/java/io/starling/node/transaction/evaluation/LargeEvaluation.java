@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 /** One evaluation of a large request on a worker, and the staging of its changes. */
 public final class LargeEvaluation {
   private static final long UNDO_WEIGHT_MAX = 16_384;
-
   private static final int WAITS_SHIFT_MAX = 40;
   private static final int ENCODED_CHANGE_BYTES_MAX = 1 << 10;
 

@@ -66,7 +66,6 @@ final class Intents {
    * LockHashes}.
    */
   static List<Key> keysOf(CommandView view, TransactionId id, Changes changes) {
-
     if (changes.getDatabasesCount() > 0
         || (changes.hasLog() && changes.getLog().getLockHashes().isEmpty())) {
       return List.of(LockTable.WHOLE);
