@@ -192,6 +192,8 @@ final class SharedLine implements Registration.Holder {
 
   @Override
   public void found(Finding finding, long askedAt, long clock) {
+    // A woken line without members must pass its turn on, even if a large request holds the key.
+    boolean mayHaveElements = finding != Finding.UNAVAILABLE || latest.hasElements();
     latest = finding;
     if (clock > 0) {
       earlierClockOffset = clockOffset;
@@ -200,7 +202,7 @@ final class SharedLine implements Registration.Holder {
     Member head = head();
     if (finding == Finding.EMPTY) {
       emptyAt = askedAt;
-    } else if (first == null && finding != Finding.UNAVAILABLE) {
+    } else if (first == null && mayHaveElements) {
       close();
     } else if (finding == Finding.READY && head != null) {
       head.part.wakeOnce();

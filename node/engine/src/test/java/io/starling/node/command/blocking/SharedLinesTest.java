@@ -152,6 +152,21 @@ class SharedLinesTest extends FakeCluster {
     assertEquals("CLUSTERDOWN", worker.answer);
   }
 
+  @Test
+  void aLineWithoutMembersPassesItsTurnOnAlthoughItsRenewalFails() {
+    openLines(1);
+    pass(2);
+    Worker worker = new Worker(0, "brpop 1 2 0");
+    push(1, 2);
+    down.add(1);
+    afterRequest = down::clear;
+
+    deliverWakeUps();
+    pass(30);
+
+    assertEquals("1 job", worker.answer);
+  }
+
   private void leaveWithRefusedCancellation() {
     Worker gone = new Worker(0, "brpop 1 0");
     down.add(1);
