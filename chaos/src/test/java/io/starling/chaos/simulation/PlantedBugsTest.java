@@ -28,6 +28,7 @@ class PlantedBugsTest {
 
   private static final Set<PlantedBug> PROVOKED_ELSEWHERE =
       EnumSet.of(
+          PlantedBug.DISTRACTED_MEMBERS,
           PlantedBug.FORGOTTEN_LEASE,
           PlantedBug.FORGOTTEN_MOVE,
           PlantedBug.FORGOTTEN_PROMISE,
