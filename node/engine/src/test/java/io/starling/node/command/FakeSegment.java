@@ -39,6 +39,7 @@ public final class FakeSegment implements SegmentView {
   private CommandServices services = CommandServices.DEFAULT;
   private long work;
   private boolean large;
+  private int level = FeatureLevel.DATA_TYPES;
   private @Nullable Entry lastDeleted;
   private long held;
   private long heldMax;
@@ -223,7 +224,11 @@ public final class FakeSegment implements SegmentView {
 
   @Override
   public int featureLevel() {
-    return large ? FeatureLevel.ELASTIC : FeatureLevel.DATA_TYPES;
+    return large ? FeatureLevel.ELASTIC : level;
+  }
+
+  public void setFeatureLevel(int raised) {
+    level = raised;
   }
 
   /** Makes this the view of a worker, with pages of the real size. */

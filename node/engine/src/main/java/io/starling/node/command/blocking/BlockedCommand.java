@@ -297,6 +297,7 @@ public final class BlockedCommand {
     long overdue = overdueNanos();
     boolean cannotTimeOut =
         part.skipsLine()
+            && part.hasFailedBefore()
             && (overdue >= LOOK_BACK_MAX.toNanos()
                 || (overdue >= 0 && part.registration().isUnavailable()));
     if (part.isWaiting() && Finding.isTransient(failure) && !cannotTimeOut) {

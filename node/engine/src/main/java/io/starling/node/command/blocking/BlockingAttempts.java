@@ -23,6 +23,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -178,10 +179,17 @@ public final class BlockingAttempts {
     for (DatabaseKey key : interest.keys()) {
       ValueType type = view.primary().isHeldByLargeRequest(key) ? null : view.typeOf(key);
       if (type == interest.type()) {
-        if (view.primary().waits().mayTake(interest, key)) {
+        WaitQueues waits = view.primary().waits();
+        if (waits.mayTake(interest, key)) {
+          interest.keys().forEach(each -> waits.renewTurn(interest, each));
           return Finding.READY;
         }
-        finding = Finding.AWAITS_TURN;
+        boolean silent =
+            view.featureLevel() >= FeatureLevel.ELASTIC && waits.isTurnSilent(interest, key);
+        finding =
+            silent || finding == Finding.BEHIND_SILENT_WAITER
+                ? Finding.BEHIND_SILENT_WAITER
+                : Finding.AWAITS_TURN;
       } else if (type != null && interest.shared()) {
         finding = Finding.OTHER_TYPE;
       }

@@ -22,7 +22,10 @@ enum Finding {
   UNAVAILABLE(4),
 
   /** A keep-alive cannot tell; the waiter must send a renewal. */
-  UNDECIDED(5);
+  UNDECIDED(5),
+
+  /** Like {@link #AWAITS_TURN}, but that waiter may be gone. From feature level 3. */
+  BEHIND_SILENT_WAITER(6);
 
   private static final List<Finding> ALL = List.of(values());
 
@@ -37,7 +40,7 @@ enum Finding {
   }
 
   boolean hasElements() {
-    return this == READY || this == AWAITS_TURN;
+    return this == READY || this == AWAITS_TURN || this == BEHIND_SILENT_WAITER;
   }
 
   static Finding of(long code) {

@@ -38,6 +38,8 @@ final class Part implements Registration.Holder {
   /** Such an attempt has found nothing. */
   private boolean foundEmpty;
 
+  private boolean failedBefore;
+
   Part(Parts parts, int segment, int from, int to) {
     this.parts = parts;
     this.segment = segment;
@@ -101,6 +103,11 @@ final class Part implements Registration.Holder {
 
   boolean skipsLine() {
     return skipsLine;
+  }
+
+  /** One refusal may pass, even if a large request has kept the line from answering for long. */
+  boolean hasFailedBefore() {
+    return failedBefore;
   }
 
   long wokenAt() {
@@ -172,6 +179,7 @@ final class Part implements Registration.Holder {
 
   /** The attempt of a waiting part was refused. */
   void retrySoon() {
+    failedBefore = true;
     if (line != null) {
       closeOwn();
     }

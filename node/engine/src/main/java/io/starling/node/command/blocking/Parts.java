@@ -35,6 +35,14 @@ final class Parts {
    */
   private static final Duration TURN_WAIT_MAX = Duration.ofMillis(25);
 
+  /**
+   * The same behind a waiter that may be gone, with its cancellation still under way. The primary
+   * passes that one over sooner.
+   */
+  private static final Duration SILENT_TURN_WAIT_MAX = LocalWaits.RENEWAL;
+
+  private static final Duration SILENT_TURN_POLL = Duration.ofMillis(10);
+
   private final BlockedCommand command;
   private final BlockingCall call;
   private final LocalWaits waits;
@@ -50,7 +58,7 @@ final class Parts {
   private int passed;
 
   private int woken;
-  private long turnWaitEndNanos = NEVER;
+  private long awaitsTurnSinceNanos = NEVER;
   private long pollAtNanos = NEVER;
 
   Parts(BlockedCommand command, BlockingCall call, LocalWaits waits, BlockedCommand.Driver driver) {
@@ -189,7 +197,7 @@ final class Parts {
   /** Notes the wake-up of a part, and returns its stamp. */
   long woken(boolean newly) {
     woken += newly ? 1 : 0;
-    turnWaitEndNanos = NEVER;
+    awaitsTurnSinceNanos = NEVER;
     waits.advanceSoon(command);
     return waits.stamp();
   }
@@ -222,7 +230,14 @@ final class Parts {
   private boolean areEmpty(List<Part> earlier, long since) {
     long now = driver.elapsedNanos();
     boolean polls = now >= pollAtNanos;
-    long nextPollNanos = polls || pollAtNanos == NEVER ? now + TURN_POLL.toNanos() : pollAtNanos;
+    boolean late = hasAwaitedTurnFor(TURN_WAIT_MAX, now);
+    long nextPollNanos =
+        polls || pollAtNanos == NEVER
+            ? now + (late ? SILENT_TURN_POLL : TURN_POLL).toNanos()
+            : pollAtNanos;
+    if (late && polls) {
+      renewTurns();
+    }
     pollAtNanos = NEVER;
     Registration awaited = null;
     for (Part part : earlier) {
@@ -235,7 +250,7 @@ final class Parts {
             since,
             part.isInLine() ? Registration.Request.KEEP_ALIVE : Registration.Request.RENEWAL);
         awaited = registration;
-      } else if (registration.finding().hasElements() && mayAwaitTurn(now)) {
+      } else if (registration.finding().hasElements() && mayAwaitTurn(part, now)) {
         registration.ask(polls ? Registration.Request.RENEWAL : Registration.Request.NONE);
         pollAtNanos = nextPollNanos;
         awaited = registration;
@@ -247,9 +262,24 @@ final class Parts {
     return !await(awaited);
   }
 
-  private boolean mayAwaitTurn(long nowNanos) {
-    turnWaitEndNanos = Math.min(turnWaitEndNanos, nowNanos + TURN_WAIT_MAX.toNanos());
-    return nowNanos < turnWaitEndNanos;
+  private boolean mayAwaitTurn(Part part, long nowNanos) {
+    awaitsTurnSinceNanos = Math.min(awaitsTurnSinceNanos, nowNanos);
+    boolean silent =
+        part.isConfirmed() && part.registration().finding() == Finding.BEHIND_SILENT_WAITER;
+    return !hasAwaitedTurnFor(silent ? SILENT_TURN_WAIT_MAX : TURN_WAIT_MAX, nowNanos);
+  }
+
+  private boolean hasAwaitedTurnFor(Duration time, long nowNanos) {
+    return nowNanos - awaitsTurnSinceNanos >= time.toNanos();
+  }
+
+  /** Shows those who wait for this pop that it is not gone. */
+  private void renewTurns() {
+    for (Part part : parts) {
+      if (part.wokenAt() != 0 && part.isWaiting()) {
+        part.registration().ask(Registration.Request.RENEWAL);
+      }
+    }
   }
 
   /**

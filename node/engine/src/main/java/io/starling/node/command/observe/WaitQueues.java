@@ -48,7 +48,11 @@ public final class WaitQueues {
   private record QueueId(DatabaseKey key, String name) {}
 
   /** A waiter was woken and has not come yet. */
-  private record Turn(WaiterId waiter, long sinceNanos, WakeChain chain) {}
+  private record Turn(WaiterId waiter, long sinceNanos, WakeChain chain, int renewals) {
+    Turn renewed() {
+      return new Turn(waiter, sinceNanos, chain, renewals + 1);
+    }
+  }
 
   private final LongSupplier nanos;
   private final Consumer<WaiterId> wake;
@@ -149,6 +153,22 @@ public final class WaitQueues {
   /** Whether a waiter was woken for this key, and has not come yet. */
   public boolean hasTurn(Interest interest, DatabaseKey key) {
     return !turns.isEmpty() && hasTurn(interest, new QueueId(key, interest.queue()));
+  }
+
+  /** A waiter has asked for a key at which it may have the turn. */
+  public void renewTurn(Interest interest, DatabaseKey key) {
+    if (hasTurn(interest, key)) {
+      turns.computeIfPresent(new QueueId(key, interest.queue()), (id, turn) -> turn.renewed());
+    }
+  }
+
+  /**
+   * Whether nothing shows that the woken waiter of a key still waits. A line renews once even
+   * without members.
+   */
+  public boolean isTurnSilent(Interest asking, DatabaseKey key) {
+    Turn turn = turns.get(new QueueId(key, asking.queue()));
+    return turn != null && turn.renewals() < 2;
   }
 
   /** An attempt has taken data. A shared registration stays, for the next in its line. */
@@ -259,7 +279,7 @@ public final class WaitQueues {
     Interest first = queue.first();
     ValueType type = first.type();
     if (type == null || hasType.test(id.key(), type)) {
-      turns.put(id, new Turn(first.waiter(), nanos.getAsLong(), chain));
+      turns.put(id, new Turn(first.waiter(), nanos.getAsLong(), chain, 0));
       chain.woken();
       wake.accept(first.waiter());
     }

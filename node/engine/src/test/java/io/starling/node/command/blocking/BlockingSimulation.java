@@ -80,6 +80,7 @@ final class BlockingSimulation {
     wide = seed % 4 >= 2;
     level = seed % 8 < 2 ? FeatureLevel.ELASTIC - 1 : FeatureLevel.ELASTIC;
     keyCount = wide ? KEYS : KEYS / 2;
+    segments.forEach(segment -> segment.primary.view.setFeatureLevel(level));
   }
 
   /** Returns what the clients were answered. */

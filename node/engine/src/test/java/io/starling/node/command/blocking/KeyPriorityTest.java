@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyPriorityTest extends FakeCluster {
   private Worker worker(String keys) {
+    segments.forEach(segment -> segment.view.setFeatureLevel(level));
     return new Worker(0, "brpop " + keys + " 0");
   }
 
@@ -128,14 +129,31 @@ class KeyPriorityTest extends FakeCluster {
   }
 
   @Test
-  void doesNotWaitLongForAWaiterThatDoesNotTakeItsTurn() {
+  void takesFromAnEarlierKeyOnceItsSilentWaiterIsPassedOver() {
     Worker first = worker("0");
     Worker second = worker("0 1");
     push(0, 1);
-    second.wake(1);
 
-    now += 30 * MILLI;
-    second.command.advance();
+    second.wake(1);
+    pass(30);
+    assertNull(second.poppedKey());
+    pass(490);
+
+    assertEquals("0", second.poppedKey());
+    assertNull(first.poppedKey());
+  }
+
+  @Test
+  void doesNotWaitLongForAWaiterThatAwaitsAnotherTurnItself() {
+    Worker unused = worker("2");
+    Worker first = worker("2 0");
+    Worker second = worker("0 1");
+    push(0, 1, 2);
+
+    first.wake(1);
+    second.wake(1);
+    pass(50);
+
     assertEquals("1", second.poppedKey());
     assertNull(first.poppedKey());
   }
