@@ -64,7 +64,23 @@ public final class Census {
   private long pageBytes;
   private long highestFile;
 
+  private @Nullable HeadListener listener;
+
+  /** Is told of each head that appears or disappears. It must neither block nor throw. */
+  public interface HeadListener {
+    void changed(Key head, boolean present);
+  }
+
   Census() {}
+
+  /** Replaces the listener. It is dropped when the copy is emptied or counted again. */
+  public void listen(@Nullable HeadListener next) {
+    listener = next;
+  }
+
+  public boolean reportsTo(HeadListener asked) {
+    return asked.equals(listener);
+  }
 
   void replace(Key key, @Nullable EntryHeader old, @Nullable EntryHeader now) {
     if (old != null && now != null && countAlike(old, now)) {
@@ -182,6 +198,9 @@ public final class Census {
   }
 
   private void place(Key head, int sign) {
+    if (listener != null) {
+      listener.changed(head, sign > 0);
+    }
     Space space = spaceOf(head);
     space.ranks.add(head, sign);
     if (StoredKeys.isReserved(head)) {
@@ -203,6 +222,7 @@ public final class Census {
   }
 
   void clear() {
+    listener = null;
     Arrays.fill(tombstonesByLeaf, 0);
     spaces.clear();
     intents.clear();

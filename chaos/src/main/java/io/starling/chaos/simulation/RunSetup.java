@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  * @param leftOut what would be done to the cluster, and is not
  * @param gossips whether ScaleCube's own code tells nodes who is there, and not a model of it
  * @param large whether its limits are so small that most requests are large
+ * @param transfers whether groups, splits and merges change its layout
  * @param detail how much of what happened is told if it fails
  */
 public record RunSetup(
@@ -22,6 +23,7 @@ public record RunSetup(
     SortedSet<Incident> leftOut,
     boolean gossips,
     boolean large,
+    boolean transfers,
     Detail detail) {
   private static final int LARGE_ONE_IN = 16;
 
@@ -35,26 +37,37 @@ public record RunSetup(
     boolean large =
         Math.floorMod(seed + 1, LARGE_ONE_IN) == 0 || sabotage.get().concernsLargeRequests();
     return new RunSetup(
-        seed, sabotage, Incidents.NONE, /* gossips= */ false, large, Detail.NOTHING);
+        seed,
+        sabotage,
+        Incidents.NONE,
+        /* gossips= */ false,
+        large,
+        sabotage.get().concernsTransfers(),
+        Detail.NOTHING);
   }
 
   /** The same run, without some of what is done to the cluster. */
   public RunSetup without(SortedSet<Incident> omitted) {
-    return new RunSetup(seed, sabotage, omitted, gossips, large, detail);
+    return new RunSetup(seed, sabotage, omitted, gossips, large, transfers, detail);
   }
 
   /** The same run, with so much told of it at its end. */
   public RunSetup traced(Detail told) {
-    return new RunSetup(seed, sabotage, leftOut, gossips, large, told);
+    return new RunSetup(seed, sabotage, leftOut, gossips, large, transfers, told);
   }
 
   /** The same run with the membership of real nodes. */
   public RunSetup gossiping(boolean wanted) {
-    return new RunSetup(seed, sabotage, leftOut, wanted, large, detail);
+    return new RunSetup(seed, sabotage, leftOut, wanted, large, transfers, detail);
   }
 
   /** The same run with tiny limits, if they are wanted. */
   public RunSetup forcingLarge(boolean wanted) {
-    return new RunSetup(seed, sabotage, leftOut, gossips, large || wanted, detail);
+    return new RunSetup(seed, sabotage, leftOut, gossips, large || wanted, transfers, detail);
+  }
+
+  /** The same run with changes of the layout, if they are wanted. */
+  public RunSetup transferring(boolean wanted) {
+    return new RunSetup(seed, sabotage, leftOut, gossips, large, transfers || wanted, detail);
   }
 }

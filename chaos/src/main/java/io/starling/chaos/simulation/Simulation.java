@@ -17,6 +17,7 @@ import io.starling.chaos.simulation.cluster.Health;
 import io.starling.chaos.simulation.cluster.Health.Complaint;
 import io.starling.chaos.simulation.cluster.Incidents;
 import io.starling.chaos.simulation.cluster.LargeCharacter;
+import io.starling.chaos.simulation.cluster.Repartitioning;
 import io.starling.chaos.simulation.cluster.RunCharacter;
 import io.starling.chaos.simulation.cluster.StepView;
 import io.starling.chaos.simulation.cluster.Upgrade;
@@ -54,6 +55,7 @@ public final class Simulation {
   private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
 
+  private static final Duration TASKS_MAX = Duration.ofMinutes(5);
   private static final Duration REST_MAX = Duration.ofMinutes(30);
 
   private final RunSetup setup;
@@ -69,6 +71,7 @@ public final class Simulation {
   private final Moves moves;
   private final Turnover turnover;
   private final Upgrade upgrade;
+  private final Repartitioning repartitioning;
   private final Health health;
   private final Availability availability;
   private final StepView view;
@@ -90,14 +93,15 @@ public final class Simulation {
             setup.sabotage().get(),
             new Incidents(setup.leftOut()),
             setup.gossips());
-    this.clients = new Clients(cluster, random.split());
+    this.clients = new Clients(cluster, random.split(), /* flushesSegments= */ !setup.transfers());
     LossBudget budget = new LossBudget(cluster);
     this.faults = new Faults(cluster, budget, random.split());
     this.moves = new Moves(cluster, random.split());
     this.turnover = new Turnover(cluster, budget, random.split());
-    this.upgrade = new Upgrade(cluster, random.split());
+    this.upgrade = new Upgrade(cluster, random.split(), setup.transfers());
     this.applications = new Applications(cluster, random.split());
-    this.connections = new ConnectionWorkloads(cluster, random.split());
+    this.connections = new ConnectionWorkloads(cluster, random.split(), setup.transfers());
+    this.repartitioning = new Repartitioning(cluster, random.split());
     this.health = new Health(cluster);
     this.availability = new Availability(cluster);
     this.view = new StepView(cluster);
@@ -179,6 +183,10 @@ public final class Simulation {
 
   private void live() {
     upgrade.start();
+    if (setup.transfers()) {
+      applications.expectTransfers();
+      repartitioning.start();
+    }
     clients.start();
     applications.draw();
     applications.start();
@@ -188,6 +196,7 @@ public final class Simulation {
     moves.start();
     turnover.start();
     runUntil(this::hasSeenEnough, RUN_MAX, () -> everywhere("clients did not finish"));
+    repartitioning.stop();
     moves.stop();
     turnover.stop();
     faults.stop();
@@ -196,8 +205,14 @@ public final class Simulation {
     connections.stop();
     cluster.witness().moves().calm(queue.nowNanos());
     runUntil(upgrade::isComplete, RECOVERY_MAX, () -> everywhere("the upgrade is not finalized"));
+    if (setup.transfers()) {
+      awaitEndOf(repartitioning::unfinished, Invariant.I38, TASKS_MAX);
+    }
     recover();
-    if (setup.large() || applications.spanSegments() || connections.spanSegments()) {
+    if (setup.large()
+        || setup.transfers()
+        || applications.spanSegments()
+        || connections.spanSegments()) {
       runUntil(new TransactionCleanup(cluster)::isComplete, RECOVERY_MAX, health::whyNotWhole);
     }
     cluster.character().rest().ifPresent(this::comeToRest);
@@ -207,21 +222,22 @@ public final class Simulation {
     runUntil(this::isIdle, RECOVERY_MAX, () -> everywhere("reads get no reply"));
     judge();
     recover();
-    if (setup.large()) {
-      awaitEndOfLargeRequests();
+    if (setup.transfers()) {
+      repartitioning.audit();
+    }
+    if (setup.large() || setup.transfers()) {
+      awaitEndOf(health::leftOfLargeRequests, Invariant.I37, RECOVERY_MAX);
     }
     runUntil(health::auditPages, RECOVERY_MAX, () -> everywhere("garbage is not freed"));
   }
 
-  private void awaitEndOfLargeRequests() {
+  private void awaitEndOf(Supplier<@Nullable String> left, Invariant invariant, Duration limit) {
     runUntil(
-        () -> health.leftOfLargeRequests() == null,
-        RECOVERY_MAX,
+        () -> left.get() == null,
+        limit,
         () -> {
           throw new InvariantViolatedException(
-              Invariant.I37,
-              InvariantViolatedException.NO_SEGMENT,
-              String.valueOf(health.leftOfLargeRequests()));
+              invariant, InvariantViolatedException.NO_SEGMENT, String.valueOf(left.get()));
         });
   }
 

@@ -5,7 +5,9 @@ import io.starling.gossip.assignment.AssignmentMessage.Digest;
 import io.starling.gossip.assignment.AssignmentMessage.Epochs;
 import io.starling.gossip.assignment.AssignmentMessage.Newer;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -51,7 +53,7 @@ public final class AssignmentExchange {
   /**
    * A message arrived.
    *
-   * @throws IllegalArgumentException if it speaks of another number of segments
+   * @throws IllegalArgumentException if it speaks of more segments than the cluster can have
    */
   public void onMessage(NodeId from, AssignmentMessage message) {
     switch (message) {
@@ -65,11 +67,15 @@ public final class AssignmentExchange {
     }
   }
 
-  private void compare(NodeId from, List<Long> theirs, boolean answerWanted) {
-    if (theirs.size() != map.segmentCount()) {
+  private void compare(NodeId from, List<Long> told, boolean answerWanted) {
+    int capacity = SegmentLayout.capacityFor(map.segmentCount());
+    if (told.size() > capacity) {
       throw new IllegalArgumentException(
-          "received " + theirs.size() + " segments, expected " + map.segmentCount());
+          "received " + told.size() + " segments, expected at most " + capacity);
     }
+    // The peer may not have heard of the latest splits.
+    List<Long> theirs = new ArrayList<>(told);
+    theirs.addAll(Collections.nCopies(Math.max(0, map.segmentCount() - told.size()), 0L));
     List<Configuration> newer =
         fitting(
             map.configurations().stream()

@@ -1,6 +1,7 @@
 package io.starling.gossip.assignment;
 
 import io.starling.gossip.agreement.Configuration;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the higher epoch wins. Owned by one thread.
  */
 public final class AssignmentMap {
-  private final @Nullable Configuration[] bySegment;
+  private @Nullable Configuration[] bySegment;
   private long digest;
 
   /** A map that knows nothing. */
@@ -29,12 +30,12 @@ public final class AssignmentMap {
 
   /** A segment's configuration, if one is known. */
   public Optional<Configuration> find(int segment) {
-    return Optional.ofNullable(bySegment[segment]);
+    return Optional.ofNullable(segment < bySegment.length ? bySegment[segment] : null);
   }
 
   /** A segment's highest known epoch; 0 if none is known. */
   public long epoch(int segment) {
-    Configuration known = bySegment[segment];
+    Configuration known = segment < bySegment.length ? bySegment[segment] : null;
     return known == null ? 0 : known.epoch();
   }
 
@@ -56,16 +57,19 @@ public final class AssignmentMap {
    * Takes over a decided configuration, if its epoch is higher than what is known.
    *
    * @return whether it was
-   * @throws IllegalArgumentException if the cluster has no such segment
+   * @throws IllegalArgumentException if the cluster cannot have such a segment
    */
   public boolean adopt(Configuration decided) {
     int segment = decided.segment();
-    if (segment >= bySegment.length) {
+    if (segment >= SegmentLayout.capacityFor(bySegment.length)) {
       throw new IllegalArgumentException(
           "segment " + segment + " out of range for " + bySegment.length + " segments");
     }
     if (decided.epoch() <= epoch(segment)) {
       return false;
+    }
+    if (segment >= bySegment.length) {
+      bySegment = Arrays.copyOf(bySegment, segment + 1);
     }
     digest -= hash(segment, epoch(segment));
     bySegment[segment] = decided;

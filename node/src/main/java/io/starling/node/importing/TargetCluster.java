@@ -67,7 +67,11 @@ public final class TargetCluster {
       if (field(client.call("HELLO", "2"), "mode").equals("cluster")) {
         throw new IOException(endpoint + " is a cluster port; give the node's plain port");
       }
-      return layout;
+      // Release 0.2.0 has only the founding layout.
+      Reply current = client.call("CONFIG", "GET", "segment-layout");
+      return current.equals(Reply.EMPTY_ARRAY)
+          ? layout
+          : SegmentLayout.ofText(field(current, "segment-layout"));
     } catch (IllegalArgumentException e) {
       throw new IOException(endpoint + " is not a Starling node", e);
     }

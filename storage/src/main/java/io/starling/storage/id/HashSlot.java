@@ -1,5 +1,7 @@
 package io.starling.storage.id;
 
+import java.util.Arrays;
+
 /**
  * Redis Cluster's division of the keyspace: a key belongs to slot {@code CRC16(key) mod 16384}, or
  * to that of its hash tag, the first non-empty text between the first '{' and the next '}' (Redis
@@ -29,6 +31,19 @@ public final class HashSlot {
       }
     }
     return crc(bytes, from, to) & (COUNT - 1);
+  }
+
+  /** Whether the hashed text of a key begins with a prefix that has no brace. */
+  public static boolean hasPrefix(byte[] key, byte[] prefix) {
+    int start = hashedFrom(key, 0, key.length);
+    return Arrays.equals(
+        prefix, 0, prefix.length, key, start, Math.min(key.length, start + prefix.length));
+  }
+
+  /** Where the hashed text begins: {@code from}, unless the key has a hash tag. */
+  public static int hashedFrom(byte[] bytes, int from, int to) {
+    int open = indexOf(bytes, '{', from, to);
+    return open >= 0 && indexOf(bytes, '}', open + 1, to) > open + 1 ? open + 1 : from;
   }
 
   private static int indexOf(byte[] bytes, char wanted, int from, int to) {

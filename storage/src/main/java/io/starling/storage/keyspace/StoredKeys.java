@@ -43,6 +43,9 @@ public final class StoredKeys {
   /** Is written only to force the writes before it to disk. */
   public static final Key SYNC_MARK = Key.of(reserved('S', 0).array());
 
+  /** Is never stored. A change of the layout locks it. */
+  public static final Key LAYOUT_LOCK = Key.of(reserved('L', 0).array());
+
   private StoredKeys() {}
 
   public static boolean isReserved(Key key) {

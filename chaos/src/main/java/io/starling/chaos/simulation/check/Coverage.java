@@ -69,6 +69,9 @@ public final class Coverage {
   public SortedMap<String, Long> counted() {
     TreeMap<String, Long> counted = new TreeMap<>();
     KINDS.forEach(kind -> addAll(kind, kind.getSimpleName(), counted));
+    if (count(TransferEvent.LAYOUT_CHANGED) > 0) {
+      addAll(TransferEvent.class, TransferEvent.class.getSimpleName(), counted);
+    }
     REFUSALS.forEach(code -> counted.put("Reply " + code, count(code)));
     return counted;
   }

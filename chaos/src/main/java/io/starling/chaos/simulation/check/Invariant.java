@@ -38,6 +38,7 @@ public enum Invariant {
   I35("a script is atomic and applied at most once, within and across segments"),
   I36("a snapshot shows one instant of the cluster between its request and its end"),
   I37("a large request leaves no staged file and no share of memory behind"),
+  I38("every key is stored by its one owner, and every change of the layout ends"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

@@ -49,6 +49,7 @@ public final class Applications {
   private int active;
   private long operations;
   private boolean stopped;
+  private boolean layoutMayChange;
 
   public Applications(Cluster cluster, SplittableRandom random) {
     this.cluster = cluster;
@@ -97,6 +98,11 @@ public final class Applications {
     running.add(new Running(invariant, application.apply(prefix), clients, true));
   }
 
+  /** To be called before the start: no request may then rely on which keys share a segment. */
+  public void expectTransfers() {
+    layoutMayChange = true;
+  }
+
   public boolean spanSegments() {
     return running.stream().anyMatch(Running::spansSegments);
   }
@@ -114,7 +120,7 @@ public final class Applications {
   private ApplicationClient newClient() {
     SplittableRandom own = random.split();
     return new SimulatedApplicationClient(
-        new SimulatedClient(nextClient++, cluster, own), cluster, own);
+        new SimulatedClient(nextClient++, cluster, own), cluster, own, layoutMayChange);
   }
 
   private void step(Application application, Deque<ApplicationClient> idle, SplittableRandom once) {

@@ -35,10 +35,21 @@ public final class Clients {
   private boolean stopped;
 
   public Clients(Cluster cluster, SplittableRandom random) {
+    this(cluster, random, /* flushesSegments= */ true);
+  }
+
+  /**
+   * @param flushesSegments false if keys change their segments, so that the history could not tell
+   *     which were flushed
+   */
+  public Clients(Cluster cluster, SplittableRandom random, boolean flushesSegments) {
     this.cluster = cluster;
     this.queue = cluster.queue();
     this.random = random;
     this.workload = new Workload(cluster.character(), random.split());
+    if (!flushesSegments) {
+      workload.stopFlushing();
+    }
     this.count = random.nextInt(2, 7);
     this.thinkNanosMax = random.nextLong(1_000_000, 20_000_000);
     this.pauseNanosMax = random.nextLong(500_000_000, 2_000_000_000);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * port does. Some reads of several segments use {@link TransactionRunner#atOneInstant} instead, so
  * the same checkers judge that.
  */
-record RequestRouting(SegmentLayout layout, Request request) {
+record RequestRouting(SegmentLayout layout, Request request, boolean layoutMayChange) {
   private static final Levels ANY_COPY = new Levels(WriteLevel.QUORUM, ReadLevel.ONE);
   private static final int ONE_INSTANT_IN = 4;
 
@@ -48,7 +48,7 @@ record RequestRouting(SegmentLayout layout, Request request) {
     boolean alone = commands.size() == 1 && watches.isEmpty();
     NavigableSet<Integer> segments = segments();
     segments.addAll(watches.keySet());
-    if (segments.size() == 1) {
+    if (segments.size() == 1 && (declaresKeys() || !layoutMayChange)) {
       List<byte[]> plain =
           request.commands().contains("FLUSHDB") ? words("segment.flush") : commands.getFirst();
       String token = watches.getOrDefault(segments.first(), TransactionRequests.NO_TOKEN);
@@ -58,6 +58,7 @@ record RequestRouting(SegmentLayout layout, Request request) {
         alone ? commands.getFirst() : exec(TransactionRequests.NO_TOKEN, commands);
     if (watches.isEmpty()
         && declaresKeys()
+        && !layoutMayChange
         && accessOf(commands) == Access.READ
         && random.nextInt(ONE_INSTANT_IN) == 0) {
       return to(segments.first(), arguments, this::readAtOneInstant);

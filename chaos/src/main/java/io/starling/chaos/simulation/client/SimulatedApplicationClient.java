@@ -9,6 +9,7 @@ import io.starling.chaos.application.ApplicationClient.Request;
 import io.starling.chaos.application.ApplicationClient.Response;
 import io.starling.chaos.checker.Outcome;
 import io.starling.chaos.simulation.cluster.Cluster;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.transaction.TransactionRequests;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +18,8 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Sends an application's requests in the form that a client's node gives them. */
-record SimulatedApplicationClient(SimulatedClient client, Cluster cluster, RandomGenerator random)
+record SimulatedApplicationClient(
+    SimulatedClient client, Cluster cluster, RandomGenerator random, boolean layoutMayChange)
     implements ApplicationClient {
 
   @Override
@@ -46,15 +48,19 @@ record SimulatedApplicationClient(SimulatedClient client, Cluster cluster, Rando
                     then.accept(
                         new Response(
                             Fate.NOT_APPLIED,
-                            watched.values(),
+                            isMoved(watched) ? List.of() : watched.values(),
                             watched.sentNanos(),
                             read.endedNanos()));
                   }
                 }));
   }
 
+  private static boolean isMoved(Response watched) {
+    return watched.values().equals(Responses.flatten(Misrouted.KEY_MOVED).toList());
+  }
+
   private RequestRouting routing(Request request) {
-    return new RequestRouting(cluster.character().layout(), request);
+    return new RequestRouting(client.layout(), request, layoutMayChange);
   }
 
   private void ask(Question asked, Consumer<Response> then) {

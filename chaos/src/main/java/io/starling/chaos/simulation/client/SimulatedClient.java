@@ -4,6 +4,7 @@ import io.starling.chaos.checker.Outcome;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.NodeProcess;
 import io.starling.chaos.simulation.world.EventQueue;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.Evaluation.NotServed;
 import io.starling.node.replication.protocol.Evaluation.Reason;
@@ -11,6 +12,7 @@ import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -38,6 +40,7 @@ final class SimulatedClient {
   private final RandomGenerator random;
   private final boolean asksAnyNode;
   private final long connection;
+  private SegmentLayout layout;
   private int target;
   private long asked;
   private boolean underWay;
@@ -53,6 +56,7 @@ final class SimulatedClient {
     this.connection = 1L + number;
     this.asksAnyNode = cluster.character().asksAnyNode(number);
     this.cluster = cluster;
+    this.layout = cluster.character().layout();
     this.queue = cluster.queue();
     this.random = random;
   }
@@ -109,24 +113,47 @@ final class SimulatedClient {
   private void arrive(long number, Question sent) {
     NodeProcess process = cluster.machines().get(target).process();
     Question.Driven driven = sent.driven();
+    SegmentRequest request =
+        layout.version() == 0 ? sent.request() : sent.request().reroutedBy(layout);
     if (process == null) {
       onTheWay(() -> refused(number, null));
     } else if (driven != null) {
       process.drive(
           runner ->
               driven.start(runner, (reply, segments) -> onTheWay(() -> answered(number, reply))));
-    } else if (asksAnyNode) {
-      SegmentRequest words = sent.request();
+    } else if (asksAnyNode || request.context().roams()) {
       process.ask(
-          new SegmentRequest(words.segment(), words.arguments(), words.levels(), connection)
-              .in(words.context()),
-          reply -> onTheWay(() -> answered(number, reply)));
+          new SegmentRequest(request.segment(), request.arguments(), request.levels(), connection)
+              .in(request.context()),
+          reply -> replied(number, process, request, reply));
     } else {
       process.submit(
-          sent.request().with(followerRead),
-          reply -> onTheWay(() -> answered(number, reply)),
+          request.with(followerRead),
+          reply -> replied(number, process, request, reply),
           refusal -> onTheWay(() -> refused(number, refusal)));
     }
+  }
+
+  private void replied(long number, NodeProcess node, SegmentRequest request, Reply reply) {
+    if (!Misrouted.isStale(reply)) {
+      onTheWay(() -> answered(number, reply));
+      return;
+    }
+    queue.after(
+        0,
+        () ->
+            node.refreshLayout(
+                request.segment(),
+                () -> {
+                  SegmentLayout known = node.services().layouts().get();
+                  layout = known.version() > layout.version() ? known : layout;
+                  refused(number, null);
+                }));
+  }
+
+  /** The latest that a refusal has made it learn. */
+  SegmentLayout layout() {
+    return layout;
   }
 
   private void answered(long number, Reply reply) {

@@ -306,4 +306,8 @@ final class Workload {
           Integer.toString(millis));
     }
   }
+
+  void stopFlushing() {
+    flushes = FLUSHES_MAX;
+  }
 }

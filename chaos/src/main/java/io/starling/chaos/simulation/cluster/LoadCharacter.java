@@ -149,14 +149,14 @@ record LoadCharacter(
 
   double readsOf(int segment, long wallMillis) {
     double factor = 1;
-    for (Campaign campaign : campaigns.get(segment)) {
+    for (Campaign campaign : campaigns.get(segment % campaigns.size())) {
       factor *= campaign.announced().covers(wallMillis) ? campaign.factor() : 1;
     }
-    return factor * reads.get(segment);
+    return segment < reads.size() ? factor * reads.get(segment) : 0;
   }
 
   /** What nodes know beforehand of a segment. */
   List<KnownEvent> announced(int segment) {
-    return campaigns.get(segment).stream().map(Campaign::announced).toList();
+    return campaigns.get(segment % campaigns.size()).stream().map(Campaign::announced).toList();
   }
 }

@@ -22,6 +22,7 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -82,7 +83,7 @@ public final class NodeProcess {
     this.services =
         new SimulatedServices(
             machine.index(),
-            context.character().layout(),
+            new KnownLayout(context.character().layout()),
             context.large().turn(),
             context.large().limits(),
             this::wake);
@@ -262,6 +263,11 @@ public final class NodeProcess {
             refusals.refused(refused);
           }
         });
+  }
+
+  /** Learns the layout that a segment has, unless that fails. */
+  public void refreshLayout(int segment, Runnable then) {
+    inLoop(() -> transactions.refreshLayout(segment, then));
   }
 
   /** Takes a request across segments. It gets no reply if the process dies first. */

@@ -12,10 +12,12 @@ import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.node.transfer.LayoutAgent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the real driver and recovery of transactions on a simulated node. Steps are queued, as in an
@@ -28,6 +30,7 @@ final class NodeTransactions {
   private final NodeWorkers workers;
   private final TransactionDriver driver;
   private final TransactionRecovery recovery;
+  private @Nullable LayoutAgent agent;
   private final Deque<Runnable> unadmitted = new ArrayDeque<>();
 
   NodeTransactions(
@@ -55,6 +58,23 @@ final class NodeTransactions {
 
   TransactionRunner runner() {
     return driver;
+  }
+
+  /** Created on first use, since most runs keep their layout. */
+  LayoutAgent agent(LayoutAgent.Host host, long transferBytes) {
+    if (agent == null) {
+      agent = new LayoutAgent(driver, host, transferBytes);
+    }
+    return agent;
+  }
+
+  void refreshLayout(int segment, Runnable then) {
+    driver
+        .router()
+        .refreshLayout(
+            segment,
+            process.services().layouts(),
+            reply -> context.queue().after(0, () -> process.inLoop(then)));
   }
 
   void runLarge(SegmentRequest request, Consumer<Reply> reply) {

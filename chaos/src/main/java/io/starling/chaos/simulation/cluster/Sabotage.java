@@ -151,6 +151,11 @@ public interface Sabotage {
     return false;
   }
 
+  /** Whether only runs with transfers can show the bug. */
+  default boolean concernsTransfers() {
+    return false;
+  }
+
   /**
    * Whether a primary's dispatcher learns that a request is outgrown, and holds those behind it.
    */

@@ -32,7 +32,7 @@ public final class StepView {
     if (!trace.isRecording()) {
       return;
     }
-    for (int segment = 0; segment < cluster.character().layout().segmentCount(); segment++) {
+    for (int segment = 0; segment < cluster.witness().configurations().latest().size(); segment++) {
       String now = line(segment);
       if (shown.size() == segment) {
         shown.add("");

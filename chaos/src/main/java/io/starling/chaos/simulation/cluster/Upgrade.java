@@ -35,13 +35,13 @@ public final class Upgrade {
   /** The first epoch of each segment at the new level. */
   private final Map<Integer, Long> switchedIn = new TreeMap<>();
 
-  public Upgrade(Cluster cluster, RandomGenerator random) {
+  public Upgrade(Cluster cluster, RandomGenerator random, boolean transfers) {
     this.cluster = cluster;
     this.random = random;
     int drawn = FOUNDING_LEVELS.get(random.nextInt(FOUNDING_LEVELS.size()));
-    boolean large = cluster.character().large().isTiny();
-    this.foundingLevel = large && drawn == FeatureLevel.STRINGS ? FeatureLevel.LATEST : drawn;
-    boolean stays = foundingLevel == FeatureLevel.DATA_TYPES && random.nextBoolean() && !large;
+    boolean elastic = transfers || cluster.character().large().isTiny();
+    this.foundingLevel = elastic && drawn == FeatureLevel.STRINGS ? FeatureLevel.LATEST : drawn;
+    boolean stays = foundingLevel == FeatureLevel.DATA_TYPES && random.nextBoolean() && !elastic;
     this.finalLevel = stays ? foundingLevel : FeatureLevel.LATEST;
   }
 
@@ -59,7 +59,9 @@ public final class Upgrade {
           .transitions()
           .watch(
               event -> {
-                if (event instanceof ReplicaEvent.Adopted adopted) {
+                if (event instanceof ReplicaEvent.Adopted adopted
+                    && adopted.configuration().segment()
+                        < cluster.character().layout().segmentCount()) {
                   check(adopted.configuration());
                 }
               });
@@ -74,7 +76,7 @@ public final class Upgrade {
   /** Whether every segment is at the level that this run ends with. */
   public boolean isComplete() {
     return foundingLevel == finalLevel
-        || switchedIn.size() == cluster.character().layout().segmentCount();
+        || switchedIn.size() >= cluster.character().layout().segmentCount();
   }
 
   private void tell(Machine machine) {

@@ -26,7 +26,6 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.RequestMemory;
 import io.starling.node.transaction.Transaction;
-import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -49,7 +48,7 @@ final class PortConnection implements Caller {
 
   private final PortNode node;
   private final Sabotage sabotage;
-  private final SegmentLayout layout;
+  private final SpanningCommands spanning;
   private final Ordering ordering;
   private final LongSupplier ids;
   private final long id;
@@ -68,17 +67,16 @@ final class PortConnection implements Caller {
   PortConnection(PortNode node, Ordering ordering, LongSupplier ids, Runnable onBlocked) {
     this.node = node;
     this.sabotage = node.cluster().sabotage();
-    this.layout = node.cluster().character().layout();
+
     this.ordering = sabotage.ordering(ordering);
     this.ids = ids;
     this.id = ids.getAsLong();
     this.onBlocked = onBlocked;
     this.requests = new RequestSequence(this::dispatch, node);
-    this.order = new ConnectionOrder(node.router(), node);
-    this.keys =
-        new AnyKeyRouting(
-            new SpanningCommands(
-                layout, node.router(), node.runner(), node.cluster().level(), node::nanoTime));
+    this.order = new ConnectionOrder(node.router(), node.layouts(), node);
+    this.spanning =
+        new SpanningCommands(node.router(), node.runner(), node.cluster().level(), node::nanoTime);
+    this.keys = new AnyKeyRouting(spanning);
   }
 
   boolean isAlive() {
@@ -123,11 +121,10 @@ final class PortConnection implements Caller {
     } else if (command.scope() instanceof ExecutionScope.ByEverySegment) {
       WholeKeyspace keyspace =
           new WholeKeyspace(
-              node.router(),
-              layout,
+              spanning,
+              node.layouts(),
               keys,
               new SplittableRandom(id),
-              node.cluster().level(),
               new RequestMemory(Long.MAX_VALUE));
       requests.runAlone(() -> keyspace.submit(command, words, this, reply));
     } else {
@@ -151,6 +148,14 @@ final class PortConnection implements Caller {
   private void eval(Command command, List<byte[]> words, ReplyReceiver reply) {
     if (segmentsOf(List.of(words)).size() > 1) {
       runAcrossSegments(words, reply);
+      return;
+    }
+    if (layout().groupOf(Objects.requireNonNull(command.keys().firstKey(words))) != null) {
+      router()
+          .submit(
+              request(segmentsOf(List.of(words)).getFirst(), command, words)
+                  .in(context().roaming()),
+              reply);
       return;
     }
     requests.hold();
@@ -181,13 +186,20 @@ final class PortConnection implements Caller {
   void runAcrossSegments(List<byte[]> words, ReplyReceiver reply) {
     Transaction transaction = new Transaction(words, CONTEXT, levels().write());
     requests.runAlone(
-        () -> node.runner().run(transaction, (answer, segments) -> reply.receive(answer)));
+        () ->
+            node.runner()
+                .run(
+                    transaction,
+                    (answer, segments) -> {
+                      order.catchUp();
+                      reply.receive(answer);
+                    }));
   }
 
   private List<Integer> segmentsOf(List<List<byte[]>> commands) {
     return commands.stream()
         .flatMap(words -> rowOf(words).keys().keysOf(words).stream())
-        .map(layout::segmentOfKey)
+        .map(layout()::segmentOfKey)
         .distinct()
         .toList();
   }
@@ -199,7 +211,7 @@ final class PortConnection implements Caller {
   /** A request that no other copy may answer. */
   SegmentRequest toPrimary(int segment, List<byte[]> words) {
     return new SegmentRequest(segment, words, levels().with(Levels.FollowerRead.OVER), id)
-        .in(CONTEXT);
+        .in(context());
   }
 
   PortNode node() {
@@ -221,7 +233,7 @@ final class PortConnection implements Caller {
 
   @Override
   public ConnectionOrder router() {
-    return tracked ? order : new ConnectionOrder(node.router(), node);
+    return tracked ? order : new ConnectionOrder(node.router(), node.layouts(), node);
   }
 
   @Override
@@ -241,7 +253,7 @@ final class PortConnection implements Caller {
 
   @Override
   public ClientContext context() {
-    return CONTEXT;
+    return CONTEXT.routedBy(layout().version());
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.starling.node.routing.SegmentRouter;
 import io.starling.node.snapshot.proto.SnapshotProto.Read;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.storage.id.KnownLayout;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -37,10 +38,14 @@ record PortNode(Cluster cluster, NodeProcess process) implements Executor {
                 process.ask(request, reply -> execute(() -> receiver.receive(reply))));
   }
 
+  KnownLayout layouts() {
+    return process.services().layouts();
+  }
+
   TransactionRunner runner() {
     return cluster
         .sabotage()
-        .runner(new LoopRunner(this), router(), cluster.character().layout().segmentCount());
+        .runner(new LoopRunner(this), router(), layouts().get().segmentCount());
   }
 
   private record LoopRunner(PortNode node) implements TransactionRunner {

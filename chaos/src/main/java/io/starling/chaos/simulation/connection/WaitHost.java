@@ -29,7 +29,12 @@ record WaitHost(PortNode node, LongSupplier ids) implements LocalWaits.Host {
 
   @Override
   public int segmentOfKey(byte[] key) {
-    return node.cluster().character().layout().segmentOfKey(key);
+    return node.layouts().get().segmentOfKey(key);
+  }
+
+  @Override
+  public void refreshLayout(int segment, Consumer<Reply> reply) {
+    node.router().refreshLayout(segment, node.layouts(), reply);
   }
 
   @Override

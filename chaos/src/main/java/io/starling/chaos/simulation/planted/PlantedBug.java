@@ -341,7 +341,31 @@ public enum PlantedBug {
   HALF_APPLIED_LOG(
       List.of(I4, I19, I20, I22),
       "only the first part of a log is applied",
-      BrokenLargeRequests::appliesOnePart);
+      BrokenLargeRequests::appliesOnePart),
+  UNCHECKED_GENERATION(
+      List.of(I4, I26, Invariant.I38),
+      "a segment evaluates requests that an outdated layout has routed",
+      BrokenTransfers::ignoresGenerations),
+  OUTDATED_LOCK(
+      List.of(I21, I22, I36, Invariant.I38),
+      "a transaction locks keys at their former owner",
+      BrokenTransfers::locksByOldLayout),
+  DROPPED_BATCH(
+      List.of(I4, I21, I22, I26),
+      "the target of a transfer confirms keys that it has not staged",
+      BrokenTransfers::dropsBatches),
+  KEPT_SOURCE_KEYS(
+      List.of(I4, I34, Invariant.I38),
+      "the source of a transfer keeps its keys",
+      BrokenTransfers::keepsExportedKeys),
+  INTENT_WITHOUT_LAYOUT(
+      List.of(I4, Invariant.I38),
+      "a new primary finishes a transfer without its layout",
+      BrokenTransfers::preparesWithoutLayout),
+  UNREWOUND_SCAN(
+      List.of(I34),
+      "SCAN does not go back to a segment that has gained keys",
+      BrokenTransfers::hidesDescents);
 
   @SuppressWarnings("ImmutableEnumChecker") // From List.of.
   private final List<Invariant> breaks;

@@ -118,6 +118,11 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
           "Set limits so small that most requests run as large ones, as in one seed of 16.")
   private boolean large;
 
+  @Option(
+      names = "--transfers",
+      description = "Add and remove key groups, and split and merge segments.")
+  private boolean transfers;
+
   @Option(names = "--list", description = "List the scenarios.")
   private boolean list;
 
@@ -187,7 +192,11 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
     PlantedBug given = bug;
     Supplier<Sabotage> sabotage = given == null ? () -> Sabotage.NONE : given::sabotage;
     LongFunction<RunSetup> setups =
-        seed -> RunSetup.of(seed, sabotage).gossiping(scaleCube).forcingLarge(large);
+        seed ->
+            RunSetup.of(seed, sabotage)
+                .gossiping(scaleCube)
+                .forcingLarge(large)
+                .transferring(transfers);
     long begunNanos = System.nanoTime();
     SeedTotals totals = new SeedRange(first, count).run(setups, timeLimit(), this::seedFinished);
     double seconds = (System.nanoTime() - begunNanos) / NANOS_A_SECOND;
@@ -253,11 +262,12 @@ public final class SimulateFaultsCommand extends ScenarioCommand {
       out.println(
           "seed " + run.seed() + " violates " + failure.invariant() + ": " + failure.what());
       out.println(
-          "  reproduce: starling simulate-faults --seed %d%s%s%s --minimise --trace"
+          "  reproduce: starling simulate-faults --seed %d%s%s%s%s --minimise --trace"
               .formatted(
                   run.seed(),
                   scaleCube ? " --scalecube" : "",
                   large ? " --large" : "",
+                  transfers ? " --transfers" : "",
                   bug == null ? "" : " --bug " + bug));
     }
     if (done % Math.max(1, count / PROGRESS_LINES) == 0) {

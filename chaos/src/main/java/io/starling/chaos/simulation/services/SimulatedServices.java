@@ -12,7 +12,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.lua.LuaEngine;
 import io.starling.node.lua.LuaSettings;
 import io.starling.node.script.Scripting;
-import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.KnownLayout;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,7 @@ public final class SimulatedServices implements CommandServices {
           InfoReport.REDIS_VERSION, LuaSettings.BYTES_MAX, () -> 0, (warning, line) -> {});
 
   private final int machine;
-  private final SegmentLayout layout;
+  private final KnownLayout layouts;
   private final TurnLimits turnLimits;
   private final LargeLimits limits;
   private final Consumer<WaiterId> wakeUps;
@@ -44,14 +44,14 @@ public final class SimulatedServices implements CommandServices {
    */
   public SimulatedServices(
       int machine,
-      SegmentLayout layout,
+      KnownLayout layouts,
       TurnLimits turnLimits,
       LargeLimits limits,
       Consumer<WaiterId> wakeUps) {
     this.turnLimits = turnLimits;
     this.limits = limits;
     this.machine = machine;
-    this.layout = layout;
+    this.layouts = layouts;
     this.wakeUps = wakeUps;
     this.snapshots = new SnapshotParts(machine);
   }
@@ -65,8 +65,8 @@ public final class SimulatedServices implements CommandServices {
   }
 
   @Override
-  public SegmentLayout layout() {
-    return layout;
+  public KnownLayout layouts() {
+    return layouts;
   }
 
   @Override
@@ -104,7 +104,7 @@ public final class SimulatedServices implements CommandServices {
 
   /** Those of a worker. It has an engine of its own, since its script may be suspended. */
   public SimulatedServices forWorker() {
-    return new SimulatedServices(machine, layout, turnLimits, limits, wakeUps);
+    return new SimulatedServices(machine, layouts, turnLimits, limits, wakeUps);
   }
 
   @Override

@@ -19,6 +19,7 @@ public final class ConnectionWorkloads {
 
   private static final int ONE_RUN_IN = 12;
   private static final int ONE_LARGE_RUN_IN = 6;
+  private static final int ONE_TRANSFERRING_RUN_IN = 4;
   private static final int CONNECTIONS = 3;
 
   /** Above the numbers of all other clients. */
@@ -34,13 +35,14 @@ public final class ConnectionWorkloads {
   private boolean stopped;
 
   /** Draws a random subset, perhaps none. */
-  public ConnectionWorkloads(Cluster cluster, SplittableRandom random) {
+  public ConnectionWorkloads(Cluster cluster, SplittableRandom random, boolean transfers) {
     this.cluster = cluster;
     this.random = random;
     for (WorkloadKind kind : WorkloadKind.values()) {
       SplittableRandom own = random.split();
       int oneIn = cluster.character().large().isTiny() ? ONE_LARGE_RUN_IN : ONE_RUN_IN;
-      if (own.nextInt(oneIn) == 0 && kind.fits(cluster.character())) {
+      if (own.nextInt(transfers ? ONE_TRANSFERRING_RUN_IN : oneIn) == 0
+          && kind.fits(cluster.character())) {
         drawn.put(kind, own);
       }
     }

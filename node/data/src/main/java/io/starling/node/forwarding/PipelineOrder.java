@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Later requests of the line then wait until none is in doubt, and go on after those before them.
  */
 final class PipelineOrder {
-  private record Name(long connection, int segment) {}
+  /** A rerouted request must not wait behind the later ones that an older layout has sent here. */
+  private record Name(long connection, int segment, int layoutVersion) {}
 
   /** The requests of one connection for one segment, while some of them wait or are in doubt. */
   static final class Line {
@@ -237,6 +238,6 @@ final class PipelineOrder {
   }
 
   private static Name name(SegmentRequest request) {
-    return new Name(request.connection(), request.segment());
+    return new Name(request.connection(), request.segment(), request.context().layoutVersion());
   }
 }

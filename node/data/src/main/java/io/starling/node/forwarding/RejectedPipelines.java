@@ -14,9 +14,12 @@ import java.util.Map;
 final class RejectedPipelines {
   private record Source(NodeId from, long connection) {}
 
-  private record Line(Source source, int segment) {
+  private record Line(Source source, int segment, int layoutVersion) {
     static Line of(NodeId from, SegmentRequest request) {
-      return new Line(new Source(from, request.connection()), request.segment());
+      return new Line(
+          new Source(from, request.connection()),
+          request.segment(),
+          request.context().layoutVersion());
     }
   }
 

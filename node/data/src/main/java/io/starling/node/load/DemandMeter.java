@@ -53,9 +53,13 @@ public final class DemandMeter {
     bytesOut += reply instanceof Reply.Bulk bulk ? bulk.bytes().length : lengthOf(reply);
     if (--untilSample == 0) {
       untilSample = hotKeys.nextDistance();
-      byte[] key = new SegmentRequest(segment, request, Levels.DEFAULT).firstKey();
+      SegmentRequest sampled = new SegmentRequest(segment, request, Levels.DEFAULT);
+      byte[] key = sampled.firstKey();
       if (key != null) {
         hotKeys.add(segment, key, mayWrite);
+        if (hotKeys.commandKeys().wantsNext() && !sampled.isTransactionStep()) {
+          hotKeys.commandKeys().add(key);
+        }
       }
     }
   }

@@ -2,6 +2,7 @@ package io.starling.node.load;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import io.starling.node.sketch.FrequentItems;
+import io.starling.node.sketch.Reservoir;
 import io.starling.node.sketch.SampleDistance;
 import java.util.Arrays;
 import java.util.Collection;
@@ -36,6 +37,7 @@ public final class HotKeys {
   private final FrequentItems<SegmentKey> reads = new FrequentItems<>(FORGOTTEN);
   private final FrequentItems<SegmentKey> writes = new FrequentItems<>(FORGOTTEN);
   private final SampleDistance distance = new SampleDistance();
+  private final Reservoir<byte[]> commandKeys = new Reservoir<>(512);
   private double[] samples = new double[0];
   private KeyShares[] shares = new KeyShares[0];
   private List<HotKey> hottest = List.of();
@@ -54,6 +56,11 @@ public final class HotKeys {
   }
 
   private record SegmentKey(int segment, byte[] key) {}
+
+  /** The keys of sampled commands, without the steps of transactions. */
+  public Reservoir<byte[]> commandKeys() {
+    return commandKeys;
+  }
 
   /** How many commands on to take the next sample. */
   int nextDistance() {

@@ -16,7 +16,7 @@ public final class LatencyBuckets {
 
   private final long firstBoundNanos;
 
-  LatencyBuckets() {
+  public LatencyBuckets() {
     this(boundNanos(0));
   }
 

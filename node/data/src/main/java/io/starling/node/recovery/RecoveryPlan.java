@@ -45,7 +45,7 @@ public final class RecoveryPlan {
   private final int segmentCount;
 
   private RecoveryPlan(List<Survey> all) {
-    this.segmentCount = all.getFirst().segmentCount();
+    this.segmentCount = all.stream().mapToInt(Survey::segmentCount).max().orElseThrow();
     for (Survey survey : all) {
       surveys.put(survey.node(), survey);
       alive.addAll(survey.alive());

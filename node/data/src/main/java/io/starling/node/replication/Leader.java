@@ -416,7 +416,7 @@ final class Leader implements Role, FollowerMessages.Listener {
   public void end(String reason) {
     sync.end();
     handover.end();
-    locks.queue().handBack();
+    locks.end();
     pending.abandon(reason);
     execution.observers().end();
     if (served) {

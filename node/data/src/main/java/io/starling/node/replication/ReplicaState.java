@@ -4,6 +4,7 @@ import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.sync.SyncMessage;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.agreement.ConfigurationChain;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.ChangeSet;
@@ -142,11 +143,14 @@ final class ReplicaState {
 
   /** Evaluates a read without the primary's locks; null if only the primary can answer it. */
   @Nullable Reply evaluateAside(SegmentRequest read, CommandView view) {
-    if (Staging.hasLogUnderIntent(ownCopy())) {
+    boolean missedTransfer =
+        ownCopy().census().databases().generation(segment())
+            < view.services().layouts().get().generation(segment());
+    if (missedTransfer || Staging.hasLogUnderIntent(ownCopy())) {
       return null;
     }
     Reply reply = read.evaluate(view);
-    return Outgrown.is(reply) ? null : reply;
+    return Outgrown.is(reply) || Misrouted.isStale(reply) ? null : reply;
   }
 
   /** How much the segment was used recently, as far as this node knows. */

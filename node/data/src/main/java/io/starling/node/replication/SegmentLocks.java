@@ -108,9 +108,10 @@ final class SegmentLocks implements LockQueue.Server {
                     .tryRead(
                         () -> {
                           active = true;
-                          participant.restoreLocks(
-                              replica.view(List.of(), context.now().wallMillis(), () -> false),
-                              copy.census().intents());
+                          CommandView view =
+                              replica.view(List.of(), context.now().wallMillis(), () -> false);
+                          view.enterSegment(replica.segment());
+                          participant.restoreLocks(view, copy.census().intents());
                           return true;
                         })
                     .isPresent());
@@ -197,8 +198,15 @@ final class SegmentLocks implements LockQueue.Server {
         && !replica.damage().isAwaitingEntries();
   }
 
+  /** The epoch is over. */
+  void end() {
+    queue.handBack();
+    participant.search().close();
+  }
+
   void tick() {
     restore();
+    participant.search().tick();
     if (!active) {
       return;
     }
@@ -214,7 +222,10 @@ final class SegmentLocks implements LockQueue.Server {
   }
 
   boolean hasWork() {
-    return active || !restored || replica.ownCopy().census().hasTransactionRecords();
+    return active
+        || !restored
+        || participant.search().isOpen()
+        || replica.ownCopy().census().hasTransactionRecords();
   }
 
   @Override

@@ -63,7 +63,8 @@ final class ShortcutExecution {
     SegmentCopy copy = replica.ownCopy();
     DatabaseMap databases = copy.census().databases();
     boolean settled = !pending.hasUncommitted();
-    if (!settled && pending.mayChangeDatabases(databases.isStored())) {
+    if ((!settled && pending.mayChangeDatabases(databases.isStored()))
+        || (databases != DatabaseMap.INITIAL && isStale(run, index, databases))) {
       return ShortcutOutcome.DECLINED;
     }
     ShortcutKey key = context.shortcutKey();
@@ -86,6 +87,10 @@ final class ShortcutExecution {
     } catch (DamagedEntryException | StoreFailedException reportedByTheEvaluation) {
       return ShortcutOutcome.DECLINED;
     }
+  }
+
+  private static boolean isStale(RequestRun run, int index, DatabaseMap databases) {
+    return databases.generation(run.segment(index)) > run.origin().context().layoutVersion();
   }
 
   /** Stricter than admission control, {@link CommandExecution#denial} and eviction together. */

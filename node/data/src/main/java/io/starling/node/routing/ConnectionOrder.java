@@ -1,10 +1,13 @@
 package io.starling.node.routing;
 
 import io.starling.node.command.Command;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,15 +29,22 @@ import org.jspecify.annotations.Nullable;
  *   <li>Any request waits behind a held one of its segment.
  * </ol>
  *
+ * <p>It also routes again what a segment refuses as {@linkplain Misrouted#STALE stale}, which adds
+ * two rules. A request waits for the earlier ones of an older layout. And one that roams counts as
+ * being in every segment.
+ *
  * <p>Other requests pass those that are held. The connection's request window bounds their number.
  * Belongs to the connection's event loop.
  */
 public final class ConnectionOrder implements SegmentRouter {
   private final SegmentRouter router;
   private final Executor later;
+  private final KnownLayout known;
+  private SegmentLayout layout;
+  private Runnable onAdoption = () -> {};
 
   /** In the order of their arrival. */
-  private final List<Entry> held = new ArrayList<>();
+  private final List<OrderedRequest> held = new ArrayList<>();
 
   /** The end of the list of unfinished requests. */
   private @Nullable Unfinished latest;
@@ -48,20 +58,67 @@ public final class ConnectionOrder implements SegmentRouter {
    */
   private Map<Integer, Reply> failedSegments = Collections.emptyMap();
 
+  /**
+   * Whether that list may have requests that roam, or are of an older layout. Implies {@link
+   * #mixed}.
+   */
+  private boolean irregular;
+
+  /** Whether refused requests have yet to join {@link #held}. */
+  private boolean hasReturned;
+
+  private boolean refreshing;
   private boolean resumeScheduled;
   private long nextPosition;
 
   /**
    * @param later runs a task in this loop, after the step that delivered a reply
    */
-  public ConnectionOrder(SegmentRouter router, Executor later) {
+  public ConnectionOrder(SegmentRouter router, KnownLayout known, Executor later) {
     this.router = router;
     this.later = later;
+    this.known = known;
+    this.layout = known.get();
+  }
+
+  /** The layout by which to route. The context of each request must name its version. */
+  public SegmentLayout layout() {
+    return layout;
+  }
+
+  /** Sets what runs when {@link #layout} has changed. */
+  public void onAdoption(Runnable listener) {
+    onAdoption = listener;
+  }
+
+  /** Adopts the node's layout. Not between routing a request and submitting it. */
+  public void catchUp() {
+    SegmentLayout next = known.get();
+    if (next.version() > layout.version()) {
+      layout = next;
+      mixed = true;
+      irregular = true;
+      onAdoption.run();
+      resumeSoon();
+    }
+  }
+
+  /** Adopts the layout that a segment has. The reply is a failure if it does not answer. */
+  public void refresh(int segment, Consumer<Reply> then) {
+    router.refreshLayout(
+        segment,
+        known,
+        reply ->
+            later.execute(
+                () -> {
+                  catchUp();
+                  then.accept(reply);
+                }));
   }
 
   @Override
   public void submit(SegmentRequest request, ReplyReceiver reply) {
-    admit(new Entry(request, reply, /* endsWithReply= */ true));
+    admit(new OrderedRequest(this, request, reply, /* endsWithReply= */ true, nextPosition++));
   }
 
   /**
@@ -72,7 +129,8 @@ public final class ConnectionOrder implements SegmentRouter {
    */
   public void submitRepeatable(
       SegmentRequest read, ReplyReceiver reply, Consumer<Runnable> finisher) {
-    Entry entry = new Entry(read, reply, /* endsWithReply= */ false);
+    OrderedRequest entry =
+        new OrderedRequest(this, read, reply, /* endsWithReply= */ false, nextPosition++);
     finisher.accept(entry::finish);
     admit(entry);
   }
@@ -85,12 +143,13 @@ public final class ConnectionOrder implements SegmentRouter {
       return true;
     }
     return held.isEmpty()
-        && (kind == RequestKinds.READ || firstBlockerFrom(last, segment, kind) == null);
+        && ((kind == RequestKinds.READ && !irregular)
+            || firstBlockerFrom(last, segment, kind, /* roams= */ false) == null);
   }
 
   /** Submits a run, for each request of which {@link #admitsAtOnce} has just been true. */
   public void submitAdmitted(RequestRun run, RunReceiver replies) {
-    Run entry = new Run(run, replies, /* endsWithReplies= */ true);
+    OrderedRun entry = new OrderedRun(this, run, replies, /* endsWithReplies= */ true);
     append(entry);
     router.submit(run, entry);
   }
@@ -98,7 +157,7 @@ public final class ConnectionOrder implements SegmentRouter {
   /** The same for reads that may be repeated; see {@link #submitRepeatable}. */
   public void submitAdmittedRepeatable(
       RequestRun reads, RunReceiver replies, Consumer<Runnable> finisher) {
-    Run entry = new Run(reads, replies, /* endsWithReplies= */ false);
+    OrderedRun entry = new OrderedRun(this, reads, replies, /* endsWithReplies= */ false);
     finisher.accept(entry::finish);
     append(entry);
     router.submit(reads, entry);
@@ -114,6 +173,7 @@ public final class ConnectionOrder implements SegmentRouter {
     latest = entry;
     if (before == null) {
       mixed = false;
+      irregular = false;
     } else {
       entry.previous = before;
       before.next = entry;
@@ -121,10 +181,15 @@ public final class ConnectionOrder implements SegmentRouter {
     }
   }
 
-  private void admit(Entry entry) {
+  private void admit(OrderedRequest entry) {
     append(entry);
-    if (mixed && (entry.kind != RequestKinds.READ || !held.isEmpty())) {
-      entry.blocker = firstBlockerFrom(entry.previous, entry.segment, entry.kind);
+    if (entry.context.layoutVersion() != layout.version() || entry.context.roams()) {
+      entry.rerouteIfOutdated();
+      mixed = true;
+      irregular = true;
+    }
+    if (mixed && (entry.kind != RequestKinds.READ || irregular || !held.isEmpty())) {
+      entry.blocker = entry.firstBlocker(entry.previous);
       if (entry.blocker != null) {
         held.add(entry);
         return;
@@ -134,16 +199,19 @@ public final class ConnectionOrder implements SegmentRouter {
   }
 
   /** What a request must wait for. Searches towards the oldest request. */
-  private static @Nullable Unfinished firstBlockerFrom(
-      @Nullable Unfinished start, int segment, int kind) {
+  @Nullable Unfinished firstBlockerFrom(
+      @Nullable Unfinished start, int segment, int kind, boolean roams) {
     for (Unfinished earlier = start; earlier != null; earlier = earlier.previous) {
-      if (!earlier.finished && earlier.blocks(segment, kind)) {
+      if (!earlier.finished
+          && (earlier.blocks(segment, kind)
+              || (irregular && earlier.blocksAcrossSegments(segment, kind, roams)))) {
         return earlier;
       }
-      if (earlier instanceof Entry same
+      if (earlier instanceof OrderedRequest same
           && same.segment == segment
           && same.kind == kind
-          && !same.refused) {
+          && !same.refused
+          && (!irregular || (same.context.roams() == roams && !same.isOutdated()))) {
         // It was submitted, so it has waited for all that this one would.
         return null;
       }
@@ -151,7 +219,35 @@ public final class ConnectionOrder implements SegmentRouter {
     return null;
   }
 
-  private void noteFailure(int segment, Reply.Failure failure) {
+  long takePositions(int requests) {
+    nextPosition += requests;
+    return nextPosition - requests;
+  }
+
+  boolean holdsAny() {
+    return !held.isEmpty();
+  }
+
+  /** The last of the list has finished. */
+  void endAt(@Nullable Unfinished last) {
+    latest = last;
+  }
+
+  /** A segment has refused a request as stale. */
+  void returned() {
+    hasReturned = true;
+    mixed = true;
+    irregular = true;
+    resumeSoon();
+  }
+
+  void resumeIfHeld() {
+    if (mixed && !held.isEmpty()) {
+      resumeSoon();
+    }
+  }
+
+  void noteFailure(int segment, Reply.Failure failure) {
     if (!held.isEmpty()
         && (failure.code() == ErrorCode.CLUSTERDOWN || failure.code() == ErrorCode.TRYAGAIN)
         && !Outgrown.is(failure)) {
@@ -173,16 +269,19 @@ public final class ConnectionOrder implements SegmentRouter {
   /** By index, because a reply may come at once and cause further requests. */
   private void resume() {
     resumeScheduled = false;
+    if (hasReturned) {
+      holdReturned();
+    }
     Map<Integer, Reply> outages = failedSegments;
     failedSegments = Collections.emptyMap();
     for (int i = 0; i < held.size(); i++) {
-      Entry entry = held.get(i);
+      OrderedRequest entry = held.get(i);
       Unfinished blocker = entry.blocker;
       if (blocker == null) {
         continue;
       }
       Reply outage = outages.get(entry.segment);
-      entry.blocker = outage == null ? firstBlockerFrom(blocker, entry.segment, entry.kind) : null;
+      entry.blocker = outage == null ? nextBlocker(entry, blocker) : null;
       if (outage != null) {
         entry.refused = true;
         entry.receive(outage);
@@ -193,164 +292,43 @@ public final class ConnectionOrder implements SegmentRouter {
     held.removeIf(entry -> entry.blocker == null);
   }
 
-  /** A request or a run in the list. */
-  private abstract class Unfinished {
-    final int kind;
-    final long position;
-
-    /** A finished one keeps it, so that a search can go on from there. */
-    @Nullable Unfinished previous;
-
-    @Nullable Unfinished next;
-    boolean finished;
-
-    Unfinished(int kind, int requests) {
-      this.kind = kind;
-      this.position = nextPosition;
-      nextPosition += requests;
-    }
-
-    /** Whether a later request must wait for it. */
-    abstract boolean blocks(int laterSegment, int laterKind);
-
-    /** The same for one of its requests that was submitted. */
-    final boolean blocks(boolean sameSegment, int laterKind) {
-      return kind == RequestKinds.READ
-          ? sameSegment && laterKind != RequestKinds.READ
-          : !sameSegment && kind != laterKind && RequestKinds.handsOverWork(laterKind);
-    }
-
-    final void finish() {
-      finished = true;
-      if (previous != null) {
-        previous.next = next;
-      }
-      if (next != null) {
-        next.previous = previous;
-        next = null;
-      } else {
-        latest = previous;
-      }
-      resumeIfHeld();
-    }
-
-    final void resumeIfHeld() {
-      if (mixed && !held.isEmpty()) {
-        resumeSoon();
+  private void holdReturned() {
+    hasReturned = false;
+    held.clear();
+    for (Unfinished each = latest; each != null; each = each.previous) {
+      if (each instanceof OrderedRequest entry && entry.blocker != null) {
+        held.add(entry);
       }
     }
+    Collections.reverse(held);
+    catchUp();
   }
 
-  private final class Entry extends Unfinished implements ReplyReceiver {
-    private final SegmentRequest request;
-    private final ReplyReceiver receiver;
-    private final boolean endsWithReply;
-    private final int segment;
-
-    /** What it waits for; null once it is submitted. */
-    private @Nullable Unfinished blocker;
-
-    /** It was answered without being submitted. */
-    private boolean refused;
-
-    Entry(SegmentRequest request, ReplyReceiver receiver, boolean endsWithReply) {
-      super(RequestKinds.of(request.command(), request.arguments()), 1);
-      this.request = request;
-      this.receiver = receiver;
-      this.endsWithReply = endsWithReply;
-      this.segment = request.segment();
+  private @Nullable Unfinished nextBlocker(OrderedRequest entry, Unfinished blocker) {
+    if (irregular && entry.rerouteIfOutdated()) {
+      return entry.firstBlocker(entry.previous);
     }
-
-    @Override
-    boolean blocks(int laterSegment, int laterKind) {
-      return (segment == laterSegment && blocker != null)
-          || blocks(segment == laterSegment, laterKind);
+    if (blocker != entry) {
+      return entry.firstBlocker(blocker);
     }
-
-    @Override
-    public void receive(Reply reply) {
-      if (reply instanceof Reply.Failure failure && !refused) {
-        noteFailure(segment, failure);
-      }
-      if (endsWithReply) {
-        finish();
-      }
-      receiver.receive(reply);
+    if (!refreshing) {
+      refreshFor(entry.segment);
     }
-
-    @Override
-    public long connection() {
-      return receiver.connection();
-    }
-
-    @Override
-    public long position() {
-      return position;
-    }
-
-    @Override
-    public boolean reserve(long replyBytes) {
-      return receiver.reserve(replyBytes);
-    }
+    return entry;
   }
 
-  private final class Run extends Unfinished implements RunReceiver {
-    private final RequestRun run;
-    private final RunReceiver receiver;
-    private final boolean endsWithReplies;
-    private long unfinished;
-
-    Run(RequestRun run, RunReceiver receiver, boolean endsWithReplies) {
-      super(RequestKinds.of(run.command(), List.of()), run.size());
-      this.run = run;
-      this.receiver = receiver;
-      this.endsWithReplies = endsWithReplies;
-      this.unfinished = run.all();
-    }
-
-    @Override
-    boolean blocks(int laterSegment, int laterKind) {
-      if (!blocks(/* sameSegment= */ kind == RequestKinds.READ, laterKind)) {
-        return false;
-      }
-      for (long left = unfinished; left != 0; left &= left - 1) {
-        if (blocks(run.segment(Long.numberOfTrailingZeros(left)) == laterSegment, laterKind)) {
-          return true;
-        }
-      }
-      return false;
-    }
-
-    @Override
-    public void receive(long answered) {
-      for (long left = held.isEmpty() ? 0 : answered; left != 0; left &= left - 1) {
-        int index = Long.numberOfTrailingZeros(left);
-        if (run.reply(index) instanceof Reply.Failure failure) {
-          noteFailure(run.segment(index), failure);
-        }
-      }
-      unfinished &= endsWithReplies ? ~answered : -1L;
-      if (unfinished == 0) {
-        finish();
-      } else {
-        resumeIfHeld();
-      }
-      receiver.receive(answered);
-    }
-
-    @Override
-    public long connection() {
-      return receiver.connection();
-    }
-
-    @Override
-    public long position(int index) {
-      return position + index;
-    }
-
-    @Override
-    public boolean reserve(int index, long replyBytes) {
-      return receiver.reserve(index, replyBytes);
-    }
+  /** Each further attempt needs a later layout, which bounds their number. */
+  private void refreshFor(int segment) {
+    int refusedVersion = layout.version();
+    refreshing = true;
+    refresh(
+        segment,
+        reply -> {
+          refreshing = false;
+          if (layout.version() == refusedVersion) {
+            noteFailure(segment, (Reply.Failure) Misrouted.STALE);
+          }
+          resumeSoon();
+        });
   }
 }

@@ -10,7 +10,7 @@ import io.starling.node.command.spec.Keys;
 import io.starling.node.command.spec.ReplyExtent;
 import io.starling.node.command.spec.Trait;
 import io.starling.node.resp.PackedDecoder;
-import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.record.EntryView;
 import io.starling.storage.record.Lookup;
@@ -197,6 +197,17 @@ public final class RequestRun {
     return Objects.requireNonNull(replies[index]);
   }
 
+  /** Whether one of these requests was answered with this failure. */
+  boolean hasReply(long requests, Reply failure) {
+    for (long left = requests; left != 0; left &= left - 1) {
+      if (replies[Long.numberOfTrailingZeros(left)] instanceof Reply.Failure each
+          && each.equals(failure)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** A view of all replies; only those of answered requests may be read. */
   public List<@Nullable Reply> replies() {
     return Arrays.asList(replies);
@@ -246,10 +257,10 @@ public final class RequestRun {
           table[end + 1] + table[end + 2]);
     }
 
-    /** The slot of the next request's key. */
-    public int nextSlot(byte[] bytes) {
+    /** The owner of the next request's key. */
+    public int nextSegment(byte[] bytes, SegmentLayout layout) {
       int offset = table[end + 1 + 2 * KEY];
-      return HashSlot.of(bytes, offset, offset + table[end + 2 + 2 * KEY]);
+      return layout.segmentOfKey(bytes, offset, offset + table[end + 2 + 2 * KEY]);
     }
 
     /** Adds the next request, which has as many arguments as all others. */

@@ -5,12 +5,16 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.LimitExceededException;
+import io.starling.node.command.Misrouted;
+import io.starling.node.command.Outgrown;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.Trait;
 import io.starling.node.command.table.CommandTable;
+import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.Levels.FollowerRead;
+import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +71,12 @@ public record SegmentRequest(
   /** Evaluates it on a copy of its segment; never throws because of what a client sent. */
   public Reply evaluate(SegmentView view) {
     view.setContext(context);
-    view.setSegment(segment);
+    if (view.enterSegment(segment) > context.layoutVersion() && !takesAnyLayout()) {
+      return Misrouted.STALE;
+    }
+    if (context.roams() && namesForeignKey(view)) {
+      return Outgrown.REPLY;
+    }
     int savepoint = view.savepoint();
     CommandServices services = view.services();
     long began = services.evaluating(segment, command);
@@ -81,10 +90,55 @@ public record SegmentRequest(
         // It met a key of another segment, or a lock.
         services.scriptStatistics().discard();
       }
-      return Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage()));
+      return exceeded.code() == ErrorCode.CROSSSLOT && context.roams()
+          ? Outgrown.REPLY
+          : Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage()));
     } finally {
       services.evaluated(segment, command, view.workUnits(), began);
     }
+  }
+
+  private boolean takesAnyLayout() {
+    return isMonitoring()
+        || isTransactionStep()
+        || (command != null && command.has(Trait.WATCH_TOKEN) && arguments.size() == 2);
+  }
+
+  /** A script's keys are checked as it uses them. */
+  private boolean namesForeignKey(SegmentView view) {
+    return !is(CommandFlag.NO_MANDATORY_KEYS) && !keys().stream().allMatch(view::holds);
+  }
+
+  /** Whether its segment owns all keys that it names. */
+  public boolean isAtOwner(SegmentLayout layout) {
+    return keys().stream().allMatch(key -> layout.segmentOfKey(key) == segment);
+  }
+
+  /** None if it is malformed. */
+  private List<byte[]> keys() {
+    return command != null && command.accepts(arguments.size())
+        ? command.keys().keysOf(arguments)
+        : List.of();
+  }
+
+  /**
+   * The same request for another layout. It goes to the owner of its first key, and {@linkplain
+   * ClientContext#roams roams} unless it needs only that segment for certain. One without keys, or
+   * with a watch, keeps its segment.
+   */
+  public SegmentRequest reroutedBy(SegmentLayout layout) {
+    List<byte[]> keys = keys();
+    boolean transaction = command != null && command.has(Trait.CARRIES_TRANSACTION);
+    boolean stays =
+        keys.isEmpty() || (transaction && !TransactionRequests.tokenOf(arguments).isEmpty());
+    int owner = stays ? segment : layout.segmentOfKey(keys.getFirst());
+    boolean roams =
+        transaction
+            || is(CommandFlag.NO_MANDATORY_KEYS)
+            || keys.stream().anyMatch(key -> layout.segmentOfKey(key) != owner);
+    ClientContext routed = context.routedBy(layout.version());
+    return new SegmentRequest(
+        owner, arguments, levels, connection, command, roams ? routed.roaming() : routed);
   }
 
   /** The first key that it names; null if it names none or is malformed. */

@@ -1,8 +1,12 @@
 package io.starling.node.routing;
 
-import io.starling.node.command.ClientContext;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.SegmentLayout;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
 
 /** Takes a request to where its segment is served. */
 public interface SegmentRouter {
@@ -21,9 +25,17 @@ public interface SegmentRouter {
     }
   }
 
-  /** A router whose requests all have this database and user. */
-  default SegmentRouter in(ClientContext context) {
-    return (request, reply) -> submit(request.in(context), reply);
+  /** Learns the layout that a segment has. The reply is a failure if it does not answer. */
+  default void refreshLayout(int segment, KnownLayout known, Consumer<Reply> then) {
+    submit(
+        new SegmentRequest(
+            segment, Misrouted.query(known.get()), Levels.DEFAULT.with(Levels.FollowerRead.OVER)),
+        reply -> {
+          if (reply instanceof Reply.Bulk(byte[] bytes)) {
+            known.learn(SegmentLayout.decode(ByteBuffer.wrap(bytes)));
+          }
+          then.accept(reply);
+        });
   }
 
   /** Receives the one reply to a request. */

@@ -23,6 +23,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionId;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +126,21 @@ public final class Steps {
   public static Page page(long file, int number, byte @Nullable [] content) {
     Page.Builder page = Page.newBuilder().setFile(file).setNumber(number);
     return (content == null ? page : page.setContent(wrap(content))).build();
+  }
+
+  /** Cuts a part of a log into the pages that follow {@code lastPage}; none if it is empty. */
+  public static List<Page> logPages(Changes part, int lastPage, int pageBytes) {
+    List<Page> pages = new ArrayList<>();
+    ByteString left = part.toByteString();
+    while (!left.isEmpty()) {
+      int length = Math.min(left.size(), pageBytes);
+      byte[] content = new byte[1 + length];
+      content[0] = length < left.size() ? LOG_PART_GOES_ON : 0;
+      left.substring(0, length).copyTo(content, 1);
+      left = left.substring(length);
+      pages.add(page(0, lastPage + pages.size() + 1, content));
+    }
+    return pages;
   }
 
   public static Page pageName(Key stored) {

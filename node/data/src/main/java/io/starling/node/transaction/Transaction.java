@@ -5,6 +5,7 @@ import io.starling.node.command.spec.Trait;
 import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,6 +56,17 @@ public record Transaction(
       arguments.set(1, new byte[0]);
     }
     return new Transaction(
-        arguments, request.context(), request.levels().write(), watches, request.segment());
+        arguments,
+        request.context(),
+        request.levels().write(),
+        watches,
+        request.context().roams() ? ANY_SEGMENT : request.segment());
+  }
+
+  /** It is no longer confined to a segment that has gained or lost keys since it was routed. */
+  public Transaction under(SegmentLayout layout) {
+    return segment != ANY_SEGMENT && layout.generation(segment) > context.layoutVersion()
+        ? new Transaction(arguments, context, level, watches)
+        : this;
   }
 }

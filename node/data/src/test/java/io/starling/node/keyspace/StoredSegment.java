@@ -24,6 +24,7 @@ import io.starling.node.resp.RespVersion;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.segment.EntrySize;
@@ -70,8 +71,8 @@ public final class StoredSegment implements CommandServices {
   }
 
   @Override
-  public SegmentLayout layout() {
-    return new SegmentLayout(segments);
+  public KnownLayout layouts() {
+    return new KnownLayout(new SegmentLayout(segments));
   }
 
   @Override

@@ -34,6 +34,7 @@ import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
 import java.util.ArrayDeque;
@@ -124,7 +125,8 @@ public final class TransactionGroup implements CommandServices {
   TransactionGroup(int nodes, int segments, int featureLevel) {
     layout = new SegmentLayout(segments);
     aheadMillis = new long[segments];
-    group = new TestGroup(nodes, layout().segmentCount(), ReplicaSettings.DEFAULT, featureLevel);
+    group =
+        new TestGroup(nodes, layouts().get().segmentCount(), ReplicaSettings.DEFAULT, featureLevel);
     group.services = this;
     SegmentRouter lossy =
         (request, reply) -> {
@@ -182,8 +184,8 @@ public final class TransactionGroup implements CommandServices {
   }
 
   @Override
-  public SegmentLayout layout() {
-    return layout;
+  public KnownLayout layouts() {
+    return new KnownLayout(layout);
   }
 
   @Override

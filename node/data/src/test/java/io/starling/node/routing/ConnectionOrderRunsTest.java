@@ -13,6 +13,8 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,8 @@ import org.junit.jupiter.api.Test;
 class ConnectionOrderRunsTest {
   private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
   private final List<Call> calls = new ArrayList<>();
-  private final ConnectionOrder order = new ConnectionOrder(this::sent, tasks::add);
+  private final ConnectionOrder order =
+      new ConnectionOrder(this::sent, new KnownLayout(new SegmentLayout(4)), tasks::add);
 
   /** A request whose key is its number. */
   private final class Call {

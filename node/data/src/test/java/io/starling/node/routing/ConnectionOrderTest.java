@@ -10,6 +10,8 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.transaction.TransactionRequests;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,6 +57,7 @@ class ConnectionOrderTest {
             calls.get((int) request.connection() - 1).sent = receiver;
             onSend.run();
           },
+          new KnownLayout(new SegmentLayout(4)),
           tasks::add);
 
   /** Commands that are joined by semicolons form a transaction. */

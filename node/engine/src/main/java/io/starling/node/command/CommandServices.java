@@ -4,6 +4,7 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.Programs;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -92,8 +93,9 @@ public interface CommandServices {
     return ScriptStatistics.NONE;
   }
 
-  default SegmentLayout layout() {
-    return new SegmentLayout(1);
+  /** That of the node. A command asks its {@link SegmentView#layout view} instead. */
+  default KnownLayout layouts() {
+    return new KnownLayout(new SegmentLayout(1));
   }
 
   /** The scripts and functions, compiled for this loop. */

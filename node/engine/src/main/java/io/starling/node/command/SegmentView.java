@@ -8,6 +8,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.SegmentLayout;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -104,8 +105,15 @@ public interface SegmentView {
 
   Pages pages();
 
-  /** Names the segment of the request, for {@link #holds}. */
-  default void setSegment(int segment) {}
+  /** Names the segment of the request, for {@link #holds}, and returns its generation. */
+  default int enterSegment(int segment) {
+    return 0;
+  }
+
+  /** A layout that is exact about the keys which this view holds. */
+  default SegmentLayout layout() {
+    return services().layouts().get();
+  }
 
   /** Whether a key belongs to this segment. */
   default boolean holds(byte[] key) {
@@ -114,7 +122,7 @@ public interface SegmentView {
 
   /** Whether commands on the whole keyspace can be evaluated here. */
   default boolean holdsAllKeys() {
-    return services().layout().segmentCount() == 1;
+    return layout().segmentCount() == 1;
   }
 
   /** Evaluates a command within a transaction or script. */

@@ -19,6 +19,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.List;
@@ -48,6 +49,7 @@ public final class CommandView implements SegmentView {
   private @Nullable Function<byte[], Reply> steps;
   private ClientContext context = ClientContext.DEFAULT;
   private @Nullable EntryPages pages;
+
   private @Nullable MissEvents missEvents;
   private @Nullable Key inspected;
   private int replacedDatabases;
@@ -73,12 +75,27 @@ public final class CommandView implements SegmentView {
 
   @Override
   public boolean holds(byte[] key) {
-    return services().layout().segmentOfKey(key) == segment;
+    boolean owns = layout().segmentOfKey(key, 0, key.length) == segment;
+    if (!owns && context.layoutVersion() > layout().version()) {
+      // The key may be arriving, by a transfer that has committed elsewhere.
+      guard.checkKey(storedKey(context.database(), Key.of(key)));
+    }
+    return owns;
   }
 
   @Override
-  public void setSegment(int number) {
+  public int enterSegment(int number) {
     segment = number;
+    return entries.databasesBefore().generation(number);
+  }
+
+  public int segment() {
+    return segment;
+  }
+
+  @Override
+  public SegmentLayout layout() {
+    return heads.layout();
   }
 
   @Override
@@ -155,8 +172,7 @@ public final class CommandView implements SegmentView {
     charge(FLUSH_UNITS);
     for (int database = 0; database < DatabaseMap.DATABASES; database++) {
       if ((databases & (1 << database)) != 0 && tally(database).keys() > 0 && heads.hasSpaces()) {
-        entries.putDatabases(
-            entries.databases().flush(database, source.copy().census().highestSpace()));
+        heads.retire(database);
       }
     }
     replacedDatabases |= databases;
@@ -187,12 +203,7 @@ public final class CommandView implements SegmentView {
   @Override
   public ScanStep scan(long cursor, int count, BiPredicate<Key, ValueType> wanted) {
     dependOnAllWrites();
-    BiPredicate<Key, EntryHeader> filter =
-        (key, header) ->
-            header.isVisibleAt(nowMillis()) && wanted.test(heads.clientKey(key), header.type());
-    ScanStep step =
-        new SpaceScan(entries, heads.spaceOf(context.database()), filter).from(cursor, count);
-    return new ScanStep(step.keys().stream().map(heads::clientKey).toList(), step.nextCursor());
+    return heads.scan(context.database(), cursor, count, wanted);
   }
 
   @Override
@@ -385,19 +396,10 @@ public final class CommandView implements SegmentView {
 
   /** Shows the keys that were written or removed one by one; see {@link #replacedDatabases}. */
   public void forEachChangedKey(ChangedKeys visitor) {
-    changes()
-        .forEach(
-            (stored, change) -> {
-              int database = heads.databaseOf(stored);
-              if (database >= 0) {
-                visitor.changed(database, heads.clientKey(stored), change.isRemoval());
-              }
-            });
+    heads.forEachChangedKey(visitor);
   }
 
-  /**
-   * Bit n is set if database n was flushed or swapped, so that any of its keys may have changed.
-   */
+  /** Bit n is set if database n was flushed or swapped, so any of its keys may have changed. */
   public int replacedDatabases() {
     return replacedDatabases;
   }

@@ -4,18 +4,22 @@ import io.starling.antientropy.copy.Census;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.Effect;
 import io.starling.node.command.EventClass;
+import io.starling.node.command.SegmentView.ScanStep;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.paged.PageExtent;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,7 @@ final class Heads {
   private final boolean hasSpaces;
   private final long wallMillis;
   private final BooleanSupplier mayRemove;
+  private @Nullable SegmentLayout layout;
   private List<Effect> effects = List.of();
   private List<Key> expired = List.of();
 
@@ -55,6 +60,15 @@ final class Heads {
 
   long wallMillis() {
     return wallMillis;
+  }
+
+  /** As stored before the request. */
+  SegmentLayout layout() {
+    if (layout == null) {
+      SegmentLayout stored = entries.databasesBefore().layout();
+      layout = stored == null ? services.layouts().get().founding() : stored;
+    }
+    return layout;
   }
 
   void requireSpaces() {
@@ -96,6 +110,32 @@ final class Heads {
     return StoredKeys.isHead(stored)
         ? entries.databases().databaseOf(StoredKeys.spaceOf(stored))
         : -1;
+  }
+
+  /** Gives a database an empty space. */
+  void retire(int database) {
+    entries.putDatabases(
+        entries.databases().flush(database, entries.copy().census().highestSpace()));
+  }
+
+  void forEachChangedKey(ChangedKeys visitor) {
+    entries
+        .own()
+        .forEach(
+            (stored, change) -> {
+              int database = databaseOf(stored);
+              if (database >= 0) {
+                visitor.changed(database, clientKey(stored), change.isRemoval());
+              }
+            });
+  }
+
+  ScanStep scan(int database, long cursor, int count, BiPredicate<Key, ValueType> wanted) {
+    BiPredicate<Key, EntryHeader> filter =
+        (key, header) ->
+            header.isVisibleAt(wallMillis) && wanted.test(clientKey(key), header.type());
+    ScanStep step = new SpaceScan(entries, spaceOf(database), filter).from(cursor, count);
+    return new ScanStep(step.keys().stream().map(this::clientKey).toList(), step.nextCursor());
   }
 
   @Nullable Entry get(Key stored) {

@@ -26,7 +26,7 @@ final class Overlay {
   private final RequestBudget budget;
   private List<Key> touched = List.of();
   private @Nullable Savepoints savepoints;
-  private boolean touchedDatabases;
+  private @Nullable DatabaseMap databasesBefore;
 
   Overlay(SegmentCopy copy, List<ChangeSet> queued, RequestBudget budget) {
     this.budget = budget;
@@ -137,7 +137,10 @@ final class Overlay {
 
   DatabaseMap databases() {
     DatabaseMap map = own.databases();
-    return map == null ? databasesBefore() : map;
+    if (map != null) {
+      return map;
+    }
+    return databasesBefore == null ? databasesBefore() : databasesBefore;
   }
 
   void putDatabases(DatabaseMap databases) {
@@ -146,6 +149,9 @@ final class Overlay {
 
   /** The map without the request's own changes. */
   DatabaseMap databasesBefore() {
+    if (databasesBefore != null) {
+      return databasesBefore;
+    }
     DatabaseMap map = null;
     for (int i = queued.size() - 1; i >= 0 && map == null; i--) {
       map = queued.get(i).databases();
@@ -154,10 +160,10 @@ final class Overlay {
       map = copy.census().databases();
     }
     // Only a floor brings the initial map back, and a reader of any key waits for that.
-    if (map.isStored() && !touchedDatabases) {
-      touchedDatabases = true;
+    if (map.isStored()) {
       noteTouched(StoredKeys.DATABASES);
     }
+    databasesBefore = map;
     return map;
   }
 
@@ -183,11 +189,12 @@ final class Overlay {
     return sum;
   }
 
-  /** Whether no database has a key, and no transaction has a record. */
+  /** Whether no database has a key, no transaction has a record, and no layout is stored. */
   boolean holdsOnlyGarbage() {
     return IntStream.range(0, DatabaseMap.DATABASES)
             .allMatch(database -> tally(databases().spaceOf(database)).keys() == 0)
-        && !mayHaveRecordsOrReceipts();
+        && !mayHaveRecordsOrReceipts()
+        && databases().layout() == null;
   }
 
   private boolean mayHaveRecordsOrReceipts() {

@@ -1,9 +1,12 @@
 package io.starling.node.keyspace;
 
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.command.paged.PageExtent;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.keyspace.DatabaseMap;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of a {@link CommandView} by stored key, without expiry, locks or events. */
@@ -46,5 +49,22 @@ public final class StoredEntries {
   /** Queues pages that no head names any more for freeing. */
   public void free(PageExtent pages) {
     new GarbageStack(entries).push(pages);
+  }
+
+  /** The copy, which lacks the changes that are still queued. */
+  public SegmentCopy copy() {
+    return entries.copy();
+  }
+
+  public DatabaseMap databases() {
+    return entries.databases();
+  }
+
+  public void putLayout(SegmentLayout layout) {
+    entries.putDatabases(entries.databases().with(layout));
+  }
+
+  public boolean hasStagedValues() {
+    return entries.tally(DatabaseMap.STAGING_SPACE).keys() > 0;
   }
 }

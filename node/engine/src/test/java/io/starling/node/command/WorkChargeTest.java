@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.NestedCommands;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +32,8 @@ class WorkChargeTest {
     segment.use(
         new CommandServices() {
           @Override
-          public SegmentLayout layout() {
-            return new SegmentLayout(1);
+          public KnownLayout layouts() {
+            return new KnownLayout(new SegmentLayout(1));
           }
         });
     assertTrue(workOf(command + " *" + "a".repeat(1_000) + "b") > 20_000);

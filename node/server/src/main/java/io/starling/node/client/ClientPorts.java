@@ -32,6 +32,7 @@ import io.starling.node.client.server.InfoReport;
 import io.starling.node.client.server.KeyspaceCensus;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -125,21 +126,15 @@ public final class ClientPorts implements AutoCloseable {
   private CommandDispatch dispatch(
       PortMode mode, ServedNode node, InfoReport info, ScanCoverage scans, RandomGenerator random) {
     ClusterView view = node.cluster();
+    SpanningCommands spanning =
+        new SpanningCommands(node.router(), node.across().runner(), node.level(), System::nanoTime);
     KeyRouting keys =
         switch (mode) {
-          case PLAIN ->
-              new AnyKeyRouting(
-                  new SpanningCommands(
-                      view.layout(),
-                      node.router(),
-                      node.across().runner(),
-                      node.level(),
-                      System::nanoTime));
+          case PLAIN -> new AnyKeyRouting(spanning);
           case CLUSTER -> new RedirectingRouting(view, scans);
         };
     WholeKeyspace keyspace =
-        new WholeKeyspace(
-            node.router(), view.layout(), keys, random, node.level(), memory.largeRequests());
+        new WholeKeyspace(spanning, view.layouts(), keys, random, memory.largeRequests());
     Map<String, ConnectionCommand> commands = new HashMap<>();
     commands.putAll(new GreetingCommands(mode).all());
     commands.putAll(ClientCommands.all());
@@ -148,8 +143,8 @@ public final class ClientPorts implements AutoCloseable {
         new KeyspaceCensus(
             node.router(),
             node.facts()::keysByLocalCopy,
-            view.layout().segmentCount(),
-            keys::covers,
+            SegmentLayout.capacityFor(view.layout().segmentCount()),
+            segment -> segment < view.layout().segmentCount() && keys.covers(segment),
             segment -> view.placement(segment).primary(),
             loops.next());
     commands.putAll(new ServerCommands(mode, info, census, node, InstantSource.system()).all());

@@ -29,6 +29,7 @@ import io.starling.node.routing.ConnectionOrder;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.KnownLayout;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ final class CommandDispatch {
   private final PortMode mode;
   private final NodeLevel level;
   private final SegmentRouter router;
+  private final KnownLayout layouts;
   private final CrossSegment across;
   private final Transactions transactions;
   private final List<ConnectionExtension> extensions;
@@ -78,6 +80,7 @@ final class CommandDispatch {
     this.mode = mode;
     this.level = node.level();
     this.router = node.router();
+    this.layouts = node.cluster().layouts();
     this.across = node.across();
     this.transactions =
         new Transactions(
@@ -110,7 +113,7 @@ final class CommandDispatch {
   }
 
   ConnectionOrder newOrder(Executor loop) {
-    return new ConnectionOrder(router, loop);
+    return new ConnectionOrder(router, layouts, loop);
   }
 
   PortMode mode() {

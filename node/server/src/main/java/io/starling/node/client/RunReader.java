@@ -9,6 +9,9 @@ import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.table.RecentCommand;
 import io.starling.node.resp.PackedDecoder;
 import io.starling.node.routing.RequestRun;
+import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.SegmentLayout;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +25,9 @@ final class RunReader {
   private final PackedArguments arguments = new PackedArguments();
   private final RecentCommand commands =
       new RecentCommand(request -> CommandTable.find(request.get(0)));
+  private final IntSupplier nextSlot = () -> HashSlot.of(nextArguments().get(RequestRun.KEY));
   private final LocalLoop loop;
+  private SegmentLayout layout = new SegmentLayout(1);
   private int start;
   private int end;
   private int argumentCount;
@@ -54,6 +59,7 @@ final class RunReader {
     argumentCount = decoder.argumentCount();
     Command command = commands.find(nextArguments());
     checksEach = true;
+    layout = connection.session().layout();
     return command != null
             && dispatch.formsRuns(command, argumentCount)
             && addFirst(command, dispatch, connection)
@@ -106,8 +112,8 @@ final class RunReader {
 
   private boolean add(Command command, CommandDispatch dispatch, Connection connection) {
     Session session = connection.session();
-    int segment = dispatch.keys().segmentForRun(builder.nextSlot(decoder.window()), session);
-    if (segment < 0
+    int segment = builder.nextSegment(decoder.window(), layout);
+    if (!dispatch.keys().takesInRun(segment, nextSlot, session)
         || !session.router().admitsAtOnce(command, segment)
         || (checksEach && !passes(command, dispatch, connection))) {
       return false;

@@ -13,6 +13,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.AdmissionQueue;
 import io.starling.node.load.EvaluationTimer;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
@@ -47,7 +48,10 @@ final class LoopServices extends NodeCommandServices {
     this.deadline = deadline;
 
     this.loop = loop;
-    this.timer = new EvaluationTimer(node.layout().segmentCount(), LoopMeter::processorNanos);
+    this.timer =
+        new EvaluationTimer(
+            SegmentLayout.capacityFor(node.layouts().get().segmentCount()),
+            LoopMeter::processorNanos);
     this.scriptStatistics = node.scriptStatistics().apply(loop);
     this.scriptLog = scriptStatistics::log;
   }

@@ -5,7 +5,6 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.shard.Shard;
-import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.Workers;
 import io.starling.node.transaction.driver.TransactionCounters;
 import io.starling.node.transaction.driver.TransactionDriver;
@@ -55,7 +54,8 @@ public final class LoopTransactions {
     router = nodeRouter;
   }
 
-  TransactionRunner runner() {
+  /** To be used in its event loop. */
+  public TransactionDriver runner() {
     return driver;
   }
 

@@ -5,7 +5,7 @@ import io.starling.node.command.CommandServices;
 import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.LargeLimits;
-import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.KnownLayout;
 import java.util.List;
 import java.util.function.LongConsumer;
 
@@ -24,8 +24,8 @@ abstract class NodeCommandServices implements CommandServices {
   }
 
   @Override
-  public final SegmentLayout layout() {
-    return node.layout();
+  public final KnownLayout layouts() {
+    return node.layouts();
   }
 
   @Override

@@ -202,6 +202,10 @@ public final class NodeLoop {
     }
   }
 
+  public EventLoop eventLoop() {
+    return eventLoop;
+  }
+
   /** The segments of this loop; to be looked at in the event loop only. */
   public Shard shard() {
     return shard;

@@ -22,6 +22,7 @@ import io.starling.node.wire.ForwardCodec;
 import io.starling.node.wire.LeaseCodec;
 import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.ReplicaCodec;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.journal.JournalBuffer;
 import java.util.List;
@@ -45,6 +46,10 @@ public final class NodeLoops {
     this.loops = List.copyOf(loops);
     this.router = new LoopRouter(this.loops);
     loops.forEach(loop -> loop.transactions().routeWith(router()));
+  }
+
+  public KnownLayout layouts() {
+    return loops.getFirst().transactions().runner().services().layouts();
   }
 
   /** The loops, by index. */

@@ -10,7 +10,7 @@ import io.starling.node.pubsub.EffectPublisher;
 import io.starling.node.script.Scripting;
 import io.starling.node.snapshot.Snapshots;
 import io.starling.node.transaction.RequestMemory;
-import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.KnownLayout;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -28,7 +28,7 @@ public record NodeServices(
     NodeLevel level,
     Catalog catalog,
     AccessControl access,
-    SegmentLayout layout,
+    KnownLayout layouts,
     Scripting scripting,
     WakeUps wakeUps,
     Snapshots snapshots,

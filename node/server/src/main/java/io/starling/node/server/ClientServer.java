@@ -75,7 +75,7 @@ final class ClientServer {
     this.cluster =
         new LiveClusterView(
             disk.nodeId(),
-            parts.metadata(),
+            services.layouts(),
             parts.configurations(),
             parts.membership()::members,
             loops);
@@ -135,9 +135,7 @@ final class ClientServer {
     all.add(new LevelGate(services.level()));
     all.add(new ClusterPortRules());
     all.add(new AclExtension(services.access()));
-    all.add(
-        new ScriptExtension(
-            services.scripting(), services.layout(), crossSegment, facts::isOutOfMemory));
+    all.add(new ScriptExtension(services.scripting(), crossSegment, facts::isOutOfMemory));
     all.add(blocked);
     all.add(
         new SyncExtension(
@@ -157,6 +155,7 @@ final class ClientServer {
     List<Parameter> all = new ArrayList<>(EncodingParameters.of(services.encodings()));
 
     all.add(pubSub.parameter());
+    all.add(Parameter.fixed("segment-layout", () -> services.layouts().get().toText()));
     all.addAll(MoveParameters.of(control.loop().throttle()));
     all.add(importHold.parameter(services.level()));
     return all;

@@ -26,6 +26,7 @@ import io.starling.node.settings.NodeSettings;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.snapshot.SnapshotService;
 import io.starling.node.transaction.RequestMemory;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -104,7 +105,7 @@ final class DataPlane {
         disk.level(),
         catalog,
         AccessControl.following(catalog, configured, InstantSource.system(), random::nextLong),
-        layout,
+        new KnownLayout(layout),
         ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
         new WakeUps(disk.nodeId(), transport),
         snapshots.snapshots(),

@@ -121,7 +121,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
     return obstacles(segments(), present());
   }
 
-  private List<String> obstacles(List<SegmentSnapshot> segments, NavigableSet<NodeId> present) {
+  private List<String> obstacles(List<SegmentSnapshot> known, NavigableSet<NodeId> present) {
     List<String> obstacles = new ArrayList<>();
     if (stopping) {
       obstacles.add("this node is stopping");
@@ -130,7 +130,11 @@ public final class ClusterPicture implements StatusSource, Readiness {
     if (!withoutCopies.isEmpty()) {
       obstacles.add(SegmentList.lost(withoutCopies));
     }
-    int unknown = facts.layout().segmentCount() - segments.size();
+    // No request goes to a segment that is being created.
+    int inUse = loops.layouts().get().segmentCount();
+    List<SegmentSnapshot> segments =
+        known.stream().filter(each -> each.configuration().segment() < inUse).toList();
+    int unknown = inUse - segments.size();
     if (unknown > 0) {
       obstacles.add(unknown + " segments have no known configuration yet");
     }
@@ -244,7 +248,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
   public double reachableFraction() {
     NavigableSet<NodeId> present = present();
     long served = segments().stream().filter(segment -> isServed(segment, present)).count();
-    return (double) served / facts.layout().segmentCount();
+    return (double) served / configurations.segmentCount();
   }
 
   /** Counts of segments, as this node sees them. */
@@ -292,7 +296,7 @@ public final class ClusterPicture implements StatusSource, Readiness {
       long live = segment.configuration().members().stream().filter(present::contains).count();
       underReplicated += live < settings.cluster().replicas() ? 1 : 0;
     }
-    int count = facts.layout().segmentCount();
+    int count = configurations.segmentCount();
     return new SegmentTotals(count, open, count - open, underReplicated, unverified, crowded);
   }
 
@@ -366,8 +370,8 @@ public final class ClusterPicture implements StatusSource, Readiness {
     }
     return new SegmentReport(
         index,
-        facts.layout().firstSlot(index),
-        facts.layout().lastSlot(index),
+        loops.layouts().get().firstSlot(index),
+        loops.layouts().get().lastSlot(index),
         configuration.epoch(),
         configuration.primary().toHex(),
         configuration.members().stream().map(NodeId::toHex).toList(),

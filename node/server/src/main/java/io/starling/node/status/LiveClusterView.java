@@ -7,12 +7,11 @@ import io.starling.node.client.cluster.ClusterNode.Health;
 import io.starling.node.client.cluster.ClusterNode.Ports;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.cluster.SegmentPlacement;
-import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.routing.ReadShare;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
-import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 /** The cluster as clients are told of it, from what this node knows at the moment. */
 public final class LiveClusterView implements ClusterView {
   private final NodeId self;
-  private final SegmentLayout layout;
+  private final KnownLayout layouts;
   private final KnownConfigurations configurations;
   private final Supplier<List<Member>> members;
   private final NodeLoops loops;
 
   public LiveClusterView(
       NodeId self,
-      ClusterMetadata facts,
+      KnownLayout layouts,
       KnownConfigurations configurations,
       Supplier<List<Member>> members,
       NodeLoops loops) {
     this.self = self;
-    this.layout = facts.layout();
+    this.layouts = layouts;
     this.configurations = configurations;
     this.members = members;
     this.loops = loops;
@@ -44,8 +43,8 @@ public final class LiveClusterView implements ClusterView {
   }
 
   @Override
-  public SegmentLayout layout() {
-    return layout;
+  public KnownLayout layouts() {
+    return layouts;
   }
 
   @Override

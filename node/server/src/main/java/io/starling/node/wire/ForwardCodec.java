@@ -56,7 +56,9 @@ public final class ForwardCodec {
             .setDetour(toProto(request.levels().followerRead()))
             .setConnection(request.connection())
             .setResumes(forward.resumes())
-            .setDatabase(request.context().database());
+            .setDatabase(request.context().database())
+            .setLayoutVersion(request.context().layoutVersion())
+            .setRoams(request.context().roams());
     if (!request.context().user().equals(ClientContext.DEFAULT.user())) {
       proto.setUser(request.context().user());
     }
@@ -139,7 +141,9 @@ public final class ForwardCodec {
         .in(
             new ClientContext(
                 proto.getDatabase(),
-                proto.hasUser() ? proto.getUser() : ClientContext.DEFAULT.user()));
+                proto.hasUser() ? proto.getUser() : ClientContext.DEFAULT.user(),
+                proto.getLayoutVersion(),
+                proto.getRoams()));
   }
 
   private static DetourProto toProto(FollowerRead followerRead) {

@@ -14,7 +14,6 @@ import io.starling.node.command.Command;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
-import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.ConnectionOrder;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Ordering;
@@ -160,12 +159,7 @@ class ClusterScanTest {
       List<byte[]> request = words("SCAN", cursor);
       List<Reply> replies = new ArrayList<>();
       new WholeKeyspace(
-              node,
-              node.layout(),
-              routing,
-              new Random(1),
-              NodeLevel.inMemory(2),
-              new RequestMemory(1 << 20))
+              node.spanning(), node.layouts(), routing, new Random(1), new RequestMemory(1 << 20))
           .submit(CommandTable.find(request.getFirst()), request, this, replies::add);
       Reply.Array keys = (Reply.Array) ((Reply.Array) replies.getFirst()).items().get(1);
       return keys.items().stream()
@@ -200,7 +194,7 @@ class ClusterScanTest {
 
     @Override
     public ConnectionOrder router() {
-      return new ConnectionOrder(node, Runnable::run);
+      return new ConnectionOrder(node, node.layouts(), Runnable::run);
     }
 
     @Override

@@ -30,6 +30,7 @@ import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
@@ -145,8 +146,8 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   }
 
   @Override
-  public SegmentLayout layout() {
-    return layout;
+  public KnownLayout layouts() {
+    return new KnownLayout(layout);
   }
 
   @Override
@@ -225,8 +226,11 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
   }
 
   AnyKeyRouting routing() {
-    return new AnyKeyRouting(
-        new SpanningCommands(layout, this, across().runner(), level, System::nanoTime));
+    return new AnyKeyRouting(spanning());
+  }
+
+  SpanningCommands spanning() {
+    return new SpanningCommands(this, across().runner(), level, System::nanoTime);
   }
 
   /** Its transactions find a segment without a primary. */
@@ -236,8 +240,8 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
     CommandServices services =
         new CommandServices() {
           @Override
-          public SegmentLayout layout() {
-            return layout;
+          public KnownLayout layouts() {
+            return new KnownLayout(layout);
           }
         };
     TransactionRunner driver =

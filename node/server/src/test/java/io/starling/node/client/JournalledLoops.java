@@ -43,6 +43,7 @@ import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.journal.FileJournal;
@@ -128,7 +129,7 @@ final class JournalledLoops implements AutoCloseable {
             level,
             /* catalog= */ null,
             /* access= */ null,
-            LAYOUT,
+            new KnownLayout(LAYOUT),
             /* scripting= */ null,
             /* wakeUps= */ null,
             /* snapshots= */ null,

@@ -29,7 +29,7 @@ class MultiKeyCoAccessTest {
         new Session(
             1,
             ConnectionSettings.of(TestPort.LIMITS, Credentials.OPEN, true, Levels.DEFAULT),
-            new ConnectionOrder((request, reply) -> {}, Runnable::run),
+            new ConnectionOrder((request, reply) -> {}, new FakeNode().layouts(), Runnable::run),
             sampler,
             Runnable::run);
     AnyKeyRouting routing = new FakeNode().routing();

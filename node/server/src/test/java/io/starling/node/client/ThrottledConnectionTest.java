@@ -21,7 +21,6 @@ import io.starling.node.client.server.ParameterTable;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.level.NodeLevel;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
 import io.starling.node.settings.ClusterPortSettings;
@@ -73,12 +72,7 @@ class ThrottledConnectionTest {
                     List.of()),
                 keys,
                 new WholeKeyspace(
-                    node,
-                    node.layout(),
-                    keys,
-                    new Random(7),
-                    NodeLevel.inMemory(2),
-                    memory.largeRequests())),
+                    node.spanning(), node.layouts(), keys, new Random(7), memory.largeRequests())),
             () -> settings,
             new ClientStatistics(metrics, node, new CommandStatistics()),
             metrics,

@@ -51,7 +51,7 @@ class SpanningReadTest {
               Credentials.OPEN,
               true,
               Levels.DEFAULT),
-          new ConnectionOrder(this::route, Runnable::run),
+          new ConnectionOrder(this::route, cluster.layouts(), Runnable::run),
           new ChainSampler(),
           later::add);
 
@@ -75,11 +75,7 @@ class SpanningReadTest {
     CompletableFuture<Reply> result = new CompletableFuture<>();
     new AnyKeyRouting(
             new SpanningCommands(
-                cluster.layout(),
-                this::route,
-                cluster.driver,
-                NodeLevel.inMemory(level),
-                () -> cluster.group.nanos))
+                this::route, cluster.driver, NodeLevel.inMemory(level), () -> cluster.group.nanos))
         .submit(CommandTable.find(arguments.getFirst()), arguments, session, result::complete);
     cluster.deliver();
     return result;

@@ -27,6 +27,7 @@ public record Reason(Kind kind, String sentence) {
     SHUTDOWN,
     OPERATOR,
     ROLLBACK,
+    LAYOUT,
     NOTE;
 
     public String label() {

@@ -197,6 +197,16 @@ public final class NodeForecaster implements Expectations {
         : known.predict(history, nowMillis);
   }
 
+  /**
+   * The highest of those predictions, given the present commands per second; 0 if there is none.
+   */
+  public double peakCommands(int segment, double present, long nowMillis) {
+    return predict(segment, nowMillis).stream()
+        .mapToDouble(each -> each.persistence() * present + each.offset())
+        .max()
+        .orElse(0);
+  }
+
   /** The demand of one of a segment's typical commands per second. */
   public Demand typicalCommand(int segment) {
     SegmentForecaster known = segments.get(segment);

@@ -2,9 +2,11 @@ package io.starling.node.control.placement;
 
 import io.starling.gossip.agreement.Configuration;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
@@ -19,6 +21,7 @@ public final class KnownConfigurations {
   private static final long SETTLING_NANOS = 5_000_000_000L;
 
   private final AtomicReferenceArray<@Nullable Known> bySegment;
+  private final AtomicInteger segmentCount;
   private final LongSupplier nanoTime;
   private final AtomicLong version = new AtomicLong();
   private volatile ConfigurationIndex index = ConfigurationIndex.of(0, List.of());
@@ -27,7 +30,8 @@ public final class KnownConfigurations {
    * @param nanoTime monotonic, in nanoseconds
    */
   public KnownConfigurations(int segmentCount, LongSupplier nanoTime) {
-    this.bySegment = new AtomicReferenceArray<>(segmentCount);
+    this.bySegment = new AtomicReferenceArray<>(SegmentLayout.capacityFor(segmentCount));
+    this.segmentCount = new AtomicInteger(segmentCount);
     this.nanoTime = nanoTime;
   }
 
@@ -42,6 +46,7 @@ public final class KnownConfigurations {
   public void learned(Configuration configuration) {
     long now = nanoTime.getAsLong();
     bySegment.updateAndGet(configuration.segment(), known -> merged(known, configuration, now));
+    segmentCount.accumulateAndGet(configuration.segment() + 1, Math::max);
     version.incrementAndGet();
   }
 
@@ -92,9 +97,9 @@ public final class KnownConfigurations {
     return all().stream().filter(Configuration::isFounding).toList();
   }
 
-  /** Number of segments of the cluster. */
+  /** Number of segments of the cluster. Splits raise it. */
   public int segmentCount() {
-    return bySegment.length();
+    return segmentCount.get();
   }
 
   /** The configuration of every segment that is known, in order. */
@@ -128,7 +133,7 @@ public final class KnownConfigurations {
     ConfigurationIndex cached = index;
     if (cached.version() != current) {
       List<Configuration> all = new ArrayList<>();
-      for (int segment = 0; segment < bySegment.length(); segment++) {
+      for (int segment = 0; segment < segmentCount(); segment++) {
         Configuration known = of(segment);
         if (known != null) {
           all.add(known);

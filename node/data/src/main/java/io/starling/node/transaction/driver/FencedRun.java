@@ -34,21 +34,23 @@ final class FencedRun extends LockingRun {
   private static final long RENEWAL_NANOS = Duration.ofMillis(HOLD_MILLIS / 4).toNanos();
 
   private final SortedMap<Integer, Lock.Builder> fences = new TreeMap<>();
+  private final List<DatabaseKey> keys;
   private final TransactionRunner.Read read;
 
   /** The attempt whose read is running. */
   private @Nullable StepSender reading;
 
   FencedRun(
-      TransactionDriver driver,
+      RunHost driver,
       List<DatabaseKey> keys,
       TransactionRunner.Read read,
       TransactionRunner.Listener listener) {
     super(driver, new Transaction(List.of(), ClientContext.DEFAULT, WriteLevel.QUORUM), listener);
     this.read = read;
+    this.keys = keys;
     SortedMap<Integer, Integer> bytes = new TreeMap<>();
     for (DatabaseKey key : keys) {
-      int segment = driver.services().layout().segmentOfKey(key.key().bytes());
+      int segment = reads().layout().segmentOfKey(key.key().bytes());
       Lock.Builder fence =
           fences.computeIfAbsent(segment, unused -> Lock.newBuilder().setFence(true));
       if (bytes.merge(segment, key.key().length() + Long.BYTES, Integer::sum) > KEYS_BYTES_MAX) {
@@ -59,6 +61,12 @@ final class FencedRun extends LockingRun {
     }
   }
 
+  @Override
+  LockingRun again(TransactionRunner.Listener listener) {
+    return new FencedRun(driver(), keys, read, listener);
+  }
+
+  @Override
   void start() {
     fences.keySet().forEach(reads()::of);
     advance();
@@ -101,7 +109,10 @@ final class FencedRun extends LockingRun {
                       toAll(
                           step ->
                               step.setLock(
-                                  Lock.newBuilder().setFence(true).setHoldMillis(HOLD_MILLIS))),
+                                  Lock.newBuilder()
+                                      .setFence(true)
+                                      .setHoldMillis(HOLD_MILLIS)
+                                      .setLayoutVersion(reads().layout().version()))),
                       ignored -> {});
                 }
                 renewLater(attempt, due ? driver().nanos() : renewedNanos);

@@ -14,12 +14,18 @@ import java.util.List;
 
 /** Carries out {@link TransactionRunner#atOneInstant}. */
 final class InstantRun extends LockingRun {
-  InstantRun(TransactionDriver driver, List<byte[]> command, TransactionRunner.Listener listener) {
+  InstantRun(RunHost driver, List<byte[]> command, TransactionRunner.Listener listener) {
     super(driver, new Transaction(command, ClientContext.DEFAULT, WriteLevel.QUORUM), listener);
   }
 
+  @Override
+  LockingRun again(TransactionRunner.Listener listener) {
+    return new InstantRun(driver(), transaction().arguments(), listener);
+  }
+
+  @Override
   void start() {
-    for (int segment = 0; segment < driver().services().layout().segmentCount(); segment++) {
+    for (int segment = 0; segment < reads().layout().segmentCount(); segment++) {
       reads().of(segment).needWhole();
     }
     advanceBehindBarriers();

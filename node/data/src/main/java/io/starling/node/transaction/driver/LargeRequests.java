@@ -27,6 +27,10 @@ final class LargeRequests {
     this.random = random;
   }
 
+  int stepBytes() {
+    return workers.settings().stepBytes();
+  }
+
   boolean isEnabled() {
     return workers.areEnabled();
   }

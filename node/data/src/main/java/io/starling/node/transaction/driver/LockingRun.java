@@ -1,5 +1,6 @@
 package io.starling.node.transaction.driver;
 
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.LargeLock;
@@ -12,6 +13,8 @@ import io.starling.node.transaction.evaluation.ReadSet;
 import io.starling.node.transaction.evaluation.SegmentReads;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +47,7 @@ abstract class LockingRun {
   private final Transaction transaction;
   private final TransactionRunner.Listener listener;
   private final long startedNanos;
-  private final ReadSet reads = new ReadSet();
+  private final ReadSet reads;
   private StepSender sender;
   private @Nullable SegmentBarriers barriers;
   private int holdFactor = 1;
@@ -59,12 +62,26 @@ abstract class LockingRun {
   private boolean finished;
 
   LockingRun(RunHost driver, Transaction transaction, TransactionRunner.Listener listener) {
+    this(driver, driver.services().layouts().get(), transaction, listener);
+  }
+
+  LockingRun(
+      RunHost driver,
+      SegmentLayout layout,
+      Transaction transaction,
+      TransactionRunner.Listener listener) {
     this.driver = driver;
-    this.transaction = transaction;
+    this.reads = new ReadSet(layout);
+    this.transaction = transaction.under(layout);
     this.listener = listener;
     this.startedNanos = driver.nanos();
     this.sender = driver.newAttempt(transaction.level());
   }
+
+  abstract void start();
+
+  /** A new run of the same request, by the node's latest layout. */
+  abstract LockingRun again(TransactionRunner.Listener listener);
 
   /** All that the read set needs is locked and read. */
   abstract void locked();
@@ -176,7 +193,11 @@ abstract class LockingRun {
     for (int segment : segments) {
       SegmentReads known = reads.of(segment);
       Lock.Builder lock =
-          request(segment).setWait(wait).setYields(yields).setHoldMillis(holdMillis());
+          request(segment)
+              .setWait(wait)
+              .setYields(yields)
+              .setHoldMillis(holdMillis())
+              .setLayoutVersion(reads.layout().version());
       if (known.grant() == 0) {
         lock.setWatch(transaction.watches().getOrDefault(segment, ""));
       }
@@ -200,6 +221,15 @@ abstract class LockingRun {
         contended.add(each.getKey());
       } else if (LargeLock.is(each.getValue())) {
         heldByLarge.add(each.getKey());
+      } else if (Misrouted.isStale(each.getValue())) {
+        // Transfers go up the slots, so the last segment to refuse has the latest layout.
+        reroute(
+            replies.reversed().entrySet().stream()
+                .filter(other -> Misrouted.isStale(other.getValue()))
+                .findFirst()
+                .orElse(each)
+                .getKey());
+        return;
       } else {
         failed(each.getValue());
         return;
@@ -222,8 +252,23 @@ abstract class LockingRun {
     }
   }
 
+  /** Each new run needs a later layout, which bounds their number. */
+  private void reroute(int refusing) {
+    KnownLayout known = driver.services().layouts();
+    Runnable startAgain =
+        () -> {
+          if (known.get().version() == reads.layout().version()) {
+            failed(Misrouted.STALE);
+          } else {
+            LockingRun next = again(abandon());
+            driver.execute(next, next::start);
+          }
+        };
+    sender.router().refreshLayout(refusing, known, reply -> driver.execute(this, startAgain));
+  }
+
   /** The wait may be long, so it must close nothing else. */
-  private void awaitLarge(int segment) {
+  void awaitLarge(int segment) {
     if (blockedNanos > driver.services().limits().lockTimeout().toNanos()) {
       driver.counters().timeouts().increment();
       abort(LargeLock.TIMED_OUT);
@@ -235,7 +280,7 @@ abstract class LockingRun {
     lock(List.of(segment), /* wait= */ true);
   }
 
-  private void queueAt(int contended) {
+  void queueAt(int contended) {
     driver.counters().waits().increment();
     conflicts++;
     if (needsBarrier(contended) && (barriers == null || !barriers.covers(contended))) {
@@ -265,7 +310,7 @@ abstract class LockingRun {
     List<Integer> segments =
         barriers == null
             ? reads.segments().stream().filter(this::needsBarrier).toList()
-            : IntStream.range(0, driver.services().layout().segmentCount()).boxed().toList();
+            : IntStream.range(0, reads.layout().segmentCount()).boxed().toList();
     if (barriers == null) {
       barriers = new SegmentBarriers(driver);
     }

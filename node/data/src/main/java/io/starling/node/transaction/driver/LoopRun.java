@@ -21,6 +21,8 @@ final class LoopRun extends TransactionRun {
   /** Longer values are fetched only if a command reads them, which takes another round. */
   private static final int VALUE_BYTES_MAX = 16 << 10;
 
+  private static final int SAMPLED_KEYS_MAX = 32;
+
   private final TransactionDriver loop;
   private final boolean mayOutgrow;
   private int rounds;
@@ -119,6 +121,9 @@ final class LoopRun extends TransactionRun {
   public void committed() {
     if (isScript()) {
       noteUnusedKeys();
+    }
+    if (reads().spansSegments() && loop.crossings().wantsNext()) {
+      loop.crossings().add(reads().usedKeys(SAMPLED_KEYS_MAX));
     }
     super.committed();
   }

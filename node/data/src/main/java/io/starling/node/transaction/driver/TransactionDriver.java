@@ -15,10 +15,14 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
+import io.starling.node.sketch.Reservoir;
+import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.Workers;
 import io.starling.node.transaction.evaluation.ReadSet;
+import io.starling.node.transaction.proto.TransactionProto.FindKeys;
+import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.TransactionId;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -64,6 +68,7 @@ public final class TransactionDriver implements TransactionRunner, RunHost {
   private final List<Task> delayed = new ArrayList<>();
   private final TransactionCounters counters = new TransactionCounters();
   private final UnusedKeys unusedKeys = new UnusedKeys();
+  private final Reservoir<List<Key>> crossings = new Reservoir<>(32);
   private final LargeRequests large;
   private long attempts;
   private long heldBytes;
@@ -120,17 +125,35 @@ public final class TransactionDriver implements TransactionRunner, RunHost {
   /** Runs a request for one segment that its primary has found {@link Outgrown}. */
   public void runLarge(SegmentRequest request, Consumer<Reply> receiver) {
     Transaction transaction = Transaction.of(request);
-    large.run(
-        Objects.requireNonNull(request.command()),
-        transaction,
-        random.nextLong(),
+    Command command = Objects.requireNonNull(request.command());
+    Listener listener =
         (reply, segments) -> {
           // One that has left its segment runs again, with the same watch.
           if (!ForeignKey.is(reply)) {
             transaction.watches().forEach(this::unwatch);
           }
           receiver.accept(reply);
-        });
+        };
+    if (request.context().roams()) {
+      start(command, transaction, listener);
+    } else {
+      large.run(command, transaction, random.nextLong(), listener);
+    }
+  }
+
+  /**
+   * Makes one attempt. The reply is the number of keys that have moved, or else why none has, or
+   * UNKNOWN.
+   */
+  public void changeLayout(LayoutChange change, Consumer<Reply> receiver) {
+    LayoutRun run = new LayoutRun(this, change, (reply, segments) -> receiver.accept(reply));
+    execute(run, run::start);
+  }
+
+  /** Sends one step of the search that must precede a transfer. */
+  public void findKeys(int source, FindKeys wanted, Consumer<Reply> receiver) {
+    StepSender sender = newAttempt(WriteLevel.QUORUM);
+    router.submit(sender.read(source, sender.step(0).setFindKeys(wanted)), receiver::accept);
   }
 
   private void unwatch(int segment, String token) {
@@ -242,7 +265,7 @@ public final class TransactionDriver implements TransactionRunner, RunHost {
     return counters;
   }
 
-  SegmentRouter router() {
+  public SegmentRouter router() {
     return router;
   }
 
@@ -252,6 +275,11 @@ public final class TransactionDriver implements TransactionRunner, RunHost {
 
   void needTick() {
     tickNeeded.run();
+  }
+
+  /** The keys of committed transactions across segments. */
+  public Reservoir<List<Key>> crossings() {
+    return crossings;
   }
 
   UnusedKeys unusedKeys() {

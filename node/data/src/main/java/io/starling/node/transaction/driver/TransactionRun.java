@@ -33,13 +33,10 @@ abstract class TransactionRun extends LockingRun implements TwoPhaseCommit.Liste
     this.seed = seed;
   }
 
-  /** The first round locks the declared and watched keys. */
-  abstract void start();
-
   /** Evaluates the request, whose reads are complete and have one time. */
   abstract void evaluate();
 
-  /** A new run of the same request. */
+  @Override
   abstract TransactionRun again(TransactionRunner.Listener listener);
 
   @Override
@@ -125,6 +122,6 @@ abstract class TransactionRun extends LockingRun implements TwoPhaseCommit.Liste
   }
 
   final int segmentOf(DatabaseKey key) {
-    return driver().services().layout().segmentOfKey(key.key().bytes());
+    return reads().layout().segmentOfKey(key.key().bytes());
   }
 }

@@ -106,7 +106,7 @@ record TwoPhaseCommit(
       return;
     }
     Changes own = changes.lastEntry().getValue().get();
-    boolean recorded = changes.size() > 1 || own.hasLog();
+    boolean recorded = changes.size() > 1 || own.hasLog() || !own.getLayout().isEmpty();
     Decide.Builder decide =
         Decide.newBuilder()
             .setChanges(own)

@@ -1,6 +1,5 @@
 package io.starling.node.transaction.evaluation;
 
-import com.google.protobuf.ByteString;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Changes.DatabaseChange;
@@ -79,16 +78,10 @@ final class ChangeLog {
   }
 
   private void stagePart() {
-    ByteString left = part.build().toByteString();
+    List<Page> pages = Steps.logPages(part.build(), lastPage, PAGE_STEPS_MAX * stepBytes);
     part = Changes.newBuilder();
     partBytes = 0;
-    while (!left.isEmpty()) {
-      int length = Math.min(left.size(), PAGE_STEPS_MAX * stepBytes);
-      byte[] page = new byte[1 + length];
-      page[0] = length < left.size() ? Steps.LOG_PART_GOES_ON : 0;
-      left.substring(0, length).copyTo(page, 1);
-      left = left.substring(length);
-      host.stage(segment, LOG_FILE, List.of(Steps.page(0, ++lastPage, page)));
-    }
+    lastPage += pages.size();
+    pages.forEach(page -> host.stage(segment, LOG_FILE, List.of(page)));
   }
 }

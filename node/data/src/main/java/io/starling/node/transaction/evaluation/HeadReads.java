@@ -12,6 +12,7 @@ import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import java.util.BitSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The heads that a transaction has read from one segment, and those that it still needs. */
@@ -145,5 +146,10 @@ final class HeadReads {
     for (int position = 0; position < known.keyCount(); position++) {
       need(known.nameAt(position), known.hasValue(position) && known.headerAt(position) != null);
     }
+  }
+
+  /** The keys that an evaluation has asked for. */
+  Stream<Key> usedKeys() {
+    return used.stream().mapToObj(position -> heads.nameAt(position).key());
   }
 }

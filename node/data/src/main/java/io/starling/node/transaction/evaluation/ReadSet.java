@@ -1,6 +1,8 @@
 package io.starling.node.transaction.evaluation;
 
 import io.starling.node.command.observe.DatabaseKey;
+import io.starling.storage.entry.Key;
+import io.starling.storage.id.SegmentLayout;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,16 @@ public final class ReadSet {
   private final ReplyGuesses.History guesses = new ReplyGuesses.History();
   private TransactionTime time = new TransactionTime();
   private long unlockCount;
+  private final SegmentLayout layout;
+
+  public ReadSet(SegmentLayout layout) {
+    this.layout = layout;
+  }
+
+  /** By which all of its keys are routed. */
+  public SegmentLayout layout() {
+    return layout;
+  }
 
   /** Makes the segment a participant. */
   public SegmentReads of(int segment) {
@@ -32,6 +44,18 @@ public final class ReadSet {
 
   public List<Integer> incomplete() {
     return segments.keySet().stream().filter(segment -> of(segment).isIncomplete()).toList();
+  }
+
+  public boolean spansSegments() {
+    return segments.size() > 1;
+  }
+
+  /** Some of the keys that an evaluation has asked for. */
+  public List<Key> usedKeys(int countMax) {
+    return segments.values().stream()
+        .flatMap(segment -> segment.heads().usedKeys())
+        .limit(countMax)
+        .toList();
   }
 
   /** Whether an evaluation has asked for a key. */

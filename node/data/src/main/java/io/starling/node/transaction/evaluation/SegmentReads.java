@@ -133,7 +133,7 @@ public final class SegmentReads {
     return backupsFull;
   }
 
-  boolean isOutOfMemory() {
+  public boolean isOutOfMemory() {
     return outOfMemory;
   }
 

@@ -77,7 +77,7 @@ record SpanningScans(
   /** Cursors are those of a SCAN outside a transaction. */
   private Reply scan(List<byte[]> arguments) {
     ScanCursor cursor =
-        ScanCursor.parse(arguments.get(1))
+        ScanCursor.parse(arguments.get(1), reads.layout())
             .orElseThrow(() -> new RefusedException("invalid cursor"));
     ScanOptions asked = ScanOptions.parse(arguments, 2, SCAN_COUNT_DEFAULT);
     ScanOptions options = new ScanOptions(SCAN_STEP_KEYS, asked.pattern(), asked.type());
@@ -89,7 +89,7 @@ record SpanningScans(
       cursor = new ScanCursor(cursor.segment() + (place == 0 ? 1 : 0), place);
     }
     return Reply.array(
-        Reply.Bulk.of(cursor.segment() < segments() ? cursor.toString() : "0"),
+        Reply.Bulk.of(cursor.segment() < segments() ? cursor.format(reads.layout()) : "0"),
         toReply(view, found));
   }
 
@@ -154,7 +154,7 @@ record SpanningScans(
   }
 
   private int segments() {
-    return view.services().layout().segmentCount();
+    return reads.layout().segmentCount();
   }
 
   private static void addOption(List<byte[]> arguments, String name, byte @Nullable [] value) {

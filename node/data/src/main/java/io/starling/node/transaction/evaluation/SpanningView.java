@@ -23,6 +23,7 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +77,7 @@ final class SpanningView implements SegmentView {
     this.undo = undo;
     this.budget = budget;
     this.pages = pages;
-    this.heads = new SpanningHeads(reads, pages, undo, budget, services.layout());
+    this.heads = new SpanningHeads(reads, pages, undo, budget, reads.layout());
     this.scans = new SpanningScans(this, reads, heads, budget);
     this.guesses = new ReplyGuesses(reads.guesses());
   }
@@ -154,17 +155,22 @@ final class SpanningView implements SegmentView {
         hasOneTime || !command.accepts(arguments.size())
             ? null
             : command.keys().firstKey(arguments);
-    return key == null ? reads.nowMillis() : reads.nowMillisIn(services.layout().segmentOfKey(key));
+    return key == null ? reads.nowMillis() : reads.nowMillisIn(reads.layout().segmentOfKey(key));
   }
 
   @Override
   public boolean holds(byte[] key) {
-    return holdsAllKeys() || services.layout().segmentOfKey(key) == onlySegment;
+    return holdsAllKeys() || reads.layout().segmentOfKey(key) == onlySegment;
+  }
+
+  @Override
+  public SegmentLayout layout() {
+    return reads.layout();
   }
 
   @Override
   public boolean holdsAllKeys() {
-    return onlySegment == Transaction.ANY_SEGMENT || services.layout().segmentCount() == 1;
+    return onlySegment == Transaction.ANY_SEGMENT || reads.layout().segmentCount() == 1;
   }
 
   @Override
@@ -265,7 +271,7 @@ final class SpanningView implements SegmentView {
   @Override
   public void useStaging(boolean on) {
     staging = on;
-    heads.stageIn(services.layout().segmentOfKey(Objects.requireNonNull(firstKey.get())));
+    heads.stageIn(reads.layout().segmentOfKey(Objects.requireNonNull(firstKey.get())));
   }
 
   private int database() {

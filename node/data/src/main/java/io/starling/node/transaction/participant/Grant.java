@@ -36,6 +36,7 @@ final class Grant {
   private String watch = "";
   private long heldUntilNanos;
   private @Nullable TransactionRecord intent;
+  private @Nullable LayoutLock layout;
   private boolean hasLog;
   private boolean pinned;
   private long bytes;
@@ -116,7 +117,18 @@ final class Grant {
   boolean has(Key stored) {
     return largeKeys == null
         ? keys.contains(stored)
-        : largeKeys.find(0, stored) != KeyIndex.ABSENT || restored.covers(stored);
+        : largeKeys.find(0, stored) != KeyIndex.ABSENT
+            || restored.covers(stored)
+            || (layout != null && layout.covers(stored));
+  }
+
+  /** Null unless it changes the layout. */
+  @Nullable LayoutLock layout() {
+    return layout;
+  }
+
+  void changes(LayoutLock lock) {
+    layout = lock;
   }
 
   /** Its locks as {@link LockHashes}; empty for the whole segment. */

@@ -15,6 +15,7 @@ import io.starling.node.transaction.proto.TransactionProto.Page;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionId;
 import io.starling.storage.keyspace.TransactionRecord;
 import java.util.ArrayList;
@@ -79,6 +80,9 @@ final class Intents {
     }
     if (changes.hasLog()) {
       keys.add(Staging.keyOf(id, Staging.LOG));
+    }
+    if (!changes.getLayout().isEmpty()) {
+      keys.add(StoredKeys.LAYOUT_LOCK);
     }
     return keys;
   }

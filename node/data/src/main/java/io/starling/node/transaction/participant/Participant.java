@@ -1,5 +1,6 @@
 package io.starling.node.transaction.participant;
 
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -9,10 +10,12 @@ import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.proto.TransactionProto.Barrier;
 import io.starling.node.transaction.proto.TransactionProto.Changes;
 import io.starling.node.transaction.proto.TransactionProto.Decide;
+import io.starling.node.transaction.proto.TransactionProto.ExportKeys;
 import io.starling.node.transaction.proto.TransactionProto.Fetch;
 import io.starling.node.transaction.proto.TransactionProto.Forget;
 import io.starling.node.transaction.proto.TransactionProto.Id;
 import io.starling.node.transaction.proto.TransactionProto.Ids;
+import io.starling.node.transaction.proto.TransactionProto.KeyBatch;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.node.transaction.proto.TransactionProto.Prepare;
@@ -34,6 +37,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +55,7 @@ public final class Participant {
   private final LockQueue queue;
   private final RecentChanges recentChanges;
   private final ExpiryMark expiryMark = new ExpiryMark();
+  private final KeySearch search;
   private final LongSupplier nanos;
   private final Function<TransactionRecord, Optional<Key>> lostPart;
 
@@ -67,7 +72,12 @@ public final class Participant {
     this.queue = queue;
     this.recentChanges = new RecentChanges(nanos.getAsLong());
     this.nanos = nanos;
+    this.search = new KeySearch(nanos);
     this.lostPart = lostPart;
+  }
+
+  public KeySearch search() {
+    return search;
   }
 
   public RecentChanges recentChanges() {
@@ -92,6 +102,9 @@ public final class Participant {
       case RELEASE -> release(view, id, any, step.getRelease());
       case FETCH -> fetch(view, required(named), step.getFetch());
       case STAGE -> stage(view, required(named), step.getStage());
+      case FIND_KEYS -> search.find(view, step.getFindKeys());
+      case EXPORT_KEYS -> exportKeys(view, required(named), step.getExportKeys());
+      case IMPORT_KEYS -> importKeys(view, required(named), step.getImportKeys());
       case PIN -> pin(exclusive(named, wait));
       case PREPARE -> prepare(view, exclusive(named, wait), step.getPrepare());
       case DECIDE -> decide(view, exclusive(named, wait), step.getDecide());
@@ -105,11 +118,11 @@ public final class Participant {
     };
   }
 
-  private static Grant required(@Nullable Grant grant) {
-    if (grant == null) {
+  private static <T> T required(@Nullable T named) {
+    if (named == null) {
       throw RefusedException.syntaxError();
     }
-    return grant;
+    return named;
   }
 
   /** Waits while a snapshot that has passed the grant holds the segment. */
@@ -139,6 +152,12 @@ public final class Participant {
       throw new RefusedException(
           ErrorCode.TRYAGAIN,
           "this segment takes no large request until it reaches feature level 3");
+    }
+    if (!lock.getNextLayout().isEmpty()) {
+      return lockLayout(view, id, lock, wait);
+    }
+    if (view.layout().generation(view.segment()) > lock.getLayoutVersion()) {
+      return Misrouted.STALE;
     }
     List<Key> keys = new ArrayList<>();
     lock.getKeysList().forEach(name -> keys.add(Intents.storedKey(view, name)));
@@ -171,6 +190,60 @@ public final class Participant {
     return new Reply.Bulk(reply.build().toByteArray());
   }
 
+  /** Segment 0 takes part in every change, so only one can follow a version. */
+  private Reply lockLayout(CommandView view, TransactionId id, Lock lock, LockWait wait) {
+    if (view.layout().version() > lock.getLayoutVersion()) {
+      return Misrouted.STALE;
+    }
+    Reply refusal =
+        new LockRequest(locks, queue, lock, null, wait)
+            .refusal(List.of(lock.getWholeSegment() ? LockTable.WHOLE : StoredKeys.LAYOUT_LOCK));
+    if (refusal != null) {
+      return refusal;
+    }
+    if (view.layout().version() < lock.getStoredVersionMin()) {
+      throw new RefusedException(
+          "segment " + view.segment() + " has lost its layout, and awaits its repair");
+    }
+    if (lock.getWholeSegment() && view.storedEntries().hasStagedValues()) {
+      throw new RefusedException("a value is being loaded in pieces");
+    }
+    Grant grant = locks.open(id, wait.ticket(), Grant.Kind.LARGE);
+    renew(grant, lock.getHoldMillis());
+    locks.lock(grant, StoredKeys.LAYOUT_LOCK);
+    grant.changes(new LayoutLock(view, lock.getNextLayout()));
+    view.dependOnAllWrites();
+    return new Reply.Bulk(
+        Locked.newBuilder()
+            .setGrant(grant.token())
+            .setOutOfMemory(view.primary().memoryRefusal() != null)
+            .build()
+            .toByteArray());
+  }
+
+  private Reply exportKeys(CommandView view, Grant grant, ExportKeys export) {
+    renew(grant, export.getHoldMillis());
+    LayoutLock layout = required(grant.layout());
+    Stream<Key> heads =
+        export.getBatch() == 0 ? search.take(view, layout.next(), export.getKeys()) : null;
+    if (heads != null) {
+      layout.beginExport(view, heads, export.getStepBytes());
+    }
+    return layout.exportBatch(view, export.getBatch(), pages -> addStaged(view, grant, pages));
+  }
+
+  private Reply importKeys(CommandView view, Grant grant, KeyBatch batch) {
+    renew(grant, batch.getHoldMillis());
+    return required(grant.layout()).importBatch(batch, pages -> addStaged(view, grant, pages));
+  }
+
+  private static void installLayout(CommandView view, Grant grant) {
+    LayoutLock layout = grant.layout();
+    if (layout != null) {
+      layout.install(view);
+    }
+  }
+
   private void renew(Grant grant, int holdMillis) {
     grant.holdUntil(nanos.getAsLong() + Duration.ofMillis(holdMillis).toNanos());
   }
@@ -184,10 +257,14 @@ public final class Participant {
 
   private Reply stage(CommandView view, Grant grant, Stage stage) {
     renew(grant, stage.getHoldMillis());
+    addStaged(view, grant, stage);
+    return Reply.OK;
+  }
+
+  private void addStaged(CommandView view, Grant grant, Stage stage) {
     locks.lock(grant, Staging.keyOf(grant.id(), stage.getFile()));
     grant.staged(stage.getFile());
     new Staging(view, grant.id()).add(stage);
-    return Reply.OK;
   }
 
   private void read(
@@ -275,6 +352,7 @@ public final class Participant {
     } else {
       locks.release(grant);
       Intents.apply(view, grant.id(), decide.getChanges());
+      installLayout(view, grant);
     }
     if (decide.getParticipantsCount() > 0) {
       recentChanges.note(decide.getChanges(), nanos.getAsLong());
@@ -301,6 +379,8 @@ public final class Participant {
       staging.discard(grant.lastStagedFile());
     } else if (!Intents.apply(view, grant.id(), changesOf(view, grant, intent))) {
       return StepStatus.PENDING.reply();
+    } else {
+      installLayout(view, grant);
     }
     Intents.remove(view.storedEntries(), intent);
     return Reply.OK;
@@ -363,6 +443,9 @@ public final class Participant {
         Grant grant = locks.open(intent.id(), /* ticket= */ -1, kind);
         grant.prepared(intent, changes);
         grant.restoreLocks(changes.getLog().getLockHashes());
+        if (!changes.getLayout().isEmpty()) {
+          grant.changes(new LayoutLock(view, changes.getLayout()));
+        }
         keys.forEach(stored -> locks.lock(grant, stored));
       }
     }

@@ -28,7 +28,7 @@ public final class RecentChanges {
   /** A transaction that holds all of its locks has brought these changes. */
   void note(Changes changes, long nowNanos) {
     anyKeyNanos = nowNanos;
-    if (changes.getDatabasesCount() > 0 || changes.hasLog()) {
+    if (changes.getDatabasesCount() > 0 || changes.hasLog() || !changes.getLayout().isEmpty()) {
       allKeysNanos = nowNanos;
       bySlotNanos = null;
       return;

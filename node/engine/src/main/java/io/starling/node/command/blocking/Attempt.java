@@ -2,6 +2,7 @@ package io.starling.node.command.blocking;
 
 import io.starling.node.command.Access;
 import io.starling.node.command.ForeignKey;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
@@ -90,6 +91,8 @@ final class Attempt {
       end(Guard.LOOK_BACK);
     } else if (Outgrown.is(reply) || ForeignKey.is(reply)) {
       runAsTransaction();
+    } else if (reply.equals(Misrouted.KEY_MOVED)) {
+      part.refreshLayout(answer -> end(answer instanceof Reply.Failure ? answer : reply));
     } else if (call.leavesReceipt() && is(ErrorCode.UNKNOWN, reply)) {
       unknown = reply;
       recallAtNanos = 0;

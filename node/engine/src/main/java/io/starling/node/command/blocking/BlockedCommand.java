@@ -1,5 +1,6 @@
 package io.starling.node.command.blocking;
 
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.reply.ErrorCode;
@@ -255,6 +256,10 @@ public final class BlockedCommand {
       part.guardWith(Guard.NONE);
       if (!abandoned) {
         defer(part);
+      }
+    } else if (reply.equals(Misrouted.KEY_MOVED)) {
+      if (!abandoned) {
+        parts.regroup(part);
       }
     } else if (reply.equals(Attempt.TRY_AGAIN)) {
       tryAgain(part);

@@ -12,6 +12,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.Effect;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.NestedEvaluator;
 import io.starling.node.command.Row;
 import io.starling.node.command.SegmentView;
@@ -69,9 +70,25 @@ public final class BlockingAttempts {
     if (call.leavesReceipt() && Receipts.isSettled(view, request)) {
       return Reply.failure(ErrorCode.TRYAGAIN, "the attempt was given up before it arrived");
     }
+    if (hasMovedKey(view, call)) {
+      return Misrouted.KEY_MOVED;
+    }
     return request.hasTicket()
         ? laterAttempt(view, request, call)
         : withReceipt(view, request, call, firstAttempt(view, request, call));
+  }
+
+  /** A key that a transfer holds may be arriving here. */
+  private static boolean hasMovedKey(SegmentView view, BlockingCall call) {
+    if (view.layout().version() > 0) {
+      for (byte[] key : call.keys()) {
+        DatabaseKey name = new DatabaseKey(view.context().database(), Key.of(key));
+        if (!view.primary().isHeldByLargeRequest(name) && !view.holds(key)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   private static Reply withReceipt(
@@ -157,6 +174,9 @@ public final class BlockingAttempts {
   private Reply renew(SegmentView view, List<byte[]> arguments) {
     WaitRequest request = WaitRequest.decode(arguments);
     BlockingCall call = callOf(request);
+    if (hasMovedKey(view, call)) {
+      return Misrouted.KEY_MOVED;
+    }
     Interest interest = interest(view, request, call);
     view.primary().waits().register(interest);
     Finding finding =

@@ -42,6 +42,9 @@ public final class LocalWaits {
 
     int segmentOfKey(byte[] key);
 
+    /** Learns the layout that a segment has, and tells the reply to that query. */
+    void refreshLayout(int segment, Consumer<Reply> reply);
+
     /** The node, and a number that it has never used, at which wake-ups reach {@link #wake}. */
     WaiterId nextWaiter();
 
@@ -52,7 +55,7 @@ public final class LocalWaits {
     void scheduleTick();
   }
 
-  private record LineId(DatabaseKey key, ValueType type) {}
+  private record LineId(DatabaseKey key, ValueType type, int segment) {}
 
   private final Host host;
   private final Map<Long, Registration> registrations = new LinkedHashMap<>();
@@ -152,8 +155,8 @@ public final class LocalWaits {
     registrations.remove(registration.id().number());
   }
 
-  @Nullable SharedLine line(DatabaseKey key, ValueType type) {
-    return lines.get(new LineId(key, type));
+  @Nullable SharedLine line(DatabaseKey key, ValueType type, int segment) {
+    return lines.get(new LineId(key, type, segment));
   }
 
   /**
@@ -163,7 +166,8 @@ public final class LocalWaits {
    */
   void openLine(DatabaseKey key, ValueType type, int segment, List<byte[]> command) {
     lines.computeIfAbsent(
-        new LineId(key, type), id -> SharedLine.open(this, segment, key.database(), type, command));
+        new LineId(key, type, segment),
+        id -> SharedLine.open(this, segment, key.database(), type, command));
   }
 
   void advanceSoon(BlockedCommand command) {

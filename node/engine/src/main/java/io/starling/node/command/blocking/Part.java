@@ -1,8 +1,10 @@
 package io.starling.node.command.blocking;
 
+import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.ValueType;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,9 @@ final class Part implements Registration.Holder {
 
   private boolean failedBefore;
 
+  /** It has left a line for another segment, and has yet to see its key. */
+  private boolean unconfirmed;
+
   Part(Parts parts, int segment, int from, int to) {
     this.parts = parts;
     this.segment = segment;
@@ -57,6 +62,34 @@ final class Part implements Registration.Holder {
 
   List<byte[]> arguments() {
     return parts.call().narrowedTo(from, to);
+  }
+
+  /**
+   * Takes over some of its keys in another segment, with its ticket and its resolved stream ids.
+   */
+  Part successor(int newSegment, int newFrom, int newTo) {
+    Part next = new Part(parts, newSegment, newFrom, newTo);
+    if (isWaiting()) {
+      WaitRequest known =
+          line == null
+              ? Objects.requireNonNull(request)
+              : line.request(Objects.requireNonNull(member).ticket(), arguments());
+      List<byte[]> command =
+          BlockingCall.of(parts.call().command(), known.command())
+              .narrowedTo(newFrom - from, newTo - from);
+      Registration registration = parts.waits().register(newSegment, next);
+      next.own = registration;
+      next.blocked(
+          new WaitRequest(
+              registration.id(), AttemptId.NONE, known.ticket(), known.type(), command));
+      next.unconfirmed = !isConfirmed();
+      registration.ask(Registration.Request.RENEWAL);
+    }
+    return next;
+  }
+
+  void refreshLayout(Consumer<Reply> reply) {
+    parts.waits().host().refreshLayout(segment, reply);
   }
 
   void guardWith(Guard next) {
@@ -86,7 +119,7 @@ final class Part implements Registration.Holder {
    * pushed before the command, and it may neither pass them nor time out.
    */
   boolean isConfirmed() {
-    return line == null || foundEmpty || line.wasEmptySince(parts.startedAt());
+    return line == null ? !unconfirmed : foundEmpty || line.wasEmptySince(parts.startedAt());
   }
 
   boolean isNextInLine() {
@@ -147,6 +180,8 @@ final class Part implements Registration.Holder {
     if (line == null) {
       request = next;
       needsCancel = true;
+      unconfirmed = false;
+      skipsLine = false;
       Objects.requireNonNull(own).activate();
       return;
     }
@@ -183,6 +218,7 @@ final class Part implements Registration.Holder {
     if (line != null) {
       closeOwn();
     }
+    skipsLine = false;
     registration().attemptFailed();
   }
 
@@ -228,6 +264,7 @@ final class Part implements Registration.Holder {
 
   @Override
   public void found(Finding finding, long askedAt, long clock) {
+    unconfirmed &= finding != Finding.EMPTY;
     if (finding == Finding.READY) {
       wakeOnce();
     }

@@ -155,14 +155,14 @@ final class Parts {
 
   private SharedLine lineOfNext() {
     DatabaseKey key = keyOf(parts.get(passed));
-    SharedLine line = waits.line(key, type);
+    SharedLine line = waits.line(key, type, parts.get(passed).segment());
     if (line != null) {
       return line;
     }
     for (Part each : parts.subList(passed, Math.min(parts.size(), passed + OPENED_MAX))) {
       waits.openLine(keyOf(each), type, each.segment(), each.arguments());
     }
-    return Objects.requireNonNull(waits.line(key, type));
+    return Objects.requireNonNull(waits.line(key, type, parts.get(passed).segment()));
   }
 
   private DatabaseKey keyOf(Part part) {
@@ -187,11 +187,35 @@ final class Parts {
   /** An attempt found nothing. */
   void blocked(Part part, WaitRequest next) {
     type = next.type();
-    SharedLine line = shared && !part.isWaiting() ? waits.line(keyOf(part), type) : null;
+    SharedLine line =
+        shared && !part.isWaiting() ? waits.line(keyOf(part), type, part.segment()) : null;
     if (line != null) {
       line.refresh();
     }
     part.blocked(next);
+  }
+
+  /** Replaces a part whose keys have moved. One that was waiting keeps its place in line. */
+  void regroup(Part moved) {
+    List<byte[]> keys = call.keys();
+    List<Part> successors = new ArrayList<>();
+    int end = moved.from() + moved.keyCount();
+    int from = moved.from();
+    while (from < end) {
+      int segment = waits.host().segmentOfKey(keys.get(from));
+      int to = from + 1;
+      while (!shared && to < end && waits.host().segmentOfKey(keys.get(to)) == segment) {
+        to++;
+      }
+      successors.add(moved.successor(segment, from, to));
+      from = to;
+    }
+    int index = parts.indexOf(moved);
+    parts.remove(index);
+    parts.addAll(index, successors);
+    passed = moved.isWaiting() ? passed + successors.size() - 1 : index;
+    woken -= moved.wokenAt() == 0 ? 0 : 1;
+    moved.close(waits.host().nanos());
   }
 
   /** Notes the wake-up of a part, and returns its stamp. */

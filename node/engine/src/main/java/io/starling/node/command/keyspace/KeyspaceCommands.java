@@ -42,6 +42,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.ExecutionScope.Sweep;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.Row;
 import io.starling.node.command.spec.HitRule;
 import java.util.List;
@@ -227,6 +228,7 @@ public final class KeyspaceCommands {
           internal(SEGMENT_COUNT, 1, READ_FAST, WholeSegment::count).traits(LEVEL_ONE),
           internal(SEGMENT_STATS, 1, READ_FAST, WholeSegment::stats)
               .traits(LEVEL_ONE, UNMETERED, STATISTICS),
+          internal(Misrouted.QUERY, 2, READ_FAST, WholeSegment::layout).traits(UNMETERED),
           internal("segment.swapdb", 3, EDIT_SLOW, Databases::swap),
           internal("segment.flush", 1, EDIT_SLOW, Databases::flushDatabase).traits(LEVEL_ONE),
           internal("segment.flushall", 1, EDIT_SLOW, Databases::flushAll).traits(LEVEL_ONE));

@@ -1,35 +1,57 @@
 package io.starling.node.command.keyspace;
 
 import io.starling.node.command.SegmentView;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Where a SCAN over many segments goes on. As text a number of at most 63 bits, which every client
- * keeps: the segment above, the place in the segment below. The place is one in the keyspace, so it
- * is still right after another member became primary. Zero is the beginning, and the end.
+ * Where a SCAN over many segments goes on. The place is one in the keyspace, so it is still right
+ * after another member became primary.
  *
- * @param segment 0 or more; a client may send one that does not exist
+ * <p>As text it is a number below 2^53, which every client keeps: from the top, the low bits of the
+ * layout's count of descents, the segment, and the place. Zero is the beginning, and the end.
+ *
  * @param place 0 to {@link SegmentView#CURSOR_LIMIT} - 1
  */
 public record ScanCursor(int segment, long place) {
   public static final ScanCursor START = new ScanCursor(0, 0);
 
-  /** Reads what {@link #toString} wrote; empty for what it never writes. */
-  public static Optional<ScanCursor> parse(byte[] text) {
+  private static final int STAMPS = 1 << 11;
+
+  /**
+   * Reads what {@link #format} wrote; empty if it is no number. If keys have moved to a segment
+   * that the scan has reached, it goes back there.
+   */
+  public static Optional<ScanCursor> parse(byte[] text, SegmentLayout layout) {
+    long number;
     try {
-      long number = Long.parseUnsignedLong(new String(text, StandardCharsets.US_ASCII));
-      long segment = Long.divideUnsigned(number, SegmentView.CURSOR_LIMIT);
-      long place = Long.remainderUnsigned(number, SegmentView.CURSOR_LIMIT);
-      int bounded = (int) Math.min(segment, Integer.MAX_VALUE);
-      return Optional.of(new ScanCursor(bounded, place));
+      number = Long.parseUnsignedLong(new String(text, StandardCharsets.US_ASCII));
     } catch (NumberFormatException notANumber) {
       return Optional.empty();
     }
+    long high = Long.divideUnsigned(number, SegmentView.CURSOR_LIMIT);
+    int capacity = SegmentLayout.capacityFor(layout.segmentCount());
+    int segment = (int) (high % capacity);
+    Layout state = layout.state();
+    long seen =
+        state.getDescents() - (long) Math.floorMod(state.getDescents() - high / capacity, STAMPS);
+    for (int lower = 0; lower <= segment && lower < state.getLastDescentsCount(); lower++) {
+      if (state.getLastDescents(lower) > Math.max(0, seen)) {
+        return Optional.of(new ScanCursor(lower, 0));
+      }
+    }
+    // The last segment is always asked, because it tells if another one was added.
+    return Optional.of(
+        segment < layout.segmentCount()
+            ? new ScanCursor(segment, Long.remainderUnsigned(number, SegmentView.CURSOR_LIMIT))
+            : new ScanCursor(layout.segmentCount() - 1, SegmentView.CURSOR_LIMIT - 1));
   }
 
-  @Override
-  public String toString() {
-    return Long.toString(segment * SegmentView.CURSOR_LIMIT + place);
+  public String format(SegmentLayout layout) {
+    long stamp = equals(START) ? 0 : layout.state().getDescents() % STAMPS;
+    long high = stamp * SegmentLayout.capacityFor(layout.segmentCount()) + segment;
+    return Long.toString(high * SegmentView.CURSOR_LIMIT + place);
   }
 }

@@ -33,6 +33,13 @@ final class WholeSegment {
 
   private WholeSegment() {}
 
+  /** See {@link Misrouted#QUERY}. */
+  static Reply layout(SegmentView view, List<byte[]> arguments) {
+    return view.layout().version() > Integers.parse(arguments.get(1))
+        ? new Reply.Bulk(view.layout().state().toByteArray())
+        : Reply.NIL;
+  }
+
   static Reply count(SegmentView view, List<byte[]> arguments) {
     return Reply.number(view.keyStatistics().keys());
   }

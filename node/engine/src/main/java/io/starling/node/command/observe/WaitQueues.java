@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -240,6 +241,16 @@ public final class WaitQueues {
   public void changed(DatabaseKey key) {
     for (String name : queues.getOrDefault(key, Collections.emptyMap()).keySet()) {
       due.add(new QueueId(key, name));
+    }
+  }
+
+  /** Some keys now belong to another segment. Their waiters find that out when they come. */
+  public void moved(Predicate<DatabaseKey> which) {
+    for (Registration each : List.copyOf(registrations.values())) {
+      if (each.interest().keys().stream().anyMatch(which)) {
+        remove(each.interest().waiter());
+        wake.accept(each.interest().waiter());
+      }
     }
   }
 

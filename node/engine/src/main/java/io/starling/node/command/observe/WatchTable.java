@@ -121,6 +121,11 @@ public final class WatchTable {
     }
   }
 
+  /** Some keys now belong to another segment. */
+  public void moved(Predicate<DatabaseKey> which) {
+    tokensByKey.keySet().stream().filter(which).toList().forEach(this::changed);
+  }
+
   public void changed(DatabaseKey key) {
     Set<String> tokens = tokensByKey.get(key);
     if (tokens != null) {

@@ -37,11 +37,10 @@ final class LookupPattern {
   }
 
   /**
-   * The string or hash field that the pattern names for an element; null if there is none.
-   *
-   * @param segment the one that is being evaluated; a key elsewhere is refused
+   * The string or hash field that the pattern names for an element; null if there is none. A key of
+   * another segment is refused.
    */
-  byte @Nullable [] lookUp(SegmentView view, int segment, byte[] element) {
+  byte @Nullable [] lookUp(SegmentView view, byte[] element) {
     if (!namesKeys()) {
       return pattern.length == 1 && pattern[0] == '#' ? element : null;
     }
@@ -53,7 +52,7 @@ final class LookupPattern {
                 .put(element)
                 .put(pattern, star + 1, keyEnd - star - 1)
                 .array());
-    if (!view.holdsAllKeys() && view.services().layout().segmentOfKey(key.bytes()) != segment) {
+    if (!view.holdsAllKeys() && !view.holds(key.bytes())) {
       throw ForeignKey.accessed(key.bytes());
     }
     Entry entry = view.get(key);

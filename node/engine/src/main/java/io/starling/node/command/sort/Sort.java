@@ -32,12 +32,10 @@ final class Sort {
 
   private final SegmentView view;
   private final SortOptions options;
-  private final int segment;
 
   private Sort(SegmentView view, List<byte[]> arguments, boolean mayStore) {
     this.view = view;
     this.options = SortOptions.parse(arguments, mayStore);
-    this.segment = view.services().layout().segmentOfKey(arguments.get(1));
   }
 
   static Reply sort(SegmentView view, List<byte[]> arguments) {
@@ -131,7 +129,7 @@ final class Sort {
   /** Adds an element with its score, or with the length of its text. A text of BY precedes it. */
   private void weigh(byte[] element, boolean alphabetic, ItemBuffer items) {
     LookupPattern by = options.by();
-    byte[] weight = by == null ? element : by.lookUp(view, segment, element);
+    byte[] weight = by == null ? element : by.lookUp(view, element);
     view.charge(unitsOf(weight));
     if (!alphabetic) {
       items.addScored(element, weight == null ? 0 : Doubles.parseLenient(weight, 0, NOT_A_NUMBER));
@@ -172,7 +170,7 @@ final class Sort {
       output.add(element);
     }
     for (LookupPattern get : options.gets()) {
-      byte[] value = get.lookUp(view, segment, element);
+      byte[] value = get.lookUp(view, element);
       view.charge(unitsOf(value));
       output.add(value);
     }

@@ -66,6 +66,9 @@ public enum Trait {
   TRANSACTION_STEP,
   /** No client is waiting for its work, so it counts in no load, latency or error figure. */
   UNMETERED,
+  /** Its first argument names a watch. With no key after that, it holds under any layout. */
+  WATCH_TOKEN,
+
   /** It only counts keys for INFO. */
   STATISTICS;
 

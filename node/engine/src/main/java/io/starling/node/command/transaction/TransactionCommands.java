@@ -26,6 +26,7 @@ import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.NestedEvaluator;
 import io.starling.node.command.Row;
 import io.starling.node.command.SegmentCommand;
@@ -90,9 +91,11 @@ public final class TransactionCommands {
     return Stream.of(
             Access.rows(TransactionRequests.EXEC, -2, ofCommands, this::exec, CARRIES_TRANSACTION),
             CommandGroup.INTERNAL.of(
-                Row.internal(TransactionRequests.WATCH, -2, READ_SLOW, TransactionCommands::watch),
+                Row.internal(TransactionRequests.WATCH, -2, READ_SLOW, TransactionCommands::watch)
+                    .traits(Trait.WATCH_TOKEN),
                 Row.internal(
-                    TransactionRequests.UNWATCH, 2, READ_SLOW, TransactionCommands::unwatch)),
+                        TransactionRequests.UNWATCH, 2, READ_SLOW, TransactionCommands::unwatch)
+                    .traits(Trait.WATCH_TOKEN)),
             Access.rows(TransactionRequests.STEP, -2, afterMessage, step, TRANSACTION_STEP))
         .flatMap(List::stream)
         .toList();
@@ -166,7 +169,7 @@ public final class TransactionCommands {
     if (command.scope() instanceof ExecutionScope.ByEverySegment
         && command.is(CommandFlag.WRITE)
         && !view.isLarge()
-        && view.services().layout().segmentCount() == 1) {
+        && view.layout().segmentCount() == 1) {
       // A key that this transaction created and now flushes leaves no trace in its write.
       view.primary().watches().closeUnlessIntact(key -> view.typeOf(key) != null);
     }
@@ -178,6 +181,9 @@ public final class TransactionCommands {
     for (byte[] name : request.subList(2, request.size())) {
       DatabaseKey key = new DatabaseKey(view.context().database(), Key.of(name));
       keys.put(key, view.header(key.key()) != null);
+      if (!view.holds(name)) {
+        return Misrouted.KEY_MOVED;
+      }
     }
     WatchTable watches = view.primary().watches();
     String given = TransactionRequests.tokenOf(request);

@@ -83,6 +83,11 @@ class FakeCluster {
     }
 
     @Override
+    public void refreshLayout(int segment, Consumer<Reply> reply) {
+      throw new AssertionError("no key moves here");
+    }
+
+    @Override
     public WaiterId nextWaiter() {
       return new WaiterId(new NodeId(1, index), ++sequence);
     }

@@ -22,6 +22,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.SegmentLayout;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class BlockedClients implements ConnectionExtension {
     this.cluster = cluster;
     this.seed = seed;
 
-    this.epochs = new long[cluster.layout().segmentCount()];
+    this.epochs = new long[SegmentLayout.capacityFor(cluster.layout().segmentCount())];
   }
 
   @Override
@@ -188,7 +189,7 @@ public final class BlockedClients implements ConnectionExtension {
     }
     checkEpochsSoon();
     BitSet changed = new BitSet();
-    for (int segment = 0; segment < epochs.length; segment++) {
+    for (int segment = 0; segment < cluster.layout().segmentCount(); segment++) {
       long epoch = cluster.placement(segment).epoch();
       changed.set(segment, epoch != epochs[segment]);
       epochs[segment] = epoch;

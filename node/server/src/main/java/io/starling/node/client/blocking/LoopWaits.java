@@ -73,6 +73,11 @@ final class LoopWaits implements LocalWaits.Host {
   }
 
   @Override
+  public void refreshLayout(int segment, Consumer<Reply> reply) {
+    router.refreshLayout(segment, cluster.layouts(), reply);
+  }
+
+  @Override
   public WaiterId nextWaiter() {
     nextNumber += LOOPS_MAX;
     return new WaiterId(cluster.self(), nextNumber);

@@ -1,6 +1,7 @@
 package io.starling.node.client.cluster;
 
 import io.starling.node.routing.ReadShare;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
@@ -15,7 +16,11 @@ public interface ClusterView {
   NodeId self();
 
   /** How slots are cut into segments. */
-  SegmentLayout layout();
+  KnownLayout layouts();
+
+  default SegmentLayout layout() {
+    return layouts().get();
+  }
 
   /** All known nodes, this one included, in the order of their ids. */
   List<ClusterNode> nodes();

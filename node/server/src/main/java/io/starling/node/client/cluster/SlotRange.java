@@ -15,12 +15,11 @@ import java.util.function.Predicate;
 record SlotRange(int first, int last, SegmentPlacement placement) {
   /** All slots of the cluster, in as few runs as possible, in order. */
   static List<SlotRange> all(ClusterView view) {
-    SegmentLayout layout = view.layout();
+
     List<SlotRange> ranges = new ArrayList<>();
-    for (int segment = 0; segment < layout.segmentCount(); segment++) {
+    for (SegmentLayout.Range slots : view.layout().ranges()) {
       SlotRange next =
-          new SlotRange(
-              layout.firstSlot(segment), layout.lastSlot(segment), view.placement(segment));
+          new SlotRange(slots.first(), slots.end() - 1, view.placement(slots.segment()));
       Optional<SlotRange> joined =
           ranges.isEmpty() ? Optional.empty() : ranges.getLast().join(next);
       joined.ifPresent(range -> ranges.removeLast());

@@ -92,6 +92,8 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
                 transaction,
                 (answer, segments) -> {
                   segments.forEach(session::accesses);
+                  // No segment would tell a connection that sends only transactions of a new group.
+                  session.router().catchUp();
                   reply.receive(answer);
                 }));
   }

@@ -15,6 +15,7 @@ import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.Ordering;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.id.SegmentLayout;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,7 @@ public final class Session implements Caller {
 
   private boolean authenticated;
   private RespVersion version = RespVersion.RESP2;
+  private SegmentLayout layout;
   private Levels levels;
   private Ordering ordering;
   private ClientContext context = ClientContext.DEFAULT;
@@ -83,6 +85,13 @@ public final class Session implements Caller {
     this.orderingAtFirst = settings.ordering();
     this.ordering = orderingAtFirst;
     this.authenticated = !settings.credentials().required();
+    this.layout = router.layout();
+    setContext(context);
+    router.onAdoption(
+        () -> {
+          layout = router.layout();
+          setContext(context);
+        });
   }
 
   /** RESET: as if it had just begun. */
@@ -92,7 +101,7 @@ public final class Session implements Caller {
     multiRefused = false;
     levels = levelsAtFirst;
     ordering = orderingAtFirst;
-    context = ClientContext.DEFAULT;
+    setContext(ClientContext.DEFAULT);
     readsFromMembers = false;
     asking = false;
     refusing = false;
@@ -159,7 +168,13 @@ public final class Session implements Caller {
   }
 
   public void setContext(ClientContext changed) {
-    context = changed;
+    context =
+        changed.layoutVersion() == layout.version() ? changed : changed.routedBy(layout.version());
+  }
+
+  @Override
+  public SegmentLayout layout() {
+    return layout;
   }
 
   public void ask(Levels wanted) {

@@ -7,27 +7,22 @@ import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
-import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The plain port: any node answers for any key. */
 public final class AnyKeyRouting implements KeyRouting {
   private final SpanningCommands spanning;
-  private final SegmentLayout layout;
-  private final IntUnaryOperator segmentOfSlot;
 
   public AnyKeyRouting(SpanningCommands spanning) {
     this.spanning = spanning;
-    this.layout = spanning.layout();
-    this.segmentOfSlot = layout::segmentOfSlot;
   }
 
   @Override
   public void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    int segment = KeySlots.common(command.keys(), arguments, segmentOfSlot);
+    int segment = KeySlots.common(command.keys(), arguments, caller.layout());
     if (segment != KeySlots.APART) {
       Reply refusal = Limits.refusal(arguments);
       if (refusal != null) {
@@ -42,13 +37,13 @@ public final class AnyKeyRouting implements KeyRouting {
   }
 
   @Override
-  public int segmentForRun(int slot, Caller caller) {
-    return layout.segmentOfSlot(slot);
+  public boolean takesInRun(int owner, IntSupplier slot, Caller caller) {
+    return true;
   }
 
   @Override
   public @Nullable Reply misrouting(List<byte[]> keys, Access access, Caller caller) {
-    return KeySlots.common(keys, segmentOfSlot) == KeySlots.APART ? CROSS_SLOT : null;
+    return KeySlots.common(keys, caller.layout()) == KeySlots.APART ? CROSS_SLOT : null;
   }
 
   private void split(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
@@ -60,7 +55,7 @@ public final class AnyKeyRouting implements KeyRouting {
     int step = command.keys().step();
     if ((arguments.size() - command.keys().first()) % step != 0) {
       // A key without its value: whichever segment evaluates it says so.
-      int segment = layout.segmentOfKey(arguments.get(command.keys().first()));
+      int segment = caller.layout().segmentOfKey(arguments.get(command.keys().first()));
       caller.router().submit(caller.request(segment, command, arguments), reply);
       return;
     }

@@ -6,6 +6,7 @@ import io.starling.node.routing.ConnectionOrder;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 
 /** What a connection has asked for beside its command. */
@@ -17,6 +18,11 @@ public interface Caller {
 
   /** Takes its commands on keys to their segments. */
   ConnectionOrder router();
+
+  /** By which its requests are routed. {@link #context} has the same version. */
+  default SegmentLayout layout() {
+    return router().layout();
+  }
 
   /** Runs a task in its event loop after some milliseconds. Any thread. */
   void runLater(Runnable task);

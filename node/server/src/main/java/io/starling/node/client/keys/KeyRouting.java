@@ -8,6 +8,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes commands on keys to the segments that hold them. */
@@ -27,11 +28,8 @@ public interface KeyRouting {
    */
   void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply);
 
-  /**
-   * The segment of a slot, if a command on one key of it needs nothing but to be submitted there;
-   * otherwise -1.
-   */
-  int segmentForRun(int slot, Caller caller);
+  /** Whether a command on one key of a segment needs nothing but to be submitted there. */
+  boolean takesInRun(int owner, IntSupplier slot, Caller caller);
 
   /** Whether KEYS, DBSIZE and RANDOMKEY include this segment. */
   boolean covers(int segment);

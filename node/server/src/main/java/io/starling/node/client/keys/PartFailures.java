@@ -1,5 +1,6 @@
 package io.starling.node.client.keys;
 
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import org.jspecify.annotations.Nullable;
@@ -11,11 +12,18 @@ import org.jspecify.annotations.Nullable;
 final class PartFailures {
   private Reply.@Nullable Failure first;
   private boolean unknown;
+  private boolean stale;
   private boolean succeeded;
 
   void add(Reply.Failure failure) {
+    stale = (first == null || stale) && Misrouted.isStale(failure);
     first = first == null ? failure : first;
     unknown |= failure.code() == ErrorCode.UNKNOWN;
+  }
+
+  /** Whether a transfer was the only obstacle. */
+  boolean areStale() {
+    return stale;
   }
 
   void addSuccess() {
@@ -32,14 +40,12 @@ final class PartFailures {
     if (failure == null) {
       throw new IllegalStateException("no part has failed");
     }
-    boolean partial = write && (succeeded || unknown);
-    return partial
-        ? Reply.failure(
-            ErrorCode.UNKNOWN,
-            "command may be partially applied across segments: "
-                + failure.code()
-                + ' '
-                + failure.text())
-        : failure;
+    return write && (succeeded || unknown) ? partial(failure) : failure;
+  }
+
+  static Reply partial(Reply.Failure cause) {
+    return Reply.failure(
+        ErrorCode.UNKNOWN,
+        "command may be partially applied across segments: " + cause.code() + ' ' + cause.text());
   }
 }

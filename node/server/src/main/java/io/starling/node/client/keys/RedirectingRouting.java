@@ -18,9 +18,10 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +44,7 @@ public final class RedirectingRouting implements KeyRouting {
 
   @Override
   public void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    int slot = KeySlots.common(command.keys(), arguments, IntUnaryOperator.identity());
+    int slot = KeySlots.common(command.keys(), arguments, KeySlots.SLOTS);
     if (slot == KeySlots.APART) {
       reply.receive(CROSS_SLOT);
       return;
@@ -58,7 +59,7 @@ public final class RedirectingRouting implements KeyRouting {
     scans.onKeyCommand(caller.scanState());
     SegmentPlacement placement = view.placement(segment);
     boolean asking = caller.takeAsking();
-    SegmentRouter router = caller.router();
+    SegmentRouter router = routerOf(caller);
     if (placement.primary().equals(view.self())) {
       ReadShare share = view.readShare(segment);
       if (share != null
@@ -77,7 +78,7 @@ public final class RedirectingRouting implements KeyRouting {
     } else if (mayReadHere(command, caller, placement)) {
       Levels anyCopy = new Levels(caller.levels().write(), ReadLevel.ONE);
       router.submit(new SegmentRequest(segment, arguments, anyCopy).in(caller.context()), reply);
-    } else if (view.isSettled(segment)) {
+    } else if (isSettled(segment)) {
       redirectOrSubmit(
           redirection(ErrorCode.MOVED, slot, placement.primary()),
           () -> router.submit(caller.request(segment, command, arguments), reply),
@@ -88,17 +89,16 @@ public final class RedirectingRouting implements KeyRouting {
   }
 
   @Override
-  public int segmentForRun(int slot, Caller caller) {
-    int segment = view.layout().segmentOfSlot(slot);
+  public boolean takesInRun(int owner, IntSupplier slot, Caller caller) {
+    SegmentLayout layout = view.layout();
+    int segment = layout.version() == 0 ? owner : layout.segmentOfSlot(slot.getAsInt());
     scans.onKeyCommand(caller.scanState());
-    return view.placement(segment).primary().equals(view.self()) && view.readShare(segment) == null
-        ? segment
-        : -1;
+    return view.placement(segment).primary().equals(view.self()) && view.readShare(segment) == null;
   }
 
   @Override
   public @Nullable Reply misrouting(List<byte[]> keys, Access access, Caller caller) {
-    int slot = KeySlots.common(keys, IntUnaryOperator.identity());
+    int slot = KeySlots.common(keys, KeySlots.SLOTS);
     if (slot == KeySlots.APART) {
       return CROSS_SLOT;
     }
@@ -107,11 +107,33 @@ public final class RedirectingRouting implements KeyRouting {
     boolean served =
         keys.isEmpty()
             || placement.primary().equals(view.self())
-            || !view.isSettled(segment)
+            || !isSettled(segment)
             || (access == Access.READ
                 && caller.readsFromMembers()
                 && placement.members().contains(view.self()));
     return served ? null : redirection(ErrorCode.MOVED, slot, placement.primary());
+  }
+
+  /** Redirections follow the slot alone. A grouped key is forwarded to its owner. */
+  private SegmentRouter routerOf(Caller caller) {
+    return view.layout().version() == 0
+        ? caller.router()
+        : (request, reply) ->
+            caller
+                .router()
+                .submit(
+                    request.isAtOwner(caller.layout())
+                        ? request
+                        : request.reroutedBy(caller.layout()),
+                    reply);
+  }
+
+  /**
+   * The primary of a segment that has just gained slots may not know that, and send the client
+   * back.
+   */
+  private boolean isSettled(int segment) {
+    return view.isSettled(segment) && !scans.hasJustGained(segment);
   }
 
   /** A read that is sent elsewhere would be passed by the writes behind it. */

@@ -2,11 +2,14 @@ package io.starling.node.client.keys;
 
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.cluster.SegmentPlacement;
+import io.starling.node.command.ClientContext;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which segments a SCAN on the cluster port includes.
@@ -30,12 +34,15 @@ import java.util.function.LongSupplier;
  *       in that time.
  * </ul>
  *
- * <p>The cost is duplicate keys, which SCAN permits. One event loop calls {@link #sample}; any
- * thread may ask.
+ * <p>Every node also scans a segment that has gained keys from another within the window. The cost
+ * is duplicate keys, which SCAN permits. One event loop calls {@link #sample}; any thread may ask.
  */
 public final class ScanCoverage {
   /** Segments beyond this many in one sample are assumed to hold keys. */
   private static final int COUNTS_PER_SAMPLE_MAX = 1024;
+
+  /** For every node to learn a layout. */
+  private static final Duration SETTLING = Duration.ofSeconds(5);
 
   private static final List<byte[]> COUNT = List.of(WholeKeyspace.ascii("segment.count"));
 
@@ -44,11 +51,15 @@ public final class ScanCoverage {
   private final long windowNanos;
   private final LongSupplier nanoTime;
   private final AtomicReferenceArray<Role> roles;
+  private final AtomicReferenceArray<@Nullable Gain> gains;
   private volatile Map<NodeId, Long> primarySinceNanos = Collections.emptyMap();
   private volatile long sampledNanos;
 
   /** This node's primary role for a segment, as of the last sample. */
   private sealed interface Role {}
+
+  /** When this node saw that a version of the layout had given keys to a segment. */
+  private record Gain(int version, long seenNanos) {}
 
   private record NeverHeld() implements Role {}
 
@@ -63,7 +74,9 @@ public final class ScanCoverage {
     this.router = router;
     this.windowNanos = window.toNanos();
     this.nanoTime = nanoTime;
-    this.roles = new AtomicReferenceArray<>(view.layout().segmentCount());
+    this.roles =
+        new AtomicReferenceArray<>(SegmentLayout.capacityFor(view.layout().segmentCount()));
+    this.gains = new AtomicReferenceArray<>(roles.length());
     for (int segment = 0; segment < roles.length(); segment++) {
       roles.set(segment, new NeverHeld());
     }
@@ -81,7 +94,8 @@ public final class ScanCoverage {
     long now = nanoTime.getAsLong();
     Map<NodeId, Long> primaries = new TreeMap<>();
     int counts = 0;
-    for (int segment = 0; segment < roles.length(); segment++) {
+    for (int segment = 0; segment < view.layout().segmentCount(); segment++) {
+      Gain unused = latestGain(segment);
       SegmentPlacement placement = view.placement(segment);
       primaries.putIfAbsent(
           placement.primary(), primarySinceNanos.getOrDefault(placement.primary(), now));
@@ -107,7 +121,8 @@ public final class ScanCoverage {
    */
   private void checkEmpty(int segment, Lost lost) {
     router.submit(
-        new SegmentRequest(segment, COUNT, Levels.DEFAULT),
+        new SegmentRequest(segment, COUNT, Levels.DEFAULT)
+            .in(ClientContext.DEFAULT.routedBy(view.layout().version())),
         reply -> {
           if (reply instanceof Reply.Number keys && keys.value() == 0) {
             roles.compareAndSet(segment, lost, new Lost(lost.atNanos(), /* foundEmpty= */ true));
@@ -125,11 +140,34 @@ public final class ScanCoverage {
     ScanState.Iteration scan = connection.step(first, nanoTime.getAsLong(), windowNanos);
     return segment ->
         leads(segment)
+            || (windowNanos > 0 && hasGainedSince(segment, scan.startNanos() - windowNanos))
             || switch (roles.get(segment)) {
               case NeverHeld never -> false;
               case Held untilJustNow -> true;
               case Lost lost -> isRecent(lost, scan) || isAtUnknownNode(segment, lost, scan);
             };
+  }
+
+  boolean hasJustGained(int segment) {
+    return hasGainedSince(segment, nanoTime.getAsLong() - SETTLING.toNanos());
+  }
+
+  private boolean hasGainedSince(int segment, long nanos) {
+    Gain gain = latestGain(segment);
+    return gain != null && gain.seenNanos() - nanos > 0;
+  }
+
+  private @Nullable Gain latestGain(int segment) {
+    Layout layout = view.layout().state();
+    int version = segment < layout.getGainedAtCount() ? layout.getGainedAt(segment) : 0;
+    return version == 0
+        ? null
+        : gains.updateAndGet(
+            segment,
+            seen ->
+                seen != null && seen.version() >= version
+                    ? seen
+                    : new Gain(version, nanoTime.getAsLong()));
   }
 
   private boolean isRecent(Lost lost, ScanState.Iteration scan) {

@@ -6,6 +6,7 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.id.SegmentLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,13 +26,20 @@ final class ScanStep {
   private static final byte[] SCAN = WholeKeyspace.ascii("segment.scan");
 
   private final SegmentRouter router;
+  private final SegmentLayout layout;
   private final int[] segments;
   private final List<byte[]> arguments;
   private final Levels levels;
   private final List<Reply> found = new ArrayList<>();
   private int questions;
 
-  ScanStep(SegmentRouter router, int[] segments, List<byte[]> arguments, Levels levels) {
+  ScanStep(
+      SegmentRouter router,
+      SegmentLayout layout,
+      int[] segments,
+      List<byte[]> arguments,
+      Levels levels) {
+    this.layout = layout;
     this.router = router;
     this.segments = segments;
     this.arguments = arguments;
@@ -66,7 +74,7 @@ final class ScanStep {
   }
 
   private Reply answer(ScanCursor next) {
-    return new Reply.Array(List.of(Reply.Bulk.of(next.toString()), new Reply.Array(found)));
+    return new Reply.Array(List.of(Reply.Bulk.of(next.format(layout)), new Reply.Array(found)));
   }
 
   /** COUNT, if it was given and makes sense; whether it does the segment says. */

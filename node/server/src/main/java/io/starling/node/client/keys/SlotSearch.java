@@ -9,21 +9,22 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of one slot, found page by page in its segment. */
+/** The keys of one slot, found page by page in its segment and in the homes of groups. */
 final class SlotSearch {
   private static final byte[] COUNT = WholeKeyspace.ascii("segment.count-in-slot");
   private static final byte[] KEYS = WholeKeyspace.ascii("segment.keys-in-slot");
 
   private final SegmentRouter router;
-  private final int segment;
+  private final int[] segments;
   private final int slot;
   private final Levels levels;
   private final List<Reply> found = new ArrayList<>();
   private long count;
+  private int at;
 
-  SlotSearch(SegmentRouter router, int segment, int slot, Levels levels) {
+  SlotSearch(SegmentRouter router, int[] segments, int slot, Levels levels) {
     this.router = router;
-    this.segment = segment;
+    this.segments = segments;
     this.slot = slot;
     this.levels = levels;
   }
@@ -40,7 +41,7 @@ final class SlotSearch {
   private SegmentRequest question(byte[] name, long place) {
     byte[] cursor = WholeKeyspace.ascii(Long.toString(place));
     byte[] wanted = WholeKeyspace.ascii(Integer.toString(slot));
-    return new SegmentRequest(segment, List.of(name, wanted, cursor), levels);
+    return new SegmentRequest(segments[at], List.of(name, wanted, cursor), levels);
   }
 
   private @Nullable SegmentRequest afterCount(Reply answer, ReplyReceiver reply) {
@@ -50,7 +51,7 @@ final class SlotSearch {
     }
     SegmentPage page = SegmentPage.of(array);
     count += ((Reply.Number) page.found()).value();
-    if (page.isLast()) {
+    if (page.isLast() && ++at == segments.length) {
       reply.receive(Reply.number(count));
       return null;
     }
@@ -68,7 +69,7 @@ final class SlotSearch {
         found.add(key);
       }
     }
-    if (page.isLast() || found.size() >= keyCountMax) {
+    if ((page.isLast() && ++at == segments.length) || found.size() >= keyCountMax) {
       reply.receive(new Reply.Array(found));
       return null;
     }

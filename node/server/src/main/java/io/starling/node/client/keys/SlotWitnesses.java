@@ -4,7 +4,7 @@ import io.starling.node.command.Command;
 import io.starling.storage.id.HashSlot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 
 /** Finds, of any number of keys, the one or two that show whether all are in one slot. */
 public final class SlotWitnesses {
@@ -14,20 +14,21 @@ public final class SlotWitnesses {
   /** Of the keys of one command. */
   public static List<byte[]> of(Command command, List<byte[]> arguments) {
     SlotWitnesses witnesses = new SlotWitnesses();
-    witnesses.add(command, arguments, slot -> {});
+    witnesses.add(command, arguments, key -> {});
     return witnesses.keys();
   }
 
   /**
-   * @param slots is told the slot of each key
+   * @param visitor is shown each key
    */
-  public void add(Command command, List<byte[]> arguments, IntConsumer slots) {
+  public void add(Command command, List<byte[]> arguments, Consumer<byte[]> visitor) {
     for (byte[] key : command.keys().viewOf(arguments)) {
-      slots.accept(add(key));
+      add(key);
+      visitor.accept(key);
     }
   }
 
-  private int add(byte[] key) {
+  private void add(byte[] key) {
     int slot = HashSlot.of(key);
     if (keys.isEmpty()) {
       firstSlot = slot;
@@ -35,7 +36,6 @@ public final class SlotWitnesses {
     } else if (keys.size() == 1 && slot != firstSlot) {
       keys.add(key);
     }
-    return slot;
   }
 
   /** The first key, and the first that is in another slot. */

@@ -13,7 +13,6 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.storage.id.FeatureLevel;
-import io.starling.storage.id.SegmentLayout;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -25,11 +24,7 @@ import java.util.function.LongSupplier;
  * @param nanos a monotonic clock
  */
 public record SpanningCommands(
-    SegmentLayout layout,
-    SegmentRouter router,
-    TransactionRunner transactions,
-    NodeLevel level,
-    LongSupplier nanos) {
+    SegmentRouter router, TransactionRunner transactions, NodeLevel level, LongSupplier nanos) {
   void submit(
       Command command, Split split, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
     boolean reads = command.is(CommandFlag.READONLY);
@@ -40,7 +35,7 @@ public record SpanningCommands(
       new SpanningRead(this, command, split, arguments, caller, reply).start();
     } else {
       SplitReply merged = new SplitReply(command, split, reply);
-      Collection<SplitReply.Part> parts = merged.plan(arguments, layout, caller::accesses);
+      Collection<SplitReply.Part> parts = merged.plan(arguments, caller.layout(), caller::accesses);
       if (merged.accepts(parts)) {
         for (SplitReply.Part part : parts) {
           caller
@@ -68,6 +63,7 @@ public record SpanningCommands(
         new Transaction(arguments, caller.context(), caller.levels().write()),
         (answer, segments) -> {
           segments.forEach(caller::accesses);
+          caller.router().catchUp();
           reply.receive(answer);
         });
   }

@@ -3,6 +3,7 @@ package io.starling.node.client.keys;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope.Split;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.Outgrown;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.Reply;
@@ -75,7 +76,7 @@ final class SpanningRead implements ReplyReceiver {
 
   void start() {
     SplitReply merged = SplitReply.outgrowing(command, split, this);
-    Collection<SplitReply.Part> parts = merged.plan(arguments, node.layout(), caller::accesses);
+    Collection<SplitReply.Part> parts = merged.plan(arguments, caller.layout(), caller::accesses);
     if (!merged.accepts(parts)) {
       return;
     }
@@ -144,7 +145,10 @@ final class SpanningRead implements ReplyReceiver {
   @Override
   public void receive(Reply merged) {
     long elapsed = node.nanos().getAsLong() - startedNanos;
-    if (merged instanceof Reply.Failure || quietNanos > elapsed + elapsed / DRIFT_MARGIN) {
+    // Parts that were routed again may share a segment, whose own transactions no quiet time shows.
+    boolean rerouted = !mayBeStale && caller.layout().version() != context.layoutVersion();
+    if (merged instanceof Reply.Failure
+        || (!rerouted && quietNanos > elapsed + elapsed / DRIFT_MARGIN)) {
       finish(merged);
       return;
     }
@@ -162,17 +166,17 @@ final class SpanningRead implements ReplyReceiver {
    */
   private void readAgain(Consumer<Reply> result) {
     SplitReply merged = SplitReply.outgrowing(command, split, result::accept);
+    ClientContext routed = context.routedBy(caller.layout().version());
     byte[] name = CheckedReads.nameOf(command);
-    for (SplitReply.Part part : merged.plan(arguments, node.layout(), segment -> {})) {
+    for (SplitReply.Part part : merged.plan(arguments, caller.layout(), segment -> {})) {
       node.router()
           .submit(
-              part.request(name, levels, connection | SECOND_ROUND, context),
-              new CheckedPart(part));
+              part.request(name, levels, connection | SECOND_ROUND, routed), new CheckedPart(part));
     }
   }
 
   private void finish(Reply reply) {
-    if (Outgrown.is(reply)) {
+    if (Outgrown.is(reply) || Misrouted.isStale(reply)) {
       runWhole();
     } else {
       answer(reply);

@@ -1,8 +1,11 @@
 package io.starling.node.client.keys;
 
+import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.ExecutionScope;
+import io.starling.node.command.Misrouted;
+import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.keyspace.Databases;
 import io.starling.node.command.keyspace.ScanCursor;
@@ -14,6 +17,9 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.RequestMemory;
+import io.starling.node.transaction.Transaction;
+import io.starling.node.transaction.TransactionRunner;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.SegmentLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -23,12 +29,14 @@ import java.util.stream.IntStream;
 
 /** Commands about all keys: a series of internal requests to the segments that the port covers. */
 public final class WholeKeyspace {
+  private static final int PLAIN_PASSES_MAX = 4;
   private static final byte[] COUNT = ascii("segment.count");
   private static final byte[] FLUSH = ascii("segment.flush");
   private static final byte[] FLUSH_ALL = ascii("segment.flushall");
 
   private final SegmentRouter router;
-  private final SegmentLayout layout;
+  private final KnownLayout layouts;
+  private final TransactionRunner transactions;
   private final KeyRouting routing;
   private final RandomGenerator random;
   private final NodeLevel level;
@@ -40,110 +48,194 @@ public final class WholeKeyspace {
    * @param random for RANDOMKEY; used in several threads
    */
   public WholeKeyspace(
-      SegmentRouter router,
-      SegmentLayout layout,
+      SpanningCommands node,
+      KnownLayout layouts,
       KeyRouting routing,
       RandomGenerator random,
-      NodeLevel level,
       RequestMemory memory) {
     this.memory = memory;
-    this.level = level;
-    this.router = router;
-    this.layout = layout;
+    this.level = node.level();
+    this.router = node.router();
+    this.transactions = node.transactions();
+    this.layouts = layouts;
     this.routing = routing;
     this.random = random;
   }
 
   /** Answers a command that is evaluated by every segment. */
   public void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    Levels levels = caller.levels();
-    SegmentRouter selected = router.in(caller.context());
+    submit(command, arguments, caller, reply, 1);
+  }
+
+  private void submit(
+      Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply, int passes) {
+    var kind = ((ExecutionScope.ByEverySegment) command.scope()).sweep();
+
+    Runnable again = () -> submit(command, arguments, caller, reply, passes + 1);
+    // A long pass might never fit between two transfers, and keys can slip behind a flush.
+    ReplyReceiver flushed =
+        answer ->
+            reply.receive(
+                answer instanceof Reply.Failure failure ? PartFailures.partial(failure) : answer);
+    Pass pass =
+        switch (kind) {
+          case SCAN, RANDOM_KEY, SWAP_DATABASES -> new Pass(caller.context(), reply, again);
+          case KEYS, COUNT ->
+              new Pass(
+                  caller.context(),
+                  reply,
+                  () ->
+                      (passes >= PLAIN_PASSES_MAX && coversAll()
+                              ? atomically(arguments, caller, reply)
+                              : again)
+                          .run());
+          case FLUSH_DATABASE, FLUSH_ALL ->
+              new Pass(
+                  caller.context(),
+                  answer -> (Misrouted.isStale(answer) ? flushed : reply).receive(answer),
+                  atomically(arguments, caller, flushed));
+        };
     Runnable answer =
-        switch (((ExecutionScope.ByEverySegment) command.scope()).sweep()) {
-          case SCAN -> () -> scan(arguments, caller, reply);
+        switch (kind) {
+          case SCAN -> () -> scan(arguments, caller, pass);
           case KEYS ->
               () ->
-                  new KeysSearch(selected, coveredSegments(), caller, memory, reply)
+                  new KeysSearch(pass, pass.segments(routing::covers), caller, memory, pass)
                       .start(arguments.get(1));
           case RANDOM_KEY ->
-              () -> new RandomKeySearch(selected, coveredSegments(), levels, reply).start(random);
-          case COUNT -> () -> count(caller, reply);
-          case FLUSH_DATABASE -> () -> flush(FLUSH, arguments, caller, reply);
+              () ->
+                  new RandomKeySearch(pass, pass.segments(routing::covers), caller.levels(), pass)
+                      .start(random);
+          case COUNT -> () -> count(caller, pass);
+          case FLUSH_DATABASE -> () -> flush(FLUSH, arguments, caller, pass);
           // Level 1 has one database, and its primaries know only the flush of one.
           case FLUSH_ALL ->
-              () -> flush(level.hasDataTypes() ? FLUSH_ALL : FLUSH, arguments, caller, reply);
+              () -> flush(level.hasDataTypes() ? FLUSH_ALL : FLUSH, arguments, caller, pass);
           // The plain port runs it as a transaction, and the cluster port refuses it.
           case SWAP_DATABASES -> () -> reply.receive(CommandErrors.unknownCommand(arguments));
         };
     answer.run();
   }
 
+  private boolean coversAll() {
+    return IntStream.range(0, layouts.get().segmentCount()).allMatch(routing::covers);
+  }
+
+  private Runnable atomically(List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
+    return () ->
+        transactions.run(
+            new Transaction(arguments, caller.context(), caller.levels().write()),
+            (answer, segments) -> reply.receive(answer));
+  }
+
   /** Number of keys in a slot; the slot exists. */
   public void countInSlot(int slot, Levels levels, ReplyReceiver reply) {
-    new SlotSearch(router, layout.segmentOfSlot(slot), slot, levels).count(reply);
+    Pass pass = new Pass(ClientContext.DEFAULT, reply, () -> countInSlot(slot, levels, reply));
+    new SlotSearch(pass, pass.layout.segmentsOfSlot(slot), slot, levels).count(pass);
   }
 
   /** At most {@code keyCountMax} keys of a slot; the slot exists. */
   public void keysInSlot(int slot, long keyCountMax, Levels levels, ReplyReceiver reply) {
-    new SlotSearch(router, layout.segmentOfSlot(slot), slot, levels).keys(keyCountMax, reply);
+    Pass pass =
+        new Pass(ClientContext.DEFAULT, reply, () -> keysInSlot(slot, keyCountMax, levels, reply));
+    new SlotSearch(pass, pass.layout.segmentsOfSlot(slot), slot, levels).keys(keyCountMax, pass);
   }
 
-  private void scan(List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    ScanCursor.parse(arguments.get(1))
+  private void scan(List<byte[]> arguments, Caller caller, Pass pass) {
+    ScanCursor.parse(arguments.get(1), pass.layout)
         .ifPresentOrElse(
             cursor -> {
               int[] scanned =
-                  segments(routing.scannedSegments(caller, cursor.equals(ScanCursor.START)));
-              new ScanStep(router.in(caller.context()), scanned, arguments, caller.levels())
-                  .from(cursor, reply);
+                  pass.segments(
+                      routing.scannedSegments(caller, Ascii.spells(arguments.get(1), "0")));
+              new ScanStep(pass, pass.layout, scanned, arguments, caller.levels())
+                  .from(cursor, pass);
             },
-            () -> reply.receive(Reply.failure(ErrorCode.ERR, "invalid cursor")));
+            () -> pass.receive(Reply.failure(ErrorCode.ERR, "invalid cursor")));
   }
 
-  private void count(Caller caller, ReplyReceiver reply) {
-    sweep(
-        List.of(COUNT),
-        coveredSegments(),
+  private void count(Caller caller, Pass pass) {
+    pass.sweep(
+        COUNT,
+        routing::covers,
         caller,
         (failures, sum) ->
-            reply.receive(failures.any() ? failures.merged(false) : Reply.number(sum)));
+            pass.receive(failures.any() ? failures.merged(false) : Reply.number(sum)));
   }
 
   /**
    * Flushes the whole cluster on either port: a client may not know every primary, and roles move
    * while it asks them.
    */
-  private void flush(
-      byte[] internalCommand, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
+  private void flush(byte[] internalCommand, List<byte[]> arguments, Caller caller, Pass pass) {
     try {
       Databases.checkFlushMode(arguments);
     } catch (RefusedException refused) {
-      reply.receive(Reply.failure(refused.code(), refused.text()));
+      pass.receive(Reply.failure(refused.code(), refused.text()));
       return;
     }
-    sweep(
-        List.of(internalCommand),
-        segments(segment -> true),
+    pass.sweep(
+        internalCommand,
+        segment -> true,
         caller,
-        (failures, sum) -> reply.receive(failures.any() ? failures.merged(true) : Reply.OK));
+        (failures, sum) ->
+            pass.receive(failures.any() ? failures.merged(!failures.areStale()) : Reply.OK));
   }
 
-  private void sweep(
-      List<byte[]> request, int[] segments, Caller caller, SegmentSweep.Outcome outcome) {
-    new SegmentSweep(
-            router.in(caller.context()),
-            segments,
-            new SegmentRequest(0, request, caller.levels()),
-            outcome)
-        .start();
-  }
+  /** The requests of one command by one layout. Each further pass needs a later one. */
+  private final class Pass implements SegmentRouter, ReplyReceiver {
+    private final SegmentLayout layout = layouts.get();
+    private final ClientContext context;
+    private final ReplyReceiver client;
+    private final Runnable ifStale;
+    private int refusing;
 
-  private int[] coveredSegments() {
-    return segments(routing::covers);
-  }
+    Pass(ClientContext context, ReplyReceiver client, Runnable ifStale) {
+      this.context = context.routedBy(layout.version());
+      this.client = client;
+      this.ifStale = ifStale;
+    }
 
-  private int[] segments(IntPredicate wanted) {
-    return IntStream.range(0, layout.segmentCount()).filter(wanted).toArray();
+    int[] segments(IntPredicate wanted) {
+      return IntStream.range(0, layout.segmentCount()).filter(wanted).toArray();
+    }
+
+    void sweep(byte[] command, IntPredicate wanted, Caller caller, SegmentSweep.Outcome outcome) {
+      new SegmentSweep(
+              this,
+              segments(wanted),
+              new SegmentRequest(0, List.of(command), caller.levels()),
+              outcome)
+          .start();
+    }
+
+    @Override
+    public void submit(SegmentRequest request, ReplyReceiver receiver) {
+      router.submit(
+          request.in(context),
+          reply -> {
+            refusing = Misrouted.isStale(reply) ? request.segment() : refusing;
+            receiver.receive(reply);
+          });
+    }
+
+    @Override
+    public void receive(Reply reply) {
+      if (!Misrouted.isStale(reply)) {
+        client.receive(reply);
+        return;
+      }
+      router.refreshLayout(
+          refusing,
+          layouts,
+          ignored -> {
+            if (layouts.get().version() > layout.version()) {
+              ifStale.run();
+            } else {
+              client.receive(reply);
+            }
+          });
+    }
   }
 
   static byte[] ascii(String text) {

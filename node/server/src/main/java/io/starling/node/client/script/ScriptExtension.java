@@ -17,7 +17,6 @@ import io.starling.node.command.spec.Trait;
 import io.starling.node.resp.ArgumentList;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.script.Scripting;
-import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,10 +49,9 @@ public final class ScriptExtension implements ConnectionExtension {
   /**
    * @param outOfMemory whether this node is over its limit and evicts nothing
    */
-  public ScriptExtension(
-      Scripting scripting, SegmentLayout layout, CrossSegment across, BooleanSupplier outOfMemory) {
+  public ScriptExtension(Scripting scripting, CrossSegment across, BooleanSupplier outOfMemory) {
     this.scripting = scripting;
-    this.routing = new ScriptRouting(layout, across, new ScriptLocality(scripting.scripts()));
+    this.routing = new ScriptRouting(across, new ScriptLocality(scripting.scripts()));
     this.outOfMemory = outOfMemory;
   }
 

@@ -1,8 +1,7 @@
 package io.starling.node.client.script;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.starling.node.script.ScriptRegistry;
+import io.starling.storage.id.HashSlot;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -42,10 +41,12 @@ final class ScriptLocality {
     return runs;
   }
 
-  private static boolean hasHashTag(byte[] key) {
-    String name = new String(key, ISO_8859_1);
-    int open = name.indexOf('{');
-    return open >= 0 && name.indexOf('}', open) > open + 1;
+  boolean hasStayedLocal(String script) {
+    return localRuns.getOrDefault(script, 0) == LOCAL_RUNS_MIN;
+  }
+
+  static boolean hasHashTag(byte[] key) {
+    return HashSlot.hashedFrom(key, 0, key.length) > 0;
   }
 
   void ranLocally(String script) {

@@ -4,15 +4,19 @@ import io.netty.util.AttributeKey;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.Interceptor;
+import io.starling.node.client.connection.Session;
+import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
 import io.starling.node.command.ForeignKey;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
+import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.KeyGroup;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -25,19 +29,24 @@ import java.util.function.BooleanSupplier;
 final class ScriptRouting {
   private static final AttributeKey<Integer> LAST_SEGMENT =
       AttributeKey.valueOf(ScriptRouting.class, "segment");
+
+  /**
+   * Ends the name under which runs on grouped keys are counted: before the group, any of them left.
+   */
+  private static final String IN_GROUP = " in a group";
+
   private static final Reply OVERTAKEN =
       Reply.failure(
           ErrorCode.TRYAGAIN,
           "the script used an undeclared key of another segment for the first time, and later"
               + " commands were already running; nothing was changed");
 
-  private final SegmentLayout layout;
   private final CrossSegment across;
   private final ScriptLocality locality;
 
-  ScriptRouting(SegmentLayout layout, CrossSegment across, ScriptLocality locality) {
+  ScriptRouting(CrossSegment across, ScriptLocality locality) {
     this.locality = locality;
-    this.layout = layout;
+
     this.across = across;
   }
 
@@ -54,25 +63,62 @@ final class ScriptRouting {
       return;
     }
     byte[] firstKey = command.keys().firstKey(arguments);
+    SegmentLayout layout = connection.session().layout();
     if (firstKey == null) {
       runKeyless(connection, command, arguments, reply);
     } else if (layout.segmentCount() == 1 || !across.isAvailable(connection)) {
       connection.route(command, arguments, reply);
     } else if (across.isNeeded(connection, command.keys().keysOf(arguments))) {
       across.route(connection, command, arguments, reply);
+    } else if (isGrouped(layout, firstKey) && !locality.staysLocal(name, firstKey)) {
+      runInGroup(connection, command, name + IN_GROUP, arguments, reply);
     } else {
       connection.route(
-          command, arguments, withFallback(connection, name, firstKey, arguments, reply));
+          command,
+          arguments,
+          withFallback(connection, name, locality.staysLocal(name, firstKey), arguments, reply));
     }
+  }
+
+  private static boolean isGrouped(SegmentLayout layout, byte[] key) {
+    KeyGroup group = layout.groupOf(key);
+    return group != null && SegmentLayout.isFormed(group) && !ScriptLocality.hasHashTag(key);
+  }
+
+  /**
+   * The application has promised nothing about its keys, so a pipelined script {@linkplain
+   * ClientContext#roams roams}.
+   */
+  private void runInGroup(
+      Connection connection,
+      Command command,
+      String script,
+      List<byte[]> arguments,
+      ReplyReceiver reply) {
+    if (!locality.hasStayedLocal(script)) {
+      connection.route(
+          command,
+          arguments,
+          withFallback(connection, script, /* pipelined= */ false, arguments, reply));
+      return;
+    }
+    Session session = connection.session();
+    int home =
+        session.layout().segmentOfKey(Objects.requireNonNull(command.keys().firstKey(arguments)));
+    session.noteKeyCommand(command, arguments);
+    session.accesses(home);
+    session
+        .router()
+        .submit(session.request(home, command, arguments).in(session.context().roaming()), reply);
   }
 
   private ReplyReceiver withFallback(
       Connection connection,
       String script,
-      byte[] firstKey,
+      boolean pipelined,
       List<byte[]> arguments,
       ReplyReceiver reply) {
-    boolean pipelined = locality.staysLocal(script, firstKey);
+
     BooleanSupplier lateHold = connection.lateHold();
     if (!pipelined) {
       connection.holdUntilAnswered();
@@ -106,6 +152,7 @@ final class ScriptRouting {
       reply.receive(tooLarge);
       return;
     }
+    SegmentLayout layout = connection.session().layout();
     if (layout.segmentCount() > 1) {
       connection.holdUntilAnswered();
     }
@@ -133,9 +180,12 @@ final class ScriptRouting {
               if (slot.isEmpty()) {
                 last.receive(answer);
               } else {
-                int segment = layout.segmentOfSlot(slot.getAsInt());
+                int segment = connection.session().layout().segmentOfSlot(slot.getAsInt());
                 connection.attribute(LAST_SEGMENT).set(segment);
-                router.submit(connection.session().request(segment, command, arguments), last);
+                SegmentRequest again = connection.session().request(segment, command, arguments);
+                // The slot does not tell where a grouped key is.
+                boolean hasGroups = connection.session().layout().state().getGroupsCount() > 0;
+                router.submit(hasGroups ? again.in(again.context().roaming()) : again, last);
               }
             }));
   }

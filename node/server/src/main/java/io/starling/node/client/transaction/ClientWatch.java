@@ -4,6 +4,7 @@ import io.netty.util.AttributeKey;
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.Session;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WatchTable;
@@ -16,6 +17,7 @@ import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -82,7 +84,7 @@ final class ClientWatch {
     return broken;
   }
 
-  void add(List<byte[]> names, SegmentLayout layout, ReplyReceiver reply) {
+  void add(List<byte[]> names, ReplyReceiver reply) {
     if (broken) {
       reply.receive(Reply.OK);
       return;
@@ -103,13 +105,18 @@ final class ClientWatch {
     // A read that follows could otherwise be answered by another copy before the watch begins.
     connection.holdUntilAnswered();
 
+    register(names, reply);
+  }
+
+  private void register(List<byte[]> names, ReplyReceiver reply) {
+    SegmentLayout layout = connection.session().layout();
     SortedMap<Integer, List<byte[]>> bySegment = new TreeMap<>();
     names.forEach(
         name ->
             bySegment
                 .computeIfAbsent(layout.segmentOfKey(name), unused -> new ArrayList<>())
                 .add(name));
-    List<Reply> answers = new ArrayList<>();
+    SortedMap<Integer, Reply> answers = new TreeMap<>();
     bySegment.forEach(
         (segment, own) ->
             submitInOrder(
@@ -118,21 +125,51 @@ final class ClientWatch {
                     tokens.getOrDefault(segment, TransactionRequests.NO_TOKEN), own),
                 answer -> {
                   registered(segment, answer);
-                  answers.add(answer);
+                  answers.put(segment, answer);
                   if (answers.size() == bySegment.size()) {
-                    reply.receive(
-                        answers.stream()
-                            .filter(Reply.Failure.class::isInstance)
-                            .findFirst()
-                            .orElse(Reply.OK));
+                    conclude(names, layout, answers, reply);
                   }
                 }));
+  }
+
+  /** Watching a key again does no harm. Each further round needs a later layout. */
+  private void conclude(
+      List<byte[]> names,
+      SegmentLayout used,
+      SortedMap<Integer, Reply> answers,
+      ReplyReceiver reply) {
+    Optional<Integer> refusing =
+        answers.keySet().stream()
+            .filter(segment -> Misrouted.KEY_MOVED.equals(answers.get(segment)))
+            .findFirst();
+    if (broken || refusing.isEmpty()) {
+      reply.receive(
+          answers.values().stream()
+              .filter(
+                  answer -> answer instanceof Reply.Failure && !answer.equals(Misrouted.KEY_MOVED))
+              .findFirst()
+              .orElse(Reply.OK));
+      return;
+    }
+    connection
+        .session()
+        .router()
+        .refresh(
+            refusing.get(),
+            ignored -> {
+              if (connection.session().layout().version() > used.version()) {
+                register(names, reply);
+              } else {
+                cancel();
+                reply.receive(Reply.OK);
+              }
+            });
   }
 
   private void registered(int segment, Reply answer) {
     if (answer instanceof Reply.Status(String issued)) {
       tokens.put(segment, issued);
-    } else {
+    } else if (!answer.equals(Misrouted.KEY_MOVED)) {
       broken = true;
     }
     if (broken) {

@@ -55,8 +55,12 @@ final class ExecRequest {
     if (command.scope() instanceof ExecutionScope.ByEverySegment) {
       segments.set(0, layout.segmentCount());
     } else if (command.scope() instanceof ExecutionScope.BySegment && locatesKeys) {
-      keys.add(command, arguments, slot -> segments.set(layout.segmentOfSlot(slot)));
+      keys.add(command, arguments, key -> segments.set(layout.segmentOfKey(key)));
     }
+  }
+
+  int layoutVersion() {
+    return layout.version();
   }
 
   boolean spansSegments() {

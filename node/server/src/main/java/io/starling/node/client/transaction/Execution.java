@@ -184,7 +184,8 @@ final class Execution implements ReplyReceiver {
   private @Nullable Reply refusal(ExecRequest remote) {
     if (!across.isAvailable(connection)) {
       Reply misrouted = connection.misrouting(remote.keys(), remote.access());
-      if (misrouted != null || remote.spansSegments()) {
+      // A group can part keys that share a slot.
+      if (misrouted != null || (remote.spansSegments() && remote.layoutVersion() == 0)) {
         return misrouted == null ? KeyRouting.CROSS_SLOT : misrouted;
       }
     }
@@ -231,7 +232,10 @@ final class Execution implements ReplyReceiver {
         .session()
         .router()
         .submit(
-            connection.session().requestToPrimary(remote.segment(), arguments),
+            connection
+                .session()
+                .requestToPrimary(remote.segment(), arguments)
+                .in(connection.session().context().routedBy(remote.layoutVersion())),
             new Interceptor(
                 this,
                 reply -> {

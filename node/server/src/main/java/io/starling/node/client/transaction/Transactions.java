@@ -185,11 +185,13 @@ public final class Transactions implements ConnectionExtension {
     ClientWatch watch = ClientWatch.open(connection, router);
     if (refusal == null) {
       boolean allowed =
-          anySegment || watch.tokens().keySet().stream().allMatch(watched -> watched == segment);
+          anySegment
+              || cluster.layout().version() > 0
+              || watch.tokens().keySet().stream().allMatch(watched -> watched == segment);
       refusal = allowed ? Limits.refusal(arguments) : KeyRouting.CROSS_SLOT;
     }
     if (refusal == null) {
-      watch.add(keys, cluster.layout(), reply);
+      watch.add(keys, reply);
     } else {
       // A pipelined EXEC must not run unguarded.
       watch.cancel();
@@ -207,7 +209,7 @@ public final class Transactions implements ConnectionExtension {
           Reply.failure(ErrorCode.EXECABORT, "Transaction discarded because of previous errors."));
     } else {
       new Execution(connection, across, queue, ClientWatch.take(connection), reply)
-          .start(cluster.layout());
+          .start(connection.session().layout());
     }
   }
 }

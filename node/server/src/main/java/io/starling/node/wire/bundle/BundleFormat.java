@@ -23,5 +23,16 @@ public final class BundleFormat {
 
   static final int ARRAY_DEPTH_MAX = 2;
 
+  /**
+   * In the context number of a forward: its database and user follow. Below feature level 3 there
+   * is no other bit.
+   */
+  static final int NAMES_DATABASE = 1;
+
+  static final int ROAMS = 2;
+
+  /** The bits from here on are the version of the layout. */
+  static final int VERSION_SHIFT = 2;
+
   private BundleFormat() {}
 }

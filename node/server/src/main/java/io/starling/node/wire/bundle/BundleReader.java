@@ -46,6 +46,9 @@ public final class BundleReader {
   private CodedInputStream in = CodedInputStream.newInstance(bytes, 0, 0);
   private int length;
 
+  /** The latest context of database 0 and the default user. */
+  private ClientContext unnamed = ClientContext.DEFAULT;
+
   /** Reads the bundle in the first {@code length} bytes, like {@link #read(ByteBuf, Receiver)}. */
   public static void read(byte[] bytes, int length, Receiver receiver) {
     new BundleReader().read(Unpooled.wrappedBuffer(bytes, 0, length), receiver);
@@ -110,14 +113,24 @@ public final class BundleReader {
     return new Write.Put(version, entries);
   }
 
+  private ClientContext context(long number) throws IOException {
+    int version = (int) (number >>> BundleFormat.VERSION_SHIFT);
+    boolean roams = (number & BundleFormat.ROAMS) != 0;
+    if ((number & BundleFormat.NAMES_DATABASE) != 0) {
+      return new ClientContext(in.readUInt32(), in.readStringRequireUtf8(), version, roams);
+    }
+    if (unnamed.layoutVersion() != version || unnamed.roams() != roams) {
+      unnamed = new ClientContext(0, unnamed.user(), version, roams);
+    }
+    return unnamed;
+  }
+
   private void forward(Receiver receiver) throws IOException {
     long id = in.readFixed64();
     int segment = WriteCodec.segment(in.readUInt32());
     long connection = in.readFixed64();
-    ClientContext context =
-        in.readBool()
-            ? new ClientContext(in.readUInt32(), in.readStringRequireUtf8())
-            : ClientContext.DEFAULT;
+    long contextNumber = in.readUInt64();
+    ClientContext context = contextNumber == 0 ? ClientContext.DEFAULT : context(contextNumber);
     int count = count();
     char[] bounds = forwards.boundsFor(count);
     for (int i = 0; i < count; i++) {

@@ -130,8 +130,16 @@ public final class BundleWriter {
     out.writeFixed64NoTag(id);
     out.writeUInt32NoTag(segment);
     out.writeFixed64NoTag(connection);
-    out.writeBoolNoTag(context != null);
-    if (context != null) {
+    if (context == null) {
+      out.writeBoolNoTag(false);
+      return;
+    }
+    boolean named = context.database() != 0 || !context.user().equals(ClientContext.DEFAULT.user());
+    out.writeUInt64NoTag(
+        ((long) context.layoutVersion() << BundleFormat.VERSION_SHIFT)
+            | (context.roams() ? BundleFormat.ROAMS : 0)
+            | (named ? BundleFormat.NAMES_DATABASE : 0));
+    if (named) {
       out.writeUInt32NoTag(context.database());
       out.writeStringNoTag(context.user());
     }

@@ -1,0 +1,9 @@
+package io.starling.chaos.simulation.check;
+
+/** What runs with transfers have done, so that a run without any shows. */
+public enum TransferEvent {
+  LAYOUT_CHANGED,
+  KEYS_TRANSFERRED,
+  SEGMENT_ADDED,
+  TASK_FINISHED
+}

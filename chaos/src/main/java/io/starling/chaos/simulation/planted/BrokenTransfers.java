@@ -1,0 +1,100 @@
+package io.starling.chaos.simulation.planted;
+
+import io.starling.chaos.simulation.cluster.Sabotage;
+import io.starling.node.command.SegmentView;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.CommandView;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.participant.Staging;
+import io.starling.node.transaction.proto.TransactionProto.Step;
+import io.starling.node.transaction.proto.TransactionProto.Step.KindCase;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.Layout;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Bugs in the transfers of keys between segments. */
+final class BrokenTransfers {
+  private BrokenTransfers() {}
+
+  static Sabotage ignoresGenerations() {
+    return changing(asked -> asked.in(asked.context().routedBy(Integer.MAX_VALUE)));
+  }
+
+  static Sabotage locksByOldLayout() {
+    return inStep(
+        KindCase.LOCK,
+        (view, step) -> {
+          Step.Builder changed = step.toBuilder();
+          if (step.getLock().getNextLayout().isEmpty()) {
+            changed.getLockBuilder().setLayoutVersion(Integer.MAX_VALUE);
+          }
+          return BrokenSteps.take(view, changed);
+        });
+  }
+
+  static Sabotage dropsBatches() {
+    return inStep(
+        KindCase.IMPORT_KEYS, (view, step) -> Reply.number(step.getImportKeys().getDigest()));
+  }
+
+  /** The source discards the log of its removals. */
+  static Sabotage keepsExportedKeys() {
+    return inStep(
+        KindCase.EXPORT_KEYS,
+        (view, step) -> {
+          Reply reply = BrokenSteps.take(view, step.toBuilder());
+          ((CommandView) view).maintenance().expire(Staging.keyOf(Steps.decode(step.getId()), 0));
+          return reply;
+        });
+  }
+
+  static Sabotage preparesWithoutLayout() {
+    return inStep(
+        KindCase.PREPARE,
+        (view, step) -> {
+          Step.Builder changed = step.toBuilder();
+          changed.getPrepareBuilder().getChangesBuilder().clearLayout();
+          return BrokenSteps.take(view, changed);
+        });
+  }
+
+  /** The layouts that nodes learn do not say which segments gained keys from higher ones. */
+  static Sabotage hidesDescents() {
+    return inStep(
+        KindCase.LOCK,
+        (view, step) -> {
+          Step.Builder changed = step.toBuilder();
+          if (!step.getLock().getNextLayout().isEmpty()) {
+            Layout.Builder next =
+                SegmentLayout.decode(step.getLock().getNextLayout().asReadOnlyByteBuffer())
+                    .state()
+                    .toBuilder();
+            IntStream.range(0, next.getLastDescentsCount())
+                .forEach(segment -> next.setLastDescents(segment, 0));
+            changed.getLockBuilder().setNextLayout(next.build().toByteString());
+          }
+          return BrokenSteps.take(view, changed);
+        });
+  }
+
+  private static Sabotage inStep(KindCase kind, BiFunction<SegmentView, Step, Reply> broken) {
+    return changing(BrokenSteps.evaluating(kind, broken)::request);
+  }
+
+  private static Sabotage changing(UnaryOperator<SegmentRequest> change) {
+    return new Sabotage() {
+      @Override
+      public boolean concernsTransfers() {
+        return true;
+      }
+
+      @Override
+      public SegmentRequest request(SegmentRequest asked) {
+        return change.apply(asked);
+      }
+    };
+  }
+}

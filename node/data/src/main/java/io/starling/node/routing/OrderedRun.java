@@ -1,0 +1,131 @@
+package io.starling.node.routing;
+
+import io.starling.node.command.Misrouted;
+import io.starling.node.command.reply.Reply;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A run of a {@link ConnectionOrder}. It is never held. */
+final class OrderedRun extends Unfinished implements RunReceiver {
+  private final RequestRun run;
+  private final RunReceiver receiver;
+  private final boolean endsWithReplies;
+  private long unfinished;
+  private long unanswered;
+
+  /** Once a request was refused as stale, those without a reply go on as entries. */
+  private @Nullable OrderedRequest @Nullable [] singles;
+
+  OrderedRun(ConnectionOrder order, RequestRun run, RunReceiver receiver, boolean endsWithReplies) {
+    super(
+        order,
+        RequestKinds.of(run.command(), List.of()),
+        order.takePositions(run.size()),
+        run.origin().context());
+
+    this.run = run;
+    this.receiver = receiver;
+    this.endsWithReplies = endsWithReplies;
+    this.unfinished = run.all();
+    this.unanswered = unfinished;
+  }
+
+  @Override
+  boolean isAnswered() {
+    return unanswered == 0;
+  }
+
+  @Override
+  boolean isOnlyIn(int segment) {
+    return IntStream.range(0, run.size()).allMatch(index -> run.segment(index) == segment);
+  }
+
+  /** The entries stand before the run, which stays only if its reads may be repeated. */
+  private @Nullable OrderedRequest[] split() {
+    @Nullable OrderedRequest[] entries = new OrderedRequest[run.size()];
+    for (; unanswered != 0; unanswered &= unanswered - 1) {
+      int index = Long.numberOfTrailingZeros(unanswered);
+      OrderedRequest entry =
+          new OrderedRequest(
+              order,
+              run.request(index),
+              new RunReceiver.One(receiver, run, index),
+              /* endsWithReply= */ true,
+              position + index);
+      entry.previous = previous;
+      entry.next = this;
+      if (previous != null) {
+        previous.next = entry;
+      }
+      previous = entry;
+      entries[index] = entry;
+    }
+    if (endsWithReplies) {
+      finish();
+    }
+    return entries;
+  }
+
+  @Override
+  boolean blocks(int laterSegment, int laterKind) {
+    if (!blocks(/* sameSegment= */ kind == RequestKinds.READ, laterKind)) {
+      return false;
+    }
+    for (long left = unfinished; left != 0; left &= left - 1) {
+      if (blocks(run.segment(Long.numberOfTrailingZeros(left)) == laterSegment, laterKind)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void receive(long answered) {
+    if (singles == null && run.hasReply(answered, Misrouted.STALE)) {
+      singles = split();
+    }
+    @Nullable OrderedRequest[] entries = singles;
+    if (entries == null) {
+      receiveTogether(answered);
+      return;
+    }
+    for (long left = answered; left != 0; left &= left - 1) {
+      int index = Long.numberOfTrailingZeros(left);
+      Objects.requireNonNull(entries[index]).receive(run.reply(index));
+    }
+  }
+
+  private void receiveTogether(long answered) {
+    unanswered &= ~answered;
+    for (long left = order.holdsAny() ? answered : 0; left != 0; left &= left - 1) {
+      int index = Long.numberOfTrailingZeros(left);
+      if (run.reply(index) instanceof Reply.Failure failure) {
+        order.noteFailure(run.segment(index), failure);
+      }
+    }
+    unfinished &= endsWithReplies ? ~answered : -1L;
+    if (unfinished == 0) {
+      finish();
+    } else {
+      order.resumeIfHeld();
+    }
+    receiver.receive(answered);
+  }
+
+  @Override
+  public long connection() {
+    return receiver.connection();
+  }
+
+  @Override
+  public long position(int index) {
+    return position + index;
+  }
+
+  @Override
+  public boolean reserve(int index, long replyBytes) {
+    return receiver.reserve(index, replyBytes);
+  }
+}

@@ -1,0 +1,124 @@
+package io.starling.node.transaction.participant;
+
+import com.google.protobuf.ByteString;
+import io.starling.node.command.argument.Limits;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.CommandView;
+import io.starling.node.transaction.StepStatus;
+import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.KeyBatch;
+import io.starling.node.transaction.proto.TransactionProto.Stage;
+import io.starling.node.transaction.proto.TransactionProto.Stages;
+import io.starling.storage.entry.Key;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.keyspace.DatabaseMap;
+import io.starling.storage.keyspace.StoredKeys;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import net.jpountz.lz4.LZ4Exception;
+import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.xxhash.XXHash64;
+import net.jpountz.xxhash.XXHashFactory;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A segment's part in one change of the layout: the keys that it gains or loses, and their batches.
+ */
+final class LayoutLock {
+  private static final LZ4Factory LZ4 = LZ4Factory.fastestInstance();
+  private static final XXHash64 HASH = XXHashFactory.fastestInstance().hash64();
+
+  private final int segment;
+  private final SegmentLayout before;
+  private final SegmentLayout next;
+  private @Nullable KeyExport export;
+  private long digest;
+
+  LayoutLock(CommandView view, ByteString next) {
+    this.segment = view.segment();
+    this.before = view.layout();
+    this.next = SegmentLayout.decode(next.asReadOnlyByteBuffer());
+  }
+
+  /** Whether a stored key is a head that comes or goes, whether or not it exists. */
+  boolean covers(Key stored) {
+    return before.generation(segment) != next.generation(segment)
+        && StoredKeys.isHead(stored)
+        && StoredKeys.spaceOf(stored) != DatabaseMap.STAGING_SPACE
+        && moves(StoredKeys.clientKeyOf(stored));
+  }
+
+  SegmentLayout next() {
+    return next;
+  }
+
+  private boolean moves(Key name) {
+    return (before.segmentOfKey(name.bytes()) == segment)
+        != (next.segmentOfKey(name.bytes()) == segment);
+  }
+
+  /** Heads of flushed databases stay, and are swept. */
+  void beginExport(CommandView view, Stream<Key> candidates, int stepBytes) {
+    DatabaseMap databases = view.storedEntries().databases();
+    if (export == null) {
+      export =
+          new KeyExport(
+              candidates.toList(),
+              head -> covers(head) && !databases.isRetired(StoredKeys.spaceOf(head)),
+              stepBytes);
+    }
+  }
+
+  /**
+   * @param stage takes the pages of this segment's log
+   */
+  Reply exportBatch(CommandView view, int number, Consumer<Stage> stage) {
+    if (export == null || !export.begin(number)) {
+      return StepStatus.LOST.reply();
+    }
+    KeyExport.Batch batch = export.read(view);
+    if (batch.keys() > 0) {
+      stage.accept(batch.removals());
+    }
+    byte[] bytes = batch.forTarget().toByteArray();
+    digest = HASH.hash(bytes, 0, bytes.length, digest);
+    return new Reply.Bulk(
+        KeyBatch.newBuilder()
+            .setCompressed(Steps.wrap(LZ4.fastCompressor().compress(bytes)))
+            .setLength(bytes.length)
+            .setDigest(digest)
+            .setKeys(batch.keys())
+            .setLast(batch.last())
+            .build()
+            .toByteArray());
+  }
+
+  Reply importBatch(KeyBatch batch, Consumer<Stage> stage) {
+    byte[] bytes;
+    try {
+      bytes =
+          LZ4.safeDecompressor()
+              .decompress(
+                  batch.getCompressed().toByteArray(),
+                  Math.clamp(batch.getLength(), 0, (int) Limits.REQUEST_BYTES_MAX));
+    } catch (LZ4Exception malformed) {
+      throw new RefusedException("malformed batch of keys: " + malformed.getMessage());
+    }
+    digest = HASH.hash(bytes, 0, bytes.length, digest);
+    Steps.parse(Stages.parser(), bytes).getStagesList().forEach(stage);
+    return Reply.number(digest);
+  }
+
+  /** The change has committed, and all of its keys are added or removed. */
+  void install(CommandView view) {
+    if (view.layout().version() < next.version()) {
+      view.storedEntries().putLayout(next);
+      Predicate<DatabaseKey> gone = key -> next.segmentOfKey(key.key().bytes()) != segment;
+      view.primary().watches().moved(gone);
+      view.primary().waits().moved(gone);
+    }
+  }
+}

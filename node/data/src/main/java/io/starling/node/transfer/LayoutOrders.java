@@ -1,0 +1,238 @@
+package io.starling.node.transfer;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import com.google.protobuf.ByteString;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.transaction.LayoutChange;
+import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.FirstMember;
+import io.starling.storage.id.proto.LayoutProto.KeyGroup;
+import io.starling.storage.id.proto.LayoutProto.SlotMove;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Records in a layout what an operator or a rule has decided. No key moves yet: that is the work of
+ * a {@link LayoutTask}. Each method throws {@link RefusedException} with the reason if it cannot.
+ */
+public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason) {
+  public static final int GROUPS_MAX = 256;
+  public static final int PREFIX_BYTES_MAX = 128;
+  private static final int DECLINED_MAX = 64;
+  private static final int RANGES_MAX = 4 * SegmentLayout.ELASTIC_SEGMENTS_MAX;
+
+  public LayoutOrders {
+    require(
+        layout.segmentCount() <= SegmentLayout.ELASTIC_SEGMENTS_MAX,
+        "a cluster of more than "
+            + SegmentLayout.ELASTIC_SEGMENTS_MAX
+            + " segments keeps its layout");
+  }
+
+  public LayoutChange addGroup(ByteString prefix, boolean learned) {
+    String text = prefix.toString(ISO_8859_1);
+    require(
+        !text.isEmpty() && text.length() <= PREFIX_BYTES_MAX,
+        "a prefix has 1 to " + PREFIX_BYTES_MAX + " bytes");
+    require(
+        !text.contains("{") && !text.contains("}"),
+        "a prefix cannot contain braces; it is matched against the hash tag of a key that has one");
+    require(groups().size() < GROUPS_MAX, "there are already " + GROUPS_MAX + " groups");
+    require(
+        !learned
+            || layout.state().getDeclinedList().stream().noneMatch(other -> overlap(prefix, other)),
+        "such a group was removed");
+    int index = 0;
+    for (KeyGroup other : groups()) {
+      require(
+          !overlap(prefix, other.getPrefix()),
+          "the prefix overlaps group "
+              + LayoutTask.quoted(other.getPrefix())
+              + (other.getRemoving() ? ", which is still being removed" : ""));
+      index +=
+          ByteString.unsignedLexicographicalComparator().compare(other.getPrefix(), prefix) < 0
+              ? 1
+              : 0;
+    }
+    KeyGroup group =
+        KeyGroup.newBuilder()
+            .setPrefix(prefix)
+            .setHome(nextHome())
+            .setLearned(learned)
+            .setReason(reason)
+            .build();
+    LayoutDraft draft = new LayoutDraft(layout);
+    draft.next.addGroups(index, group);
+    return started(draft, new LayoutTask.Grouping(layout, group));
+  }
+
+  private static boolean overlap(ByteString one, ByteString other) {
+    return one.startsWith(other) || other.startsWith(one);
+  }
+
+  /** The highest of those with the fewest groups: keys that move up make no scan go back. */
+  private int nextHome() {
+    return IntStream.range(0, layout.segmentCount())
+        .filter(segment -> !isMerging(segment))
+        .boxed()
+        .min(Comparator.comparingLong(this::groupsIn).thenComparing(Comparator.reverseOrder()))
+        .orElseThrow();
+  }
+
+  /**
+   * @param declined whether the prefix must not be learned again
+   */
+  public LayoutChange removeGroup(ByteString prefix, boolean declined) {
+    int index = groups().stream().map(KeyGroup::getPrefix).toList().indexOf(prefix);
+    require(index >= 0, "there is no group " + LayoutTask.quoted(prefix));
+    require(!groups().get(index).getRemoving(), "the group is already being removed");
+    KeyGroup group = groups().get(index).toBuilder().setRemoving(true).setReason(reason).build();
+    LayoutDraft draft = new LayoutDraft(layout);
+    draft.next.setGroups(index, group);
+    if (declined) {
+      draft
+          .next
+          .clearDeclined()
+          .addDeclined(prefix)
+          .addAllDeclined(
+              layout.state().getDeclinedList().stream()
+                  .filter(other -> !other.equals(prefix))
+                  .limit(DECLINED_MAX - 1)
+                  .toList());
+    }
+    return started(draft, new LayoutTask.Grouping(layout, group));
+  }
+
+  /**
+   * Gives some slots of a segment to a spare one, or else to a new one.
+   *
+   * @param members of a new segment, its primary first
+   */
+  public LayoutChange split(SegmentLayout.Range slots, double loadShare, List<NodeId> members) {
+    requireFree(slots.segment());
+    int count = LayoutTask.slotsOf(layout, slots);
+    require(
+        count > 0
+            && (count < LayoutTask.slotsOf(layout, allOf(slots.segment()))
+                || groupsIn(slots.segment()) > 0),
+        "both parts of segment " + slots.segment() + " need a slot");
+    require(
+        layout.state().getRangeEndsCount() < RANGES_MAX,
+        "the slots are in too many ranges; merge segments first");
+    int target =
+        IntStream.range(0, layout.segmentCount())
+            .filter(this::isSpare)
+            .max()
+            .orElse(layout.segmentCount());
+    LayoutDraft draft = new LayoutDraft(layout);
+    if (target == layout.segmentCount()) {
+      require(
+          target < SegmentLayout.ELASTIC_SEGMENTS_MAX, "there are already " + target + " segments");
+      require(!isBusy(target), "another segment is being created; try again shortly");
+      require(!members.isEmpty(), "the members of the segment are not known yet");
+      members.forEach(
+          node ->
+              draft.next.addNextMembers(
+                  FirstMember.newBuilder().setHigh(node.high()).setLow(node.low())));
+    }
+    return started(draft, move(slots, target).setLoadShare((float) loadShare));
+  }
+
+  /** Gives all slots of a segment to another. It stays as a spare. */
+  public LayoutChange merge(int source, int target) {
+    requireFree(source);
+    requireFree(target);
+    require(source != target, "a segment cannot be merged with itself");
+    require(groupsIn(source) == 0, "segment " + source + " is the home of a key group");
+    require(!isSpare(source), "segment " + source + " has no slots");
+    return started(
+        new LayoutDraft(layout), move(allOf(source), target).setMerges(true).setLoadShare(1));
+  }
+
+  /** Ends a split or merge. The slots that have moved stay where they are. */
+  public LayoutChange cancel(int source) {
+    int index = moves().stream().map(SlotMove::getSource).toList().indexOf(source);
+    require(index >= 0, "segment " + source + " is not being split or merged");
+    // A number must never get a second first configuration.
+    require(
+        moves().get(index).getTarget() < layout.segmentCount(),
+        "the new segment is still being created; try again shortly");
+    LayoutDraft draft = new LayoutDraft(layout);
+    draft.next.removeMoves(index);
+    LayoutTask task = new LayoutTask.Reslotting(layout, moves().get(index));
+    return draft.record(wallMillis, "cancelled: " + task.title(), reason, task.segments()).done();
+  }
+
+  /** Stores the layout again in a segment that has lost it. */
+  public LayoutChange restore(int segment) {
+    LayoutDraft draft = new LayoutDraft(layout).renew(segment);
+    draft.record(wallMillis, "restored the layout of segment " + segment, reason, List.of(segment));
+    return new LayoutChange(layout, draft.done().next(), null, /* restores= */ true);
+  }
+
+  private SlotMove.Builder move(SegmentLayout.Range slots, int target) {
+    return SlotMove.newBuilder()
+        .setSource(slots.segment())
+        .setTarget(target)
+        .setFirstSlot(slots.first())
+        .setEndSlot(slots.end())
+        .setSlots(LayoutTask.slotsOf(layout, slots))
+        .setReason(reason);
+  }
+
+  private LayoutChange started(LayoutDraft draft, SlotMove.Builder move) {
+    draft.next.addMoves(move);
+    return started(draft, new LayoutTask.Reslotting(layout, move.build()));
+  }
+
+  private LayoutChange started(LayoutDraft draft, LayoutTask task) {
+    return draft.record(wallMillis, "started: " + task.title(), reason, task.segments()).done();
+  }
+
+  private static SegmentLayout.Range allOf(int segment) {
+    return new SegmentLayout.Range(0, HashSlot.COUNT, segment);
+  }
+
+  private void requireFree(int segment) {
+    require(
+        segment >= 0 && segment < layout.segmentCount(),
+        "there is no segment " + segment + "; the last is " + (layout.segmentCount() - 1));
+    require(!isBusy(segment), "segment " + segment + " is already part of a split or merge");
+  }
+
+  private boolean isSpare(int segment) {
+    return layout.firstSlot(segment) < 0 && groupsIn(segment) == 0 && !isBusy(segment);
+  }
+
+  /** Whether it is part of a split or merge. */
+  public boolean isBusy(int segment) {
+    return moves().stream()
+        .anyMatch(move -> move.getSource() == segment || move.getTarget() == segment);
+  }
+
+  private boolean isMerging(int segment) {
+    return moves().stream().anyMatch(move -> move.getMerges() && move.getSource() == segment);
+  }
+
+  private long groupsIn(int segment) {
+    return groups().stream().filter(group -> group.getHome() == segment).count();
+  }
+
+  private List<KeyGroup> groups() {
+    return layout.state().getGroupsList();
+  }
+
+  private List<SlotMove> moves() {
+    return layout.state().getMovesList();
+  }
+
+  private static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new RefusedException(otherwise);
+    }
+  }
+}
