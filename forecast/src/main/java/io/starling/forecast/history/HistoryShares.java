@@ -17,6 +17,11 @@ public final class HistoryShares {
    * @throws IllegalArgumentException if it is no history
    */
   public void add(byte[] encoded, long nowMillis) {
+    add(encoded, 1, nowMillis);
+  }
+
+  /** The same for a fraction of its load. */
+  public void add(byte[] encoded, double fraction, long nowMillis) {
     LoadHistory<SegmentQuantity> part = LoadHistory.ofSegment();
     long unused = HistoryCodec.merge(part, encoded, nowMillis);
     for (int i = 0; i < SAVED.size(); i++) {
@@ -29,7 +34,7 @@ public final class HistoryShares {
               rates.get(i).computeIfAbsent(cell, absent -> new double[ring.columnCount()]);
           total[0] = Math.max(total[0], seconds);
           for (int column = 1; column < total.length; column++) {
-            total[column] += ring.amount(column, cell) / seconds;
+            total[column] += fraction * ring.amount(column, cell) / seconds;
           }
         }
       }

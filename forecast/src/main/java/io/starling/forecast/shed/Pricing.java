@@ -47,11 +47,15 @@ final class Pricing<N extends Comparable<N>> {
     double millis = Math.max(0, target.roundTripMillis());
     return new Costs(
         factor * load * ROOM * fill * fill,
-        factor * SHIPPING * seconds / LASTS_SECONDS,
+        transfer(policy, segment.bytes()),
         factor * rise * (seconds + SWITCH_SECONDS) / LASTS_SECONDS,
         factor * load * DISTANCE * millis / (millis + DISTANCE_MILLIS),
         factor * load * CO_LOCATION * coLocationLost,
         factor * load * recency(segment));
+  }
+
+  static double transfer(Policy policy, double bytes) {
+    return policy.costFactor() * SHIPPING * policy.transferSeconds(bytes) / LASTS_SECONDS;
   }
 
   /** The terms for a primary role: it ships nothing, and the members are where they were. */

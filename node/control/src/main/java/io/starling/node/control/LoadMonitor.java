@@ -101,6 +101,17 @@ public final class LoadMonitor {
         now.monotonicNanos());
   }
 
+  /**
+   * The most cores that a segment is forecast to need at a horizon of the moves; 0 without a
+   * forecast.
+   */
+  public double forecastCores(SegmentLoad load, long wallMillis) {
+    int segment = load.segment();
+    double commands = load.ofMinute().demand().commands();
+    return forecaster.peakCommands(segment, commands, wallMillis)
+        * tracker.price(segment, forecaster.typicalCommand(segment)).here().cpu();
+  }
+
   private SortedSet<Integer> primaries() {
     return load().segments().stream()
         .filter(SegmentLoad::primary)

@@ -1,6 +1,7 @@
 package io.starling.node.history;
 
 import io.starling.forecast.history.HistoryCodec;
+import io.starling.forecast.history.HistoryShares;
 import io.starling.forecast.history.LoadHistory;
 import io.starling.forecast.history.NodeQuantity;
 import io.starling.forecast.history.Resolution;
@@ -169,6 +170,24 @@ public final class LoadHistoryStore implements SegmentObserver {
         pastLearned.add(part.segment());
       }
     }
+  }
+
+  /** Keys with this share of a segment's load now belong to another. Both are forecast anew. */
+  public void transfer(int source, int target, double share, long nowMillis) {
+    if (!segments.containsKey(source)) {
+      return;
+    }
+    HistoryShares left = new HistoryShares();
+    HistoryShares joined = new HistoryShares();
+    left.add(since(source, 0), 1 - share, nowMillis);
+    joined.add(since(source, 0), share, nowMillis);
+    if (segments.containsKey(target)) {
+      joined.add(since(target, 0), nowMillis);
+    }
+    segments.remove(source);
+    segments.remove(target);
+    merge(new HistoryPart(source, left.share(1)), nowMillis);
+    merge(new HistoryPart(target, joined.share(1)), nowMillis);
   }
 
   /** Segments of which more of the past has become known since this was last asked. */

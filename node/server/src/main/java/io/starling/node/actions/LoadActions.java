@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator may ask and tell of load, past and present. */
@@ -35,7 +36,7 @@ public final class LoadActions {
   private final Announcements events;
   private final LoadHistoryStore book;
   private final NodeLoops loops;
-  private final int segmentCount;
+  private final IntSupplier segmentCount;
   private final ControlTurn turn;
 
   public LoadActions(
@@ -43,7 +44,7 @@ public final class LoadActions {
       LoadMonitor load,
       Announcements events,
       NodeLoops loops,
-      int segmentCount,
+      IntSupplier segmentCount,
       ExecutorService control) {
     this.self = self;
     this.load = load;
@@ -86,13 +87,13 @@ public final class LoadActions {
 
   private @Nullable Integer segment(Map<String, String> parameters) {
     String named = parameters.getOrDefault("segment", "");
-    boolean known = named.matches("\\d{1,5}") && Integer.parseInt(named) < segmentCount;
+    boolean known = named.matches("\\d{1,5}") && Integer.parseInt(named) < segmentCount.getAsInt();
     return known ? Integer.valueOf(named) : null;
   }
 
   private String noSegment(Map<String, String> parameters) {
     return "there is no segment %s: the range is 0 to %d"
-        .formatted(parameters.get("segment"), segmentCount - 1);
+        .formatted(parameters.get("segment"), segmentCount.getAsInt() - 1);
   }
 
   private <Q extends Quantity> Outcome told(

@@ -14,6 +14,7 @@ import io.starling.node.control.balance.DecisionLog;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.controlloop.ControlLoop;
 import io.starling.node.controlloop.OperatorOverrides;
+import io.starling.node.controlloop.PartitionService;
 import io.starling.storage.id.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What an operator may have a node do about moves; each runs in the control thread. */
@@ -32,16 +34,22 @@ public final class MoveActions {
   private final NodeId self;
   private final Controller controller;
   private final OperatorOverrides orders;
+  private final LayoutReports layout;
   private final ControlTurn turn;
 
   /**
    * @param orders where is noted what outlasts a restart
    */
   public MoveActions(
-      NodeId self, Controller controller, OperatorOverrides orders, ExecutorService control) {
+      NodeId self,
+      Controller controller,
+      PartitionService partition,
+      OperatorOverrides orders,
+      ExecutorService control) {
     this.self = self;
     this.controller = controller;
     this.orders = orders;
+    this.layout = new LayoutReports(partition);
     this.turn = new ControlTurn(control);
   }
 
@@ -149,6 +157,7 @@ public final class MoveActions {
                 new Done(
                     known
                         + "\n"
+                        + layoutOf(known.segment())
                         + standstill()
                         + ExplainText.of(
                             preview.view(),
@@ -159,6 +168,17 @@ public final class MoveActions {
                             preview.risks(), balancer.policy(), balancer.outlook().isBackedOff())
                         + new CapacityExplanation(controller, preview).explain(known.segment())))
         .orElseGet(() -> new Refused(TOO_EARLY));
+  }
+
+  private String layoutOf(int segment) {
+    return layout.lines(each -> each == segment).stream()
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private boolean leads(int segment) {
+    Configuration known = controller.input().configurations().of(segment);
+    return known != null && known.primary().equals(self);
   }
 
   /** What holds whatever the candidates are worth. */
@@ -177,6 +197,7 @@ public final class MoveActions {
                 new Done(
                     new CapacityExplanation(controller, preview)
                         .addTo(PlanText.of(preview, controller.balancer(), System.nanoTime()))
+                        .withLayout(layout.lines(this::leads))
                         .toJson()))
         .orElseGet(() -> new Refused(TOO_EARLY));
   }

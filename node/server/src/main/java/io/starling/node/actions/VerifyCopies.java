@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -30,9 +31,9 @@ public final class VerifyCopies implements AdminAction {
 
   private final NodeId self;
   private final NodeLoops loops;
-  private final int segmentCount;
+  private final IntSupplier segmentCount;
 
-  public VerifyCopies(NodeId self, NodeLoops loops, int segmentCount) {
+  public VerifyCopies(NodeId self, NodeLoops loops, IntSupplier segmentCount) {
     this.self = self;
     this.loops = loops;
     this.segmentCount = segmentCount;
@@ -46,7 +47,8 @@ public final class VerifyCopies implements AdminAction {
       return new Refused("expected {\"from\": NUMBER, \"count\": NUMBER}");
     }
     int first = Integer.parseInt(from);
-    int last = Math.min(segmentCount, first + Math.min(SEGMENTS_MAX, Integer.parseInt(count)));
+    int last =
+        Math.min(segmentCount.getAsInt(), first + Math.min(SEGMENTS_MAX, Integer.parseInt(count)));
     try {
       return new Done(verify(first, last).toJson());
     } catch (InterruptedException e) {

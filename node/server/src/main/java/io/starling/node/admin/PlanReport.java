@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param resources that count in the balance, with its load as it is weighed
  * @param moves that it would begin
  * @param filling null unless its memory or disk may fill
+ * @param layout the groups, splits and merges of its segments; null from release 0.2.0
  */
 public record PlanReport(
     String node,
@@ -21,7 +22,18 @@ public record PlanReport(
     String standstill,
     List<Burden> resources,
     List<PlannedMove> moves,
-    @Nullable Filling filling) {
+    @Nullable Filling filling,
+    @Nullable List<String> layout) {
+  public PlanReport(
+      String node,
+      boolean over,
+      String standstill,
+      List<Burden> resources,
+      List<PlannedMove> moves,
+      @Nullable Filling filling) {
+    this(node, over, standstill, resources, moves, filling, List.of());
+  }
+
   /** The plan of a node that is not forecast to fill. */
   public PlanReport(
       String node,
@@ -81,6 +93,10 @@ public record PlanReport(
    * The probability that the node is full within the horizon of its transfers, and what follows.
    */
   public record Filling(String reason, double probability, long horizonSeconds) {}
+
+  public PlanReport withLayout(List<String> lines) {
+    return new PlanReport(node, over, standstill, resources, moves, filling, lines);
+  }
 
   /** As JSON. */
   public String toJson() {

@@ -62,6 +62,7 @@ public final class ControlLoop {
   private final StallLog stalls = new StallLog();
   private final LearnedPersistence learned;
   private final MigrationThrottle throttle;
+  private final PartitionService partition;
   private final ProcessorShare training;
   private boolean startScheduled;
   private volatile boolean started;
@@ -87,7 +88,7 @@ public final class ControlLoop {
             random,
             node.loops()::learn);
     this.events =
-        new EventService(disk.nodeId(), node.metadata().layout(), disk, node.transport(), thread);
+        new EventService(disk.nodeId(), node.loops().layouts(), disk, node.transport(), thread);
     this.learned = new LearnedPersistence(disk.learnedPath(), disk.fileThread()::execute);
     boolean failed = disk.failedBefore() && !wasInMaintenance(startMillis);
     PastFailures failures = RememberedFailures.update(disk.metadata(), failed, startMillis / 1000);
@@ -103,6 +104,7 @@ public final class ControlLoop {
     this.history =
         new HistoryService(
             controller.load().history(), disk, thread, node.transport(), node.configurations());
+    this.partition = new PartitionService(node, controller, thread);
     this.coAccess = new CoAccessService(node, controller.load());
     this.decisions = new DecisionPersistence(controller.balancer().log(), disk);
     this.training =
@@ -153,6 +155,10 @@ public final class ControlLoop {
 
   public MigrationThrottle throttle() {
     return throttle;
+  }
+
+  public PartitionService partition() {
+    return partition;
   }
 
   public EventService events() {
@@ -223,6 +229,7 @@ public final class ControlLoop {
       stalls.observe(controller.balancer().stallWarning());
       learned.run(controller.learned());
       events.run(node.liveNodes());
+      partition.run(now);
       training.spend(now.monotonicNanos(), controller.load().forecaster()::train);
     }
   }

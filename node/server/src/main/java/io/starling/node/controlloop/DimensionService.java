@@ -13,6 +13,7 @@ import io.starling.node.keypattern.KeyPatterns;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.platform.Threads;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,9 @@ public final class DimensionService {
     this.patterns = node.settings().keyPatterns();
     this.events = loop.events();
     this.control = loop.thread();
-    this.tracker = new DimensionTracker(patterns, node.configurations().segmentCount());
+    this.tracker =
+        new DimensionTracker(
+            patterns, SegmentLayout.capacityFor(node.configurations().segmentCount()));
     this.file = new DimensionFile(node.disk().dimensionsPath());
     this.lastStep = StepCounts.none(patterns);
   }

@@ -27,8 +27,8 @@ import io.starling.node.loop.DiskThread;
 import io.starling.node.wire.EventCodec;
 import io.starling.node.wire.PeerKind;
 import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
-import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.metadata.MetadataStore;
 import java.util.List;
 import java.util.Locale;
@@ -46,7 +46,7 @@ public final class EventService implements Announcements {
   private static final int RUNS_TO_COMPARE = 5;
 
   private final NodeId self;
-  private final SegmentLayout layout;
+  private final KnownLayout layouts;
   private final MetadataStore metadata;
   private final DiskThread diskThread;
   private final EventRegistry registry = new EventRegistry();
@@ -59,12 +59,12 @@ public final class EventService implements Announcements {
 
   public EventService(
       NodeId self,
-      SegmentLayout layout,
+      KnownLayout layouts,
       DataDisk disk,
       PeerTransport transport,
       ExecutorService control) {
     this.self = self;
-    this.layout = layout;
+    this.layouts = layouts;
     this.metadata = disk.metadata();
     this.diskThread = disk.thread();
     this.control = control;
@@ -94,8 +94,14 @@ public final class EventService implements Announcements {
   @Override
   public List<KnownEvent> of(int segment, long fromMillis, long untilMillis) {
     List<KnownEvent> bySlot =
-        registry.of(
-            layout.firstSlot(segment), layout.lastSlot(segment), System.currentTimeMillis());
+        layouts.get().rangesOf(segment).stream()
+            .flatMap(
+                slots ->
+                    registry
+                        .of(slots.first(), slots.end() - 1, System.currentTimeMillis())
+                        .stream())
+            .distinct()
+            .toList();
     return Stream.concat(
             bySlot.stream(), dimensionEvents.of(segment, fromMillis, untilMillis).stream())
         .toList();

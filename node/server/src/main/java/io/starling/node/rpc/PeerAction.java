@@ -14,6 +14,7 @@ public enum PeerAction {
   DIMENSION_HISTORY("dimension-history", false),
   DECISIONS("decisions", false),
   CHAINS("chains", false),
+  LAYOUT("layout", false),
   DEMAND("demand", false),
   SEGMENT_HISTORY("segment-history", false),
   OFFERED_HISTORY("offered-history", false),

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 
 /** Connects the {@link ControlLoop} to the admin API, status, metrics, recovery and shutdown. */
 final class ControlPlane {
@@ -130,6 +131,7 @@ final class ControlPlane {
         metrics, controller.load()::load, parts.settings().process().metricsSegments());
     MoveGauges.register(metrics, controller.migrations(), controller.balancer().lessons());
     scaleAdvice.register(metrics);
+    loop.partition().layouts().register(metrics);
     metrics.gauge("feature.level", "Lowest feature level of any segment.", picture::featureLevel);
     metrics.gauge(
         "lb.weight",
@@ -210,7 +212,7 @@ final class ControlPlane {
   private Map<String, AdminAction> localActions() {
     TreeMap<String, AdminAction> actions = new TreeMap<>();
     NodeLoops loops = parts.loops();
-    int segments = parts.configurations().segmentCount();
+    IntSupplier segments = parts.configurations()::segmentCount;
     int replicas = parts.settings().cluster().replicas();
     actions.put("accept-loss", new AcceptLoss(loops, parts.configurations(), parts::liveNodes));
     actions.putAll(recovery.actions(segments));
@@ -226,7 +228,8 @@ final class ControlPlane {
     actions.put("demand-import", scaleAdvice::importRates);
     actions.put("autoscale-lease", new AutoscaleLease(System::nanoTime));
     actions.put("weight", weight);
-    actions.putAll(new MoveActions(self, controller, overrides, loop.thread()).byName());
+    actions.putAll(
+        new MoveActions(self, controller, loop.partition(), overrides, loop.thread()).byName());
     actions.putAll(
         new LifecycleActions(self, replicas, controller, loop.thread(), overrides).byName());
     return actions;

@@ -27,6 +27,7 @@ import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -113,10 +114,10 @@ final class NodeRecovery {
   }
 
   /** The admin actions, by name. */
-  Map<String, AdminAction> actions(int segmentCount) {
+  Map<String, AdminAction> actions(IntSupplier segmentCount) {
     return Map.of(
         RecoveryApi.SURVEY,
-        parameters -> survey(segmentCount),
+        parameters -> survey(segmentCount.getAsInt()),
         RecoveryApi.REMOVE,
         parsing(RecoveryApi::readRemoval, this::remove),
         RecoveryApi.REASSIGN,

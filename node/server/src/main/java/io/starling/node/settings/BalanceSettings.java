@@ -4,6 +4,7 @@ import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.node.control.forecast.ForecasterSettings;
+import io.starling.node.control.partition.PartitionSettings;
 import java.time.Duration;
 import java.util.OptionalDouble;
 
@@ -44,7 +45,8 @@ public record BalanceSettings(
     Duration probation,
     Duration evacuation,
     Duration warmUp,
-    Duration grace) {
+    Duration grace,
+    PartitionSettings partition) {
   private static final Duration FORECAST_HORIZON_MAX = Duration.ofDays(2);
   private static final Duration FORECAST_INTERVAL_MIN = Duration.ofSeconds(1);
   private static final Duration RAMP_MAX = Duration.ofMinutes(10);

@@ -2,7 +2,6 @@ package io.starling.node.settings;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -78,11 +77,11 @@ public record LatencySettings(
   }
 
   private static boolean yesOrNo(Setting setting, Function<Setting, String> texts) {
-    return switch (texts.apply(setting).toLowerCase(Locale.ROOT)) {
-      case "yes" -> true;
-      case "no" -> false;
-      default -> throw new InvalidSettingException(setting, "argument must be 'yes' or 'no'");
-    };
+    try {
+      return SettingText.yesOrNo(texts.apply(setting));
+    } catch (IllegalArgumentException invalid) {
+      throw new InvalidSettingException(setting, String.valueOf(invalid.getMessage()));
+    }
   }
 
   private static List<Double> parsePercentiles(Setting setting, Function<Setting, String> texts) {

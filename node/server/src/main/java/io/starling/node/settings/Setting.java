@@ -240,6 +240,31 @@ public enum Setting {
       "TIME",
       "10s",
       "Time over which a node at risk of failure hands over primary roles; 0s is immediate."),
+  LEARN_GROUPS(
+      Group.BALANCE,
+      "yes|no",
+      "yes",
+      "Group a key prefix when its transactions keep crossing segments."),
+  AUTO_SPLIT(
+      Group.BALANCE,
+      "yes|no",
+      "yes",
+      "Split segments that exceed a limit, and merge them again when they are cold."),
+  SPLIT_LOAD(
+      Group.BALANCE,
+      "PERCENT",
+      "50",
+      "Share of one event loop above which a segment is split, and a prefix is not grouped."),
+  SPLIT_SIZE(
+      Group.BALANCE,
+      "BYTES",
+      "1gb",
+      "Size above which a segment is split, and a prefix is not grouped."),
+  MERGE_AFTER(
+      Group.BALANCE,
+      "TIME",
+      "25h",
+      "How long two parts of a split must stay cold before they are merged."),
   WARM_UP(
       Group.BALANCE,
       "TIME",

@@ -121,4 +121,12 @@ public final class SettingText {
             + text
             + "' is not an amount of CPU: write cores such as 0.5, or millicores such as 500m");
   }
+
+  static boolean yesOrNo(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "yes" -> true;
+      case "no" -> false;
+      default -> throw new IllegalArgumentException("argument must be 'yes' or 'no'");
+    };
+  }
 }

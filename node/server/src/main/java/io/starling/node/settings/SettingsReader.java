@@ -3,6 +3,7 @@ package io.starling.node.settings;
 import io.netty.util.NetUtil;
 import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Strategy;
+import io.starling.node.control.partition.PartitionSettings;
 import io.starling.node.keypattern.KeyPatterns;
 import io.starling.node.pubsub.KeyspaceEvents;
 import io.starling.node.routing.Levels;
@@ -168,7 +169,23 @@ final class SettingsReader {
         time(Setting.PROBATION),
         time(Setting.EVACUATION),
         time(Setting.WARM_UP),
-        time(Setting.GRACE));
+        time(Setting.GRACE),
+        partition());
+  }
+
+  private PartitionSettings partition() {
+    if (bytes(Setting.SPLIT_SIZE) < 1 << 20) {
+      throw new InvalidSettingException(Setting.SPLIT_SIZE, "give at least 1mb");
+    }
+    if (time(Setting.MERGE_AFTER).toSeconds() < 1 || time(Setting.MERGE_AFTER).toDays() > 365) {
+      throw new InvalidSettingException(Setting.MERGE_AFTER, "give a time from 1s to 8760h");
+    }
+    return new PartitionSettings(
+        parsed(Setting.LEARN_GROUPS, SettingText::yesOrNo),
+        parsed(Setting.AUTO_SPLIT, SettingText::yesOrNo),
+        parsed(Setting.SPLIT_LOAD, SettingText::percent),
+        bytes(Setting.SPLIT_SIZE),
+        time(Setting.MERGE_AFTER));
   }
 
   private static double confidence(String text) {

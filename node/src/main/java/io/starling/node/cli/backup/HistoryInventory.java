@@ -10,7 +10,7 @@ import io.starling.node.events.PlannedEvent;
 import io.starling.node.history.SavedHistory;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.wire.EventCodec;
-import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.HashSlot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -32,8 +32,10 @@ final class HistoryInventory {
    */
   void add(String name, byte[] value) {
     if (name.equals("starling-segments")) {
-      segmentCount =
-          new SegmentLayout(Integer.parseInt(new String(value, US_ASCII))).segmentCount();
+      segmentCount = Integer.parseInt(new String(value, US_ASCII));
+      RdbException.require(
+          segmentCount >= 1 && segmentCount <= HashSlot.COUNT,
+          "the number of segments is out of range");
     } else if (name.startsWith(SavedHistory.FIELD_PREFIX)) {
       any = true;
       addItem(name.substring(SavedHistory.FIELD_PREFIX.length()), value);

@@ -45,7 +45,7 @@ final class HistoryRestore implements AutoCloseable {
       throws IOException {
     this.endpoint = endpoint;
     this.saved = saved;
-    this.segmentCount = TargetCluster.layout(endpoint).segmentCount();
+    this.segmentCount = TargetCluster.layout(endpoint).founding().segmentCount();
     this.warnings = warnings;
   }
 
@@ -86,6 +86,10 @@ final class HistoryRestore implements AutoCloseable {
   private void addSegment(int segment, byte[] item) {
     if (segment < 0) {
       fail("a kind of history", "it is from a later release");
+      return;
+    }
+    if (Integer.bitCount(saved.segmentCount()) != 1) {
+      fail("the load history of a segment", "the segments had been split");
       return;
     }
     int target = (int) ((long) segment * segmentCount / saved.segmentCount());

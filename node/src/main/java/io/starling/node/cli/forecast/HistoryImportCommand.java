@@ -1,5 +1,6 @@
 package io.starling.node.cli.forecast;
 
+import io.starling.node.admin.LayoutReport;
 import io.starling.node.admin.NodeReport;
 import io.starling.node.admin.SegmentReport;
 import io.starling.node.admin.StatusReport;
@@ -11,6 +12,7 @@ import io.starling.node.cli.operate.OneCluster;
 import io.starling.node.scaling.RequestRates;
 import io.starling.node.settings.HostAndPort;
 import io.starling.node.table.Table;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -97,7 +99,10 @@ final class HistoryImportCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailedException, IOException {
     StatusReport cluster = OneCluster.seenFrom(admin.client()).status(/* withSegments= */ true);
-    SegmentLayout layout = new SegmentLayout(cluster.totals().segments());
+    SegmentLayout layout =
+        cluster.featureLevel() < FeatureLevel.ELASTIC
+            ? new SegmentLayout(cluster.totals().segments())
+            : SegmentLayout.ofText(LayoutReport.fetch(admin.client(), secret.text()).encoded());
     LoggedLoad load = new LoggedLoad(System.currentTimeMillis());
     PrintWriter out = spec.commandLine().getOut();
     long left = read(layout, load);

@@ -9,6 +9,7 @@ import io.starling.node.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,13 @@ import org.jspecify.annotations.Nullable;
  * @param nodes that have answered
  * @param moves that they would begin
  * @param unreachable those that have not, and why, one sentence each
+ * @param layout a line for each group, split and merge
  */
-record ClusterPlan(List<PlannedNode> nodes, List<PlannedMove> moves, List<String> unreachable) {
+record ClusterPlan(
+    List<PlannedNode> nodes,
+    List<PlannedMove> moves,
+    List<String> unreachable,
+    List<String> layout) {
   /**
    * A node before and after.
    *
@@ -53,7 +59,14 @@ record ClusterPlan(List<PlannedNode> nodes, List<PlannedMove> moves, List<String
     List<PlannedMove> moves = new ArrayList<>();
     reports.forEach(report -> moves.addAll(report.moves()));
     return new ClusterPlan(
-        reports.stream().map(report -> node(report, moves)).toList(), moves, unreachable);
+        reports.stream().map(report -> node(report, moves)).toList(),
+        moves,
+        unreachable,
+        reports.stream()
+            .map(PlanReport::layout)
+            .filter(Objects::nonNull)
+            .flatMap(List::stream)
+            .toList());
   }
 
   private static PlannedNode node(PlanReport report, List<PlannedMove> moves) {
@@ -118,6 +131,10 @@ record ClusterPlan(List<PlannedNode> nodes, List<PlannedMove> moves, List<String
       out.append("\nNothing would be moved now.\n");
     } else {
       out.append('\n').append(moveTable());
+    }
+    if (!layout.isEmpty()) {
+      out.append("\nGroups, splits and merges:\n");
+      layout.forEach(each -> out.append("  ").append(each).append('\n'));
     }
     unreachable.forEach(each -> out.append(each).append('\n'));
     return out.toString();

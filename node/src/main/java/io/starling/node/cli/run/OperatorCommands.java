@@ -10,6 +10,7 @@ import io.starling.node.cli.backup.RestoreCommand;
 import io.starling.node.cli.forecast.EventCommand;
 import io.starling.node.cli.forecast.HistoryCommand;
 import io.starling.node.cli.importing.ImportCommand;
+import io.starling.node.cli.layout.LayoutCommand;
 import io.starling.node.cli.operate.AcceptLossCommand;
 import io.starling.node.cli.operate.BroadcastCommand;
 import io.starling.node.cli.operate.ChainsCommand;
@@ -52,6 +53,7 @@ public final class OperatorCommands implements CommandContribution {
               new ExplainCommand(),
               new BroadcastCommand.Decisions(),
               new MoveCommand(),
+              new LayoutCommand(),
               new BroadcastCommand.PauseMoves(),
               new BroadcastCommand.ResumeMoves(),
               new DrainCommand(),

@@ -1,11 +1,14 @@
 package io.starling.node.actions.cluster;
 
 import io.starling.gossip.membership.Member;
+import io.starling.node.actions.LayoutActions;
+import io.starling.node.actions.LayoutReports;
 import io.starling.node.actions.LocalUpgrade;
 import io.starling.node.admin.AdminAction;
 import io.starling.node.admin.AdminAction.Outcome;
 import io.starling.node.admin.AdminAction.Outcome.Done;
 import io.starling.node.admin.AdminQuery;
+import io.starling.node.admin.LayoutReport;
 import io.starling.node.admin.StatusSource;
 import io.starling.node.admin.UpgradeReport;
 import io.starling.node.control.Controller;
@@ -41,6 +44,7 @@ public final class ClusterApi {
   private final SegmentMap segments;
   private final ClusterChains chains;
   private final ClusterDecisions decisions;
+  private final LayoutReports layout;
   private final LocalHistory history;
   private final CallService service;
   private final ClusterCalls calls;
@@ -69,7 +73,7 @@ public final class ClusterApi {
             controller,
             Objects.requireNonNull(local.get("scale")),
             parts.settings().balance().policy().nodeThreshold());
-    this.segments = new SegmentMap(self.nodeId(), controller);
+    this.segments = new SegmentMap(self.nodeId(), controller, parts.loops().layouts());
     this.chains =
         new ClusterChains(
             () -> parts.loops().all().stream().map(each -> each.measure().chains()).toList(),
@@ -94,12 +98,37 @@ public final class ClusterApi {
     this.historyBackup = new HistoryBackup(parts, loop, calls, dimensions.service(), demand);
     this.localUpgrade = new LocalUpgrade(parts);
     this.upgrade = new ClusterUpgrade(localUpgrade, calls);
+    this.layout = new LayoutReports(loop.partition());
+    loop.partition()
+        .findColdWith(
+            () ->
+                layoutParts()
+                    .thenApply(
+                        replies ->
+                            replies.parts().values().stream()
+                                .flatMap(part -> part.cold().stream())
+                                .toList()));
+  }
+
+  private CompletableFuture<ClusterCalls.Replies<LayoutReports.Part>> layoutParts() {
+    return calls.gather(calls.nodes(), PeerAction.LAYOUT, Map.of(), LayoutReports.Part.class);
+  }
+
+  private Outcome readLayout(Map<String, String> parameters) {
+    return read(
+        "layout",
+        cluster ->
+            layoutParts()
+                .thenApply(
+                    replies ->
+                        Snapshot.of(layout.report(replies.parts().values()), replies.missing())));
   }
 
   private AdminAction handler(PeerAction action) {
     return switch (action) {
       case MOVES -> json(overview::localPart);
       case SEGMENTS -> json(segments::localPart);
+      case LAYOUT -> json(layout::localPart);
       case CHAINS -> json(chains::localPart);
       case DECISIONS -> json(decisions::localPart);
       case LEVELS -> parameters -> new Done(Json.write(localUpgrade.survey(parameters)));
@@ -136,6 +165,8 @@ public final class ClusterApi {
         "cluster/chains",
         new AdminQuery(/* needsSecret= */ true, parameters -> read("chains", chains::build)));
     actions.putAll(dimensions.actions());
+    actions.put(LayoutReport.ROUTE, new AdminQuery(/* needsSecret= */ true, this::readLayout));
+    actions.putAll(new LayoutActions(layout.partition().layouts()).byName());
     actions.put("cluster/move", routed::move);
     actions.put("cluster/drain", routed::drain);
     actions.put("cluster/pause-moves", parameters -> routed.onAll(PeerAction.PAUSE_MOVES));

@@ -8,7 +8,9 @@ import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.rpc.PeerAction;
 import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,12 +22,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The placement and load of every segment. */
-record SegmentMap(NodeId self, Controller controller) {
+record SegmentMap(NodeId self, Controller controller, KnownLayout layouts) {
   private static final int UNKNOWN = -1;
 
   /**
    * The data of {@code /api/cluster/segments}: arrays indexed by segment, with nodes as indexes
-   * into {@code nodes}.
+   * into {@code nodes}. Without {@code ranges}, the segments have equal runs of slots.
    */
   public record Report(
       int count,
@@ -34,7 +36,9 @@ record SegmentMap(NodeId self, Controller controller) {
       List<List<Integer>> members,
       List<Double> load,
       List<Long> bytes,
-      List<Integer> closed) {}
+      List<Integer> closed,
+      List<SegmentLayout.Range> ranges,
+      int groups) {}
 
   /** The segments that one node leads. Load and bytes are parallel to {@code segments}. */
   public record Part(
@@ -71,12 +75,16 @@ record SegmentMap(NodeId self, Controller controller) {
         .thenApply(
             replies ->
                 Snapshot.of(
-                    merge(input.configurations(), live, replies.parts()), replies.missing()));
+                    merge(input.configurations(), layouts.get(), live, replies.parts()),
+                    replies.missing()));
   }
 
   /** During a move two nodes may report a segment; only the primary known here counts. */
   static Report merge(
-      KnownConfigurations configurations, List<NodeId> live, Map<NodeId, Part> parts) {
+      KnownConfigurations configurations,
+      SegmentLayout layout,
+      List<NodeId> live,
+      Map<NodeId, Part> parts) {
     int count = configurations.segmentCount();
     Map<NodeId, Integer> indexes = new LinkedHashMap<>();
     Function<NodeId, Integer> index =
@@ -100,13 +108,13 @@ record SegmentMap(NodeId self, Controller controller) {
           int reporter = index.apply(node);
           for (int i = 0; i < part.segments().size(); i++) {
             int segment = part.segments().get(i);
-            if (primary.get(segment) == reporter) {
+            if (segment < count && primary.get(segment) == reporter) {
               load.set(segment, part.load().get(i));
               bytes.set(segment, part.bytes().get(i));
             }
           }
           part.closed().stream()
-              .filter(segment -> primary.get(segment) == reporter)
+              .filter(segment -> segment < count && primary.get(segment) == reporter)
               .forEach(closed::add);
         });
     return new Report(
@@ -116,6 +124,8 @@ record SegmentMap(NodeId self, Controller controller) {
         members,
         load,
         bytes,
-        List.copyOf(closed));
+        List.copyOf(closed),
+        layout.version() == 0 ? List.of() : layout.ranges(),
+        layout.state().getGroupsCount());
   }
 }

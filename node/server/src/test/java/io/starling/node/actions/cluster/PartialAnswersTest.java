@@ -18,6 +18,7 @@ import io.starling.node.rpc.CallResult;
 import io.starling.node.rpc.CallResult.Status;
 import io.starling.node.rpc.PeerAction;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +93,8 @@ class PartialAnswersTest {
     SegmentMap.Part part =
         new SegmentMap.Part(List.of(0, 1), List.of(5.0, 6.0), List.of(7L, 8L), List.of(1));
     SegmentMap.Report map =
-        SegmentMap.merge(configurations, List.of(GOOD, SILENT), Map.of(GOOD, part));
+        SegmentMap.merge(
+            configurations, new SegmentLayout(4), List.of(GOOD, SILENT), Map.of(GOOD, part));
     assertEquals(List.of(0, 1, 2, -1), map.primary());
     assertEquals(List.of(5.0, -1.0, -1.0, -1.0), map.load());
     assertEquals(List.of(2, 3), map.closed());

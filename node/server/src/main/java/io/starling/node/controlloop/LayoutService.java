@@ -1,0 +1,235 @@
+package io.starling.node.controlloop;
+
+import com.google.protobuf.ByteString;
+import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.control.balance.DecisionLog;
+import io.starling.node.control.balance.Reason;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.loop.NodeLoop;
+import io.starling.node.metrics.LatencyBuckets;
+import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.replication.Replica;
+import io.starling.node.shard.Shard;
+import io.starling.node.transaction.LayoutChange;
+import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
+import io.starling.node.transfer.LayoutAgent;
+import io.starling.node.transfer.LayoutOrders;
+import io.starling.node.transfer.LayoutTask;
+import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the node's {@link LayoutAgent} in its first event loop, and keeps the node's layout current.
+ * Any thread.
+ */
+public final class LayoutService {
+  private static final Logger LOG = LoggerFactory.getLogger(LayoutService.class);
+
+  /** About 1,200 small keys. */
+  private static final long TRANSFER_BYTES = 256 << 10;
+
+  private final NodeParts node;
+  private final DecisionLog decisions;
+  private final NodeLoop loop;
+  private final KnownLayout known;
+  private final LayoutAgent agent;
+  private final LongAdder keys = new LongAdder();
+  private final LatencyBuckets transfers = new LatencyBuckets();
+  private final AtomicBoolean polling = new AtomicBoolean();
+  private final AtomicBoolean restoring = new AtomicBoolean();
+  private volatile SortedMap<String, String> obstacles = Collections.emptySortedMap();
+
+  LayoutService(NodeParts node, DecisionLog decisions) {
+    this.node = node;
+    this.decisions = decisions;
+    this.loop = node.loops().all().getFirst();
+    this.known = node.loops().layouts();
+    this.agent = new LayoutAgent(loop.transactions().runner(), new Host(), TRANSFER_BYTES);
+  }
+
+  public SegmentLayout layout() {
+    return known.get();
+  }
+
+  /** See {@link LayoutAgent#obstacles}. */
+  public SortedMap<String, String> obstacles() {
+    return obstacles;
+  }
+
+  public void register(NodeMetrics metrics) {
+    metrics.gauge(
+        "layout.version",
+        "Version of the latest layout that this node knows.",
+        () -> layout().version());
+    metrics.gauge(
+        "key.groups",
+        "Key groups, including those being formed or removed.",
+        () -> layout().state().getGroupsCount());
+    metrics.gauge(
+        "layout.tasks",
+        "Groupings, splits and merges in progress.",
+        () -> LayoutTask.all(layout()).size());
+    metrics.gauge(
+        "layout.progress",
+        "Share of its slots that the least advanced of them has done; 1 if there is none.",
+        () -> LayoutTask.all(layout()).stream().mapToDouble(LayoutTask::progress).min().orElse(1));
+    metrics.total(
+        "transferred.keys", "Keys that this node has transferred between segments.", keys::sum);
+    metrics.times("transfer", "Time from the first lock of a transfer to its commit.", transfers);
+  }
+
+  boolean isElastic() {
+    return node.configurations().featureLevel() >= FeatureLevel.ELASTIC;
+  }
+
+  /** Asks segment 0 for the latest layout. */
+  void poll() {
+    if (polling.compareAndSet(false, true)) {
+      loop.run(
+          () ->
+              node.loops()
+                  .router()
+                  .refreshLayout(
+                      0,
+                      known,
+                      reply -> {
+                        polling.set(false);
+                        agent.proceed();
+                        obstacles = agent.obstacles();
+                      }));
+    }
+  }
+
+  /** The result tells what was recorded, or is a failure. */
+  public CompletableFuture<Reply> order(
+      String reason, Function<LayoutOrders, LayoutChange> change) {
+    if (!isElastic()) {
+      return CompletableFuture.completedFuture(
+          Reply.failure(
+              ErrorCode.ERR, "this needs feature level 3: run `starling upgrade finalize`"));
+    }
+    CompletableFuture<Reply> result = new CompletableFuture<>();
+    AtomicReference<LayoutEvent> event = new AtomicReference<>(LayoutEvent.getDefaultInstance());
+    loop.run(
+        () ->
+            agent.order(
+                layout -> {
+                  LayoutChange made =
+                      change.apply(new LayoutOrders(layout, System.currentTimeMillis(), reason));
+                  event.set(made.next().state().getEventsList().getLast());
+                  return made;
+                },
+                reply ->
+                    result.complete(
+                        reply instanceof Reply.Failure
+                            ? reply
+                            : new Reply.Status(Objects.requireNonNull(event.get()).getWhat()))));
+    return result;
+  }
+
+  void measure(SegmentLayout.Range slots, ByteString prefix, Consumer<Optional<FoundKeys>> result) {
+    loop.run(() -> agent.measure(slots, prefix, result));
+  }
+
+  /**
+   * The members of a segment, the live one with the fewest primary roles first; none if it is
+   * unknown.
+   */
+  public List<NodeId> membersLike(int segment) {
+    KnownConfigurations all = node.configurations();
+    Configuration like = segment < all.segmentCount() ? all.of(segment) : null;
+    List<NodeId> live = node.liveNodes();
+    return like == null
+        ? List.of()
+        : like.members().stream()
+            .sorted(
+                Comparator.comparingInt(
+                    member -> live.contains(member) ? all.primariesOf(member) : Integer.MAX_VALUE))
+            .toList();
+  }
+
+  /**
+   * Compares the layouts of a loop's primaries with the node's. They fall behind only if data was
+   * lost. To be called in that loop.
+   */
+  void checkPrimaries(Shard shard) {
+    SegmentLayout latest = known.get();
+    for (Replica replica : shard.replicas()) {
+      SegmentCopy copy = replica.copy();
+      if (copy == null || !copy.census().intents().isEmpty()) {
+        continue;
+      }
+      int segment = replica.segment();
+      SegmentLayout stored = copy.census().databases().layout();
+      int version = stored == null ? 0 : stored.version();
+      if (version > latest.version() && replica.isServing()) {
+        node.loops().router().refreshLayout(segment, known, ignored -> {});
+      } else if (version < (segment == 0 ? latest.version() : latest.generation(segment))
+          && replica.isServing()
+          && restoring.compareAndSet(false, true)) {
+        var unused =
+            order("It was lost with the segment's data.", orders -> orders.restore(segment))
+                .thenRun(() -> restoring.set(false));
+      }
+    }
+  }
+
+  private final class Host implements LayoutAgent.Host {
+    @Override
+    public boolean leads(int segment) {
+      Configuration latest = node.configurations().of(segment);
+      return latest != null && latest.primary().equals(node.disk().nodeId());
+    }
+
+    @Override
+    public void create(Configuration first) {
+      after(0, () -> node.loops().learn(first));
+    }
+
+    @Override
+    public void after(long delayNanos, Runnable task) {
+      var unused = loop.eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void changed(LayoutChange change, long moved, long tookNanos) {
+      keys.add(moved);
+      if (change.transfer() != null) {
+        transfers.record(tookNanos, 1);
+      }
+      for (LayoutEvent event : change.next().state().getEventsList()) {
+        if (event.getVersion() == change.next().version()) {
+          // Decisions can be read without the secret, so they name no key.
+          String what = event.getWhat().replaceAll("'.*'", "of keys");
+          decisions.decided(
+              event.getSegments(0),
+              what,
+              new Reason(Reason.Kind.LAYOUT, event.getReason()),
+              event.getAtMillis());
+          LOG.info("Layout {}: {}. {}", event.getVersion(), what, event.getReason());
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,191 @@
+package io.starling.node.controlloop;
+
+import com.google.protobuf.ByteString;
+import io.starling.gossip.status.LoopLoad;
+import io.starling.gossip.status.NodeStatus;
+import io.starling.node.control.Controller;
+import io.starling.node.control.balance.Reason;
+import io.starling.node.control.partition.Partitioner;
+import io.starling.node.control.partition.SplitRule;
+import io.starling.node.loop.NodeLoop;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.sketch.Reservoir;
+import io.starling.node.transaction.LayoutChange;
+import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
+import io.starling.node.transfer.LayoutOrders;
+import io.starling.node.transfer.LayoutTask;
+import io.starling.storage.entry.Key;
+import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Drives the {@link Partitioner} on the control thread, and has load histories follow their keys.
+ */
+public final class PartitionService {
+  private static final int CHECK_SECONDS = 5;
+
+  private final NodeParts node;
+  private final Controller controller;
+  private final LayoutService layouts;
+  private final Executor thread;
+  private final Partitioner partitioner;
+  private final long startedMillis = System.currentTimeMillis();
+  private final List<Reservoir.Sample<byte[]>> commands = new ArrayList<>();
+  private final List<Reservoir.Sample<List<Key>>> crossings = new ArrayList<>();
+  private volatile Supplier<CompletableFuture<List<Integer>>> coldSegments =
+      () -> CompletableFuture.completedFuture(List.of());
+  private int followedVersion;
+  private long seconds;
+
+  PartitionService(NodeParts node, Controller controller, Executor thread) {
+    this.node = node;
+    this.controller = controller;
+    this.thread = thread;
+    this.layouts = new LayoutService(node, controller.balancer().log());
+    this.partitioner = new Partitioner(node.settings().balance().partition(), new LiveNode());
+  }
+
+  public LayoutService layouts() {
+    return layouts;
+  }
+
+  public Partitioner partitioner() {
+    return partitioner;
+  }
+
+  /** Sets how to ask all nodes for their cold segments. */
+  public void findColdWith(Supplier<CompletableFuture<List<Integer>>> call) {
+    coldSegments = call;
+  }
+
+  /** To be called once a second. */
+  void run(Now now) {
+    SegmentLayout layout = layouts.layout();
+    if (layout.segmentCount() > SegmentLayout.ELASTIC_SEGMENTS_MAX) {
+      return;
+    }
+    boolean checks = seconds++ % CHECK_SECONDS == 0;
+    // An idle node's event loops are left asleep.
+    boolean active = checks || !controller.isIdle(now) || !LayoutTask.all(layout).isEmpty();
+    if (active) {
+      node.loops().all().forEach(loop -> loop.run(() -> sample(loop, checks)));
+    }
+    partitioner.observe(layout, commands, crossings);
+    commands.clear();
+    crossings.clear();
+    if (layouts.isElastic()) {
+      if (active) {
+        layouts.poll();
+      }
+      followHistories(layout, now.wallMillis());
+      partitioner.decide(
+          layout,
+          controller.balancer().isPaused() || controller.placement().own().isLeaving(),
+          now.monotonicNanos());
+    }
+  }
+
+  private void sample(NodeLoop loop, boolean checks) {
+    Reservoir.Sample<byte[]> keys = loop.shard().hotKeys().commandKeys().take();
+    Reservoir.Sample<List<Key>> transactions = loop.transactions().runner().crossings().take();
+    thread.execute(
+        () -> {
+          commands.add(keys);
+          crossings.add(transactions);
+        });
+    if (checks) {
+      layouts.checkPrimaries(loop.shard());
+    }
+  }
+
+  /**
+   * Every node that has the source's history divides it alike. A new segment starts on those nodes.
+   */
+  private void followHistories(SegmentLayout layout, long wallMillis) {
+    for (LayoutEvent event : layout.state().getEventsList()) {
+      if (event.getVersion() > followedVersion
+          && event.getLoadShare() > 0
+          && event.getAtMillis() > startedMillis) {
+        controller
+            .load()
+            .history()
+            .transfer(event.getSegments(0), event.getSegments(1), event.getLoadShare(), wallMillis);
+      }
+    }
+    followedVersion = layout.version();
+  }
+
+  private final class LiveNode implements Partitioner.Node {
+    @Override
+    public List<SplitRule.Measured> primaries() {
+      long wallMillis = System.currentTimeMillis();
+      int inUse = layouts.layout().segmentCount();
+      return controller.load().load().segments().stream()
+          .filter(each -> each.primary() && each.segment() < inUse)
+          .map(
+              each ->
+                  SplitRule.Measured.of(each, controller.load().forecastCores(each, wallMillis)))
+          .toList();
+    }
+
+    @Override
+    public SplitRule.Room room() {
+      double fastest =
+          LoopLoad.capacityCores(
+              controller.load().load().capacity().cpu(), node.loops().all().size());
+      int loops = 0;
+      for (NodeStatus status : controller.input().statuses()) {
+        int own = Math.max(1, status.report().load().loops().size());
+        fastest =
+            Math.max(fastest, LoopLoad.capacityCores(status.report().load().capacity().cpu(), own));
+        loops += own;
+      }
+      return new SplitRule.Room(fastest, loops, controller.balancer().policy());
+    }
+
+    @Override
+    public double secondsPerCommand() {
+      return controller.load().unitSeconds();
+    }
+
+    @Override
+    public List<NodeId> membersLike(int segment) {
+      return layouts.membersLike(segment);
+    }
+
+    @Override
+    public void measure(
+        SegmentLayout.Range slots, ByteString prefix, Consumer<Optional<FoundKeys>> result) {
+      layouts.measure(slots, prefix, found -> thread.execute(() -> result.accept(found)));
+    }
+
+    @Override
+    public void findCold(Consumer<List<Integer>> result) {
+      var unused = coldSegments.get().thenAcceptAsync(result, thread);
+    }
+
+    /** One that is refused comes up again while its reason lasts. */
+    @Override
+    public void order(String reason, Function<LayoutOrders, LayoutChange> change) {
+      var unused = layouts.order(reason, change);
+    }
+
+    @Override
+    public void rejected(int segment, String what, String reason) {
+      controller
+          .balancer()
+          .log()
+          .decided(
+              segment, what, new Reason(Reason.Kind.LAYOUT, reason), System.currentTimeMillis());
+    }
+  }
+}
