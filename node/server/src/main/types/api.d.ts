@@ -125,6 +125,32 @@ declare namespace Api {
     bytes: number[];
     /** The numbers of the segments that no primary serves. */
     closed: number[];
+    /** Empty while the segments have equal runs of slots. */
+    ranges?: SlotRange[];
+    groups?: number;
+  }
+
+  interface SlotRange {
+    first: number;
+    end: number;
+    segment: number;
+  }
+
+  interface KeyGroup {
+    prefix: string;
+    prefixHex: string;
+    home: number;
+    state: string;
+    firstSlot: number;
+    endSlot: number;
+    reason: string;
+  }
+
+  interface Layout {
+    groups: KeyGroup[];
+    tasks: { what: string; progress: number; reason: string; obstacle: string }[];
+    overLimit: { segment: number; reason: string }[];
+    events: { atMillis: number; what: string; reason: string }[];
   }
 
   interface Timeline {

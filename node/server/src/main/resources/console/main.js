@@ -8,6 +8,7 @@ import { dimensionsView } from "./views/dimensions.js";
 import { eventsView } from "./views/events.js";
 import { historyView } from "./views/history.js";
 import { keysView } from "./views/keys.js";
+import { layoutView } from "./views/layout.js";
 import { movesView } from "./views/moves.js";
 import { nodesView } from "./views/nodes.js";
 import { overviewView } from "./views/overview.js";
@@ -28,6 +29,7 @@ const VIEWS = [
   nodesView,
   segmentsView,
   movesView,
+  layoutView,
   historyView,
   keysView,
   dimensionsView,

@@ -81,6 +81,9 @@ export const overview = source("overview");
 /** @type {Source<Api.Segments>} */
 export const segments = source("segments");
 
+/** @type {Source<Api.Layout>} */
+export const layout = source("layout", {});
+
 /** @type {Source<{commands: Api.Chain<string>[], segments: Api.SegmentChain[]}>} */
 export const chains = source("chains", {});
 

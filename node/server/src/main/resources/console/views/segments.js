@@ -1,7 +1,7 @@
 /** @file The segment map, with search and the selected segment's details. */
 import * as api from "../data/api.js";
 import { FAST_MILLIS } from "../data/poller.js";
-import { slotOf, SLOTS } from "../data/slots.js";
+import { segmentOf } from "../data/slots.js";
 import { h, update } from "../ui/dom.js";
 import { number } from "../ui/format.js";
 import { button, card, options } from "../ui/parts.js";
@@ -10,6 +10,7 @@ import { createSegmentDetail } from "../widgets/segment-detail.js";
 import { SegmentMap } from "../widgets/segment-map.js";
 
 const BUSIEST_SHOWN = 6;
+const GROUPS_TIMEOUT_MILLIS = 60_000;
 
 /** @param {(by: string, text: string) => void} find */
 function searchForm(find) {
@@ -75,12 +76,28 @@ export const segmentsView = {
       detail.element.scrollIntoView({ block: "nearest" });
     }
 
+    /**
+     * Prefixes need the secret, so they are fetched only for a search.
+     * @type {(key: string, data: Api.Segments) => Promise<void>}
+     */
+    async function findKey(key, data) {
+      try {
+        const layout = data.groups
+          ? await api.layout(AbortSignal.timeout(GROUPS_TIMEOUT_MILLIS))
+          : null;
+        select(segmentOf(key, data, layout?.data.groups ?? []));
+      } catch {
+        update(problem, "The key groups could not be read.");
+        problem.hidden = false;
+      }
+    }
+
     /** @type {(by: string, text: string) => void} */
     function find(by, text) {
       if (!state.data) return;
       const { count } = state.data;
       if (by === "key") {
-        select(Math.floor((slotOf(text) * count) / SLOTS));
+        void findKey(text, state.data);
       } else if (/^\d+$/.test(text.trim()) && Number(text) < count) {
         select(Number(text));
       } else {

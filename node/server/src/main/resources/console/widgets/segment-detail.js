@@ -1,5 +1,5 @@
 /** @file The card that describes the selected segment and offers to move it. */
-import { SLOTS, slotRange } from "../data/slots.js";
+import { rangesOf, slotRange } from "../data/slots.js";
 import { h, update } from "../ui/dom.js";
 import { bytes, number, shortId } from "../ui/format.js";
 import { badge, button, card, empty, hint, link, nodeLink } from "../ui/parts.js";
@@ -8,7 +8,7 @@ import { moveSegment } from "./actions.js";
 
 /** @type {(segment: number, data: Api.Segments, moves: Api.Move[]) => HTMLElement[]} */
 function factsOf(segment, data, moves) {
-  const slots = SLOTS / data.count;
+  const slots = rangesOf(data).filter((range) => range.segment === segment);
   const primary = data.primary[segment];
   const backups = data.members[segment]
     .filter((member) => member !== primary)
@@ -21,7 +21,7 @@ function factsOf(segment, data, moves) {
     State: data.closed.includes(segment) ? badge("Unavailable", "bad") : serving,
     Load: `${number(data.load[segment])} commands/s`,
     Size: bytes(data.bytes[segment]),
-    "Hash slots": slotRange(segment * slots, (segment + 1) * slots - 1),
+    "Hash slots": slots.map(({ first, end }) => slotRange(first, end - 1)).join(", ") || "None",
     Primary: primary < 0 ? "Unknown" : nodeLink(data.nodes[primary]),
     Backups: backups.length ? h("span", { class: "row" }, ...backups) : "None",
   }).flatMap(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]);

@@ -43,6 +43,7 @@ final class ConsoleAssets {
           "views/events.js",
           "views/history.js",
           "views/keys.js",
+          "views/layout.js",
           "views/moves.js",
           "views/nodes.js",
           "views/overview.js",
