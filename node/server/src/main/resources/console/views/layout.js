@@ -3,7 +3,7 @@ import * as api from "../data/api.js";
 import { FAST_MILLIS } from "../data/poller.js";
 import { h } from "../ui/dom.js";
 import { capitalized, dateTime, percent } from "../ui/format.js";
-import { badge, card, meter, segmentLink, withHint } from "../ui/parts.js";
+import { badge, card, hint, meter, segmentLink, withHint } from "../ui/parts.js";
 import { createTable } from "../ui/table.js";
 /** @import { Column } from "../ui/table.js" */
 
@@ -64,10 +64,10 @@ export const layoutView = {
       events.show(data.events);
     });
     return [
-      card("Key groups", groups.element),
-      card("In progress", tasks.element),
-      card("Over a limit", over.element),
-      card("Latest changes", events.element),
+      card("Key groups", hint("Add or remove one with starling layout."), groups.element),
+      card("In progress", hint("Keys move a few slots at a time."), tasks.element),
+      card("Over a limit", hint("The limits are split-load and split-size."), over.element),
+      card("Latest changes", hint("Older ones are under Decisions."), events.element),
     ];
   },
 };

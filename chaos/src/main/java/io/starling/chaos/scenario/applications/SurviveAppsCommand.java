@@ -28,7 +28,9 @@ public final class SurviveAppsCommand extends ScenarioCommand {
   /** One more than a segment has copies. */
   private static final int NODES = 4;
 
-  private static final List<String> NODE_FLAGS = List.of("--segments", "4", "--probation", "1s");
+  /** A learned group would leave no transaction across segments to test. */
+  private static final List<String> NODE_FLAGS =
+      List.of("--segments", "4", "--probation", "1s", "--learn-groups", "no");
 
   @Option(
       names = "--rounds",

@@ -107,7 +107,8 @@ public final class LoadMonitor {
    */
   public double forecastCores(SegmentLoad load, long wallMillis) {
     int segment = load.segment();
-    double commands = load.ofMinute().demand().commands();
+    double commands =
+        Math.min(load.ofMinute().demand().commands(), load.recent().demand().commands());
     return forecaster.peakCommands(segment, commands, wallMillis)
         * tracker.price(segment, forecaster.typicalCommand(segment)).here().cpu();
   }

@@ -6,8 +6,8 @@ import java.util.List;
  * One segment, as the asked node knows it.
  *
  * @param segment its index
- * @param firstSlot its first hash slot
- * @param lastSlot its last hash slot, itself included
+ * @param firstSlot its lowest hash slot; -1 if it has none
+ * @param lastSlot its highest one; after splits, some in between may belong to other segments
  * @param epoch of its configuration
  * @param primary node id, 32 hexadecimal digits
  * @param members node ids, the primary among them

@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
 public final class LayoutService {
   private static final Logger LOG = LoggerFactory.getLogger(LayoutService.class);
 
-  /** About 1,200 small keys. */
-  private static final long TRANSFER_BYTES = 256 << 10;
+  /** About 700 small keys. */
+  private static final long TRANSFER_BYTES = 128 << 10;
 
   private final NodeParts node;
   private final DecisionLog decisions;

@@ -22,7 +22,7 @@ import java.util.Optional;
 public final class GroupLearner {
   private static final int WINDOW_SECONDS = 10;
   private static final int BUSY_SECONDS_MIN = 8;
-  private static final double PER_SECOND_MIN = 10;
+  private static final double PER_SECOND_MIN = 5;
   private static final double HOT_KEY_SHARE_MIN = 1.0 / 3;
 
   /** Of a prefix's transactions, so many must need all of it, and not just a longer one. */

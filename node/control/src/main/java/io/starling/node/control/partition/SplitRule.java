@@ -152,7 +152,7 @@ public final class SplitRule {
       objection = "the gain is too small";
     } else if (nowNanos - overSinceNanos.getOrDefault(segment.segment(), nowNanos)
         < PATIENCE.toNanos()) {
-      objection = "it waits whether this lasts";
+      objection = "it has not lasted long enough";
     }
     return objection == null
         ? new Verdict(segment.segment(), reason, cut, bySize)

@@ -36,7 +36,7 @@ final class MovingKeys implements Census.HeadListener {
   private static final long HEAP_BYTES_MAX = 64L << 20;
 
   /** A slot is oversized if it has as much as so many usual transfers. */
-  private static final int OVERSIZED_TRANSFERS = 128;
+  private static final int OVERSIZED_TRANSFERS = 256;
 
   private static final int KEY_OVERHEAD_BYTES = 100;
   private static final int STEP_ENTRIES = 8_192;

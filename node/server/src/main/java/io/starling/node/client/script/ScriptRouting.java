@@ -16,7 +16,6 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.SegmentLayout;
-import io.starling.storage.id.proto.LayoutProto.KeyGroup;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -31,9 +30,12 @@ final class ScriptRouting {
       AttributeKey.valueOf(ScriptRouting.class, "segment");
 
   /**
-   * Ends the name under which runs on grouped keys are counted: before the group, any of them left.
+   * Runs on grouped keys are counted under names of their own: until the group is formed, most
+   * leave.
    */
   private static final String IN_GROUP = " in a group";
+
+  private static final String IN_PARTIAL_GROUP = " in a partial group";
 
   private static final Reply OVERTAKEN =
       Reply.failure(
@@ -71,7 +73,9 @@ final class ScriptRouting {
     } else if (across.isNeeded(connection, command.keys().keysOf(arguments))) {
       across.route(connection, command, arguments, reply);
     } else if (isGrouped(layout, firstKey) && !locality.staysLocal(name, firstKey)) {
-      runInGroup(connection, command, name + IN_GROUP, arguments, reply);
+      boolean formed = SegmentLayout.isFormed(Objects.requireNonNull(layout.groupOf(firstKey)));
+      runInGroup(
+          connection, command, name + (formed ? IN_GROUP : IN_PARTIAL_GROUP), arguments, reply);
     } else {
       connection.route(
           command,
@@ -81,8 +85,7 @@ final class ScriptRouting {
   }
 
   private static boolean isGrouped(SegmentLayout layout, byte[] key) {
-    KeyGroup group = layout.groupOf(key);
-    return group != null && SegmentLayout.isFormed(group) && !ScriptLocality.hasHashTag(key);
+    return layout.groupOf(key) != null && !ScriptLocality.hasHashTag(key);
   }
 
   /**
