@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +62,9 @@ final class NodeTransactions {
   }
 
   /** Created on first use, since most runs keep their layout. */
-  LayoutAgent agent(LayoutAgent.Host host, long transferBytes) {
+  LayoutAgent agent(LayoutAgent.Host host, long transferBytes, RandomGenerator random) {
     if (agent == null) {
-      agent = new LayoutAgent(driver, host, transferBytes);
+      agent = new LayoutAgent(driver, host, transferBytes, random);
     }
     return agent;
   }

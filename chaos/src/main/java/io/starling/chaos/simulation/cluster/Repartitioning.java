@@ -8,6 +8,7 @@ import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.check.TransferEvent;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.Replica;
 import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transfer.LayoutAgent;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,15 +45,20 @@ public final class Repartitioning {
 
   private final Cluster cluster;
   private final SplittableRandom random;
+  private final SplittableRandom jitter;
   private final long transferBytes;
   private final long pauseNanosMax;
   private final Map<Integer, SegmentLayout> committed = new TreeMap<>();
   private final List<NodeProcess> ordering = new ArrayList<>();
   private boolean stopped;
 
+  /** No further transfer starts, so that the audit meets none. */
+  private boolean frozen;
+
   public Repartitioning(Cluster cluster, SplittableRandom random) {
     this.cluster = cluster;
     this.random = random;
+    this.jitter = new SplittableRandom(0);
     this.transferBytes = 500L << random.nextInt(8);
     this.pauseNanosMax = Duration.ofMillis(500L << random.nextInt(3)).toNanos();
   }
@@ -143,7 +150,7 @@ public final class Repartitioning {
   }
 
   private LayoutAgent agentOf(NodeProcess process) {
-    return process.transactions().agent(new Host(process), transferBytes);
+    return process.transactions().agent(new Host(process), transferBytes, jitter);
   }
 
   /** What has yet to end; null if nothing. */
@@ -154,17 +161,27 @@ public final class Repartitioning {
         || ordering.stream().anyMatch(NodeProcess::isAlive)) {
       return "an order";
     }
-    return LayoutTask.all(layoutIn(first)).stream()
-        .findFirst()
-        .map(task -> task.title() + " " + obstacles())
-        .orElse(null);
+    List<LayoutTask> tasks = LayoutTask.all(layoutIn(first));
+    frozen = tasks.stream().allMatch(this::awaitsMemory);
+    return frozen
+        ? null
+        : tasks.stream().map(task -> task.title() + " " + obstacles(task)).toList().toString();
   }
 
-  private List<String> obstacles() {
+  /**
+   * A node can stay at its limit for good. The simulated limits are so low that layouts alone may
+   * fill one.
+   */
+  private boolean awaitsMemory(LayoutTask task) {
+    MemoryLimit limit = cluster.character().memory();
+    return !limit.equals(MemoryLimit.NONE) && obstacles(task).contains(LayoutChange.NO_ROOM);
+  }
+
+  private List<String> obstacles(LayoutTask task) {
     return cluster.machines().stream()
         .map(Machine::process)
         .filter(Objects::nonNull)
-        .flatMap(process -> agentOf(process).obstacles().values().stream())
+        .flatMap(process -> Stream.ofNullable(agentOf(process).obstacles().get(task.title())))
         .toList();
   }
 
@@ -218,11 +235,12 @@ public final class Repartitioning {
     @Override
     public boolean leads(int segment) {
       Replica replica = process.shard().replica(segment);
-      return replica != null && replica.isPrimary();
+      return !frozen && replica != null && replica.isPrimary();
     }
 
     @Override
     public void create(Configuration first) {
+      cluster.witness().configurations().splitOff(first.segment());
       after(0, () -> process.shard().learn(first, process.now()));
     }
 

@@ -20,9 +20,10 @@ public final class KnownSeeds {
           HIDDEN_GAP,
           IMMORTAL_STAGED_FILE ->
           OptionalLong.of(2);
-      case SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(3);
+      case SPOKEN_BEFORE_THE_SYNC, INTENT_WITHOUT_LAYOUT, UNREWOUND_SCAN -> OptionalLong.of(3);
       case UNSYNCED_SWITCH, FORGOTTEN_EPOCH -> OptionalLong.of(4);
-      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNRECORDED_LOG -> OptionalLong.of(5);
+      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNRECORDED_LOG, OUTDATED_LOCK ->
+          OptionalLong.of(5);
       case REORDERED_QUEUE, SKIPPED_SEGMENT -> OptionalLong.of(6);
       case WORD_OF_ANOTHER, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
       case HALVED_DEADLINE -> OptionalLong.of(10);

@@ -74,13 +74,14 @@ public record SegmentRequest(
     if (view.enterSegment(segment) > context.layoutVersion() && !takesAnyLayout()) {
       return Misrouted.STALE;
     }
-    if (context.roams() && namesForeignKey(view)) {
-      return Outgrown.REPLY;
-    }
+
     int savepoint = view.savepoint();
     CommandServices services = view.services();
     long began = services.evaluating(segment, command);
     try {
+      if (context.roams() && namesForeignKey(view)) {
+        return Outgrown.REPLY;
+      }
       Reply reply = CommandTable.evaluate(command, view, arguments);
       view.finish();
       return reply;

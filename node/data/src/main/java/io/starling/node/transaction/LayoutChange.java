@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record LayoutChange(
     SegmentLayout before, SegmentLayout next, @Nullable Transfer transfer, boolean restores) {
+  /** Why a transfer waits while its target refuses writes that need memory. */
+  public static final String NO_ROOM = "the target has no room";
+
   /**
    * @param keys all that change their owner are among these
    */

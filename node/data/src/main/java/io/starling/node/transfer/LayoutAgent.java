@@ -27,6 +27,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 /**
  * Records a node's orders in the layout, and carries out the tasks of the segments that the node
@@ -65,6 +66,7 @@ public final class LayoutAgent {
   private final KnownLayout known;
   private final Host host;
   private final long transferBytes;
+  private final RandomGenerator random;
   private final Deque<Order> orders = new ArrayDeque<>();
   private final Map<String, String> obstacles = new TreeMap<>();
   private long retryNanos = RETRY_MIN.toNanos();
@@ -74,7 +76,9 @@ public final class LayoutAgent {
   /**
    * @param transferBytes what one transfer carries, unless a single slot has more
    */
-  public LayoutAgent(TransactionDriver driver, Host host, long transferBytes) {
+  public LayoutAgent(
+      TransactionDriver driver, Host host, long transferBytes, RandomGenerator random) {
+    this.random = random;
     this.driver = driver;
     this.known = driver.services().layouts();
     this.host = host;
@@ -130,6 +134,7 @@ public final class LayoutAgent {
 
   /** To be called when the layout or a primary may have changed. */
   public void proceed() {
+    announceNextSegment(known.get());
     if (busy) {
       return;
     }
@@ -197,15 +202,22 @@ public final class LayoutAgent {
     }
   }
 
-  /** No request goes to the segment until it serves. */
-  private void addSegment(SegmentLayout layout, LayoutTask task) {
+  /** At once and by every node, so that its members count it before they are drained. */
+  private void announceNextSegment(SegmentLayout layout) {
     List<NodeId> members =
         layout.state().getNextMembersList().stream()
             .map(member -> new NodeId(member.getHigh(), member.getLow()))
             .toList();
-    host.create(
-        new Configuration(
-            layout.segmentCount(), 1, members.getFirst(), members, FeatureLevel.ELASTIC));
+    if (!members.isEmpty()) {
+      host.create(
+          new Configuration(
+              layout.segmentCount(), 1, members.getFirst(), members, FeatureLevel.ELASTIC));
+    }
+  }
+
+  /** No request goes to the segment until it serves. */
+  private void addSegment(SegmentLayout layout, LayoutTask task) {
+
     driver
         .router()
         .refreshLayout(
@@ -278,7 +290,8 @@ public final class LayoutAgent {
       return;
     }
     obstacles.put(task.title(), describe(cause));
-    rest(retryNanos);
+    // Two agents with the same rhythm would keep meeting at segment 0.
+    rest(random.nextLong(retryNanos / 2, retryNanos));
     retryNanos = Math.min(RETRY_MAX.toNanos(), 2 * retryNanos);
   }
 

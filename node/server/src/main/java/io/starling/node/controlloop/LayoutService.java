@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -65,7 +66,12 @@ public final class LayoutService {
     this.decisions = decisions;
     this.loop = node.loops().all().getFirst();
     this.known = node.loops().layouts();
-    this.agent = new LayoutAgent(loop.transactions().runner(), new Host(), TRANSFER_BYTES);
+    this.agent =
+        new LayoutAgent(
+            loop.transactions().runner(),
+            new Host(),
+            TRANSFER_BYTES,
+            new SplittableRandom(node.disk().nodeId().low()));
   }
 
   public SegmentLayout layout() {

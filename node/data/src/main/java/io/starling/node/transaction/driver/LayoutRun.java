@@ -87,7 +87,7 @@ final class LayoutRun extends LockingRun implements TwoPhaseCommit.Listener {
     Transfer transfer = change.transfer();
     boolean full = transfer != null && reads().of(transfer.target()).isOutOfMemory();
     if (full) {
-      abort(Reply.failure(ErrorCode.OOM, "the target has no room"));
+      abort(Reply.failure(ErrorCode.OOM, LayoutChange.NO_ROOM));
     }
     return !full;
   }

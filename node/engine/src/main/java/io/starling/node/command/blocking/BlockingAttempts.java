@@ -103,6 +103,9 @@ public final class BlockingAttempts {
     WaitQueues waits = view.primary().waits();
     Interest interest = interest(view, request, call);
     waits.register(interest);
+    if (!call.readsStreams() && awaitsSilentWaiter(view, interest)) {
+      return new WaitRequest.Blocked(0, request).toReply();
+    }
     int savepoint = view.savepoint();
     Reply reply = retry(view, request.type(), call, interest);
     if (reply != null) {
@@ -115,6 +118,24 @@ public final class BlockingAttempts {
     view.rollBackTo(savepoint);
     waits.endTurns(interest);
     return isHeld(view, interest) ? HELD : new WaitRequest.Blocked(0, request).toReply();
+  }
+
+  /**
+   * A pop must not take from a later key while a waiter that may be gone has the turn at an earlier
+   * one.
+   */
+  private static boolean awaitsSilentWaiter(SegmentView view, Interest interest) {
+    WaitQueues waits = view.primary().waits();
+    for (DatabaseKey key : interest.keys().subList(0, interest.keys().size() - 1)) {
+      if (waits.hasTurn(interest, key)) {
+        return false;
+      }
+      if (!waits.mayTake(interest, key) && waits.isTurnSilent(interest, key)) {
+        waits.wakeAfterTurn(interest, key);
+        return true;
+      }
+    }
+    return false;
   }
 
   private Reply firstAttempt(SegmentView view, WaitRequest request, BlockingCall call) {

@@ -61,6 +61,7 @@ final class KeepAlive {
       if (view.primary().isHeldByLargeRequest(key)) {
         finding = Finding.UNAVAILABLE;
       } else if (view.primary().waits().hasTurn(interest, key)
+          || !view.holds(key.key().bytes())
           || !isIdle(interest, view.typeOf(key))) {
         return Finding.UNDECIDED;
       }

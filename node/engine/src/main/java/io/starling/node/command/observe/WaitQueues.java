@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -48,10 +49,14 @@ public final class WaitQueues {
 
   private record QueueId(DatabaseKey key, String name) {}
 
-  /** A waiter was woken and has not come yet. */
-  private record Turn(WaiterId waiter, long sinceNanos, WakeChain chain, int renewals) {
+  /**
+   * A waiter was woken and has not come yet. Those {@code behind} it are woken when it shows
+   * itself.
+   */
+  private record Turn(
+      WaiterId waiter, long sinceNanos, WakeChain chain, int renewals, Set<WaiterId> behind) {
     Turn renewed() {
-      return new Turn(waiter, sinceNanos, chain, renewals + 1);
+      return new Turn(waiter, sinceNanos, chain, renewals + 1, behind);
     }
   }
 
@@ -159,7 +164,8 @@ public final class WaitQueues {
   /** A waiter has asked for a key at which it may have the turn. */
   public void renewTurn(Interest interest, DatabaseKey key) {
     if (hasTurn(interest, key)) {
-      turns.computeIfPresent(new QueueId(key, interest.queue()), (id, turn) -> turn.renewed());
+      turns.computeIfPresent(
+          new QueueId(key, interest.queue()), (id, turn) -> wakeBehind(turn).renewed());
     }
   }
 
@@ -170,6 +176,22 @@ public final class WaitQueues {
   public boolean isTurnSilent(Interest asking, DatabaseKey key) {
     Turn turn = turns.get(new QueueId(key, asking.queue()));
     return turn != null && turn.renewals() < 2;
+  }
+
+  /**
+   * Wakes a waiter when the {@linkplain #isTurnSilent silent} one of a key answers, or is passed
+   * over.
+   */
+  public void wakeAfterTurn(Interest asking, DatabaseKey key) {
+    Objects.requireNonNull(turns.get(new QueueId(key, asking.queue())))
+        .behind()
+        .add(asking.waiter());
+  }
+
+  private Turn wakeBehind(Turn turn) {
+    turn.behind().forEach(wake);
+    turn.behind().clear();
+    return turn;
   }
 
   /** An attempt has taken data. A shared registration stays, for the next in its line. */
@@ -205,7 +227,7 @@ public final class WaitQueues {
     for (DatabaseKey key : interest.keys()) {
       QueueId id = new QueueId(key, interest.queue());
       if (hasTurn(interest, id)) {
-        WakeChain chain = Objects.requireNonNull(turns.remove(id)).chain();
+        WakeChain chain = wakeBehind(Objects.requireNonNull(turns.remove(id))).chain();
         chain.arrived();
         continued.add(chain);
       }
@@ -290,7 +312,7 @@ public final class WaitQueues {
     Interest first = queue.first();
     ValueType type = first.type();
     if (type == null || hasType.test(id.key(), type)) {
-      turns.put(id, new Turn(first.waiter(), nanos.getAsLong(), chain, 0));
+      turns.put(id, new Turn(first.waiter(), nanos.getAsLong(), chain, 0, new LinkedHashSet<>()));
       chain.woken();
       wake.accept(first.waiter());
     }

@@ -144,6 +144,20 @@ class KeyPriorityTest extends FakeCluster {
   }
 
   @Test
+  void keepsTheOrderOfKeysInOneSegmentBehindASilentWaiter() {
+    Worker unused = worker("0");
+    Worker second = worker("0 3");
+    push(0, 3);
+
+    second.wake(0);
+    assertNull(second.poppedKey());
+    pass(520);
+    second.wake(0);
+
+    assertEquals("0", second.poppedKey());
+  }
+
+  @Test
   void doesNotWaitLongForAWaiterThatAwaitsAnotherTurnItself() {
     Worker unused = worker("2");
     Worker first = worker("2 0");
