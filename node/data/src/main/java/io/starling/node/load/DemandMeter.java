@@ -4,6 +4,7 @@ import io.starling.node.command.PackedArguments;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.node.sketch.Reservoir;
 import io.starling.storage.entry.Write;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.record.EncodedEntries;
@@ -57,7 +58,9 @@ public final class DemandMeter {
       byte[] key = sampled.firstKey();
       if (key != null) {
         hotKeys.add(segment, key, mayWrite);
-        if (hotKeys.commandKeys().wantsNext() && !sampled.isTransactionStep()) {
+        if (hotKeys.commandKeys().wantsNext()
+            && !sampled.isTransactionStep()
+            && key.length <= Reservoir.KEY_BYTES_MAX) {
           hotKeys.commandKeys().add(key);
         }
       }

@@ -5,6 +5,9 @@ import java.util.List;
 
 /** An evenly thinned sample of what happens in a period. Belongs to one event loop. */
 public final class Reservoir<T> {
+  /** Longer keys are not sampled, which bounds the memory. */
+  public static final int KEY_BYTES_MAX = 1_024;
+
   private final int capacity;
   private List<T> kept = new ArrayList<>();
   private int stride = 1;

@@ -1,6 +1,7 @@
 package io.starling.node.transaction.evaluation;
 
 import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.sketch.Reservoir;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.SegmentLayout;
 import java.util.LinkedHashMap;
@@ -55,6 +56,7 @@ public final class ReadSet {
     return segments.values().stream()
         .flatMap(segment -> segment.heads().usedKeys())
         .limit(countMax)
+        .filter(key -> key.length() <= Reservoir.KEY_BYTES_MAX)
         .toList();
   }
 
