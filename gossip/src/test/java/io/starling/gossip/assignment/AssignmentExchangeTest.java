@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.gossip.agreement.Configuration;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import net.jqwik.api.Arbitrary;
@@ -76,13 +78,15 @@ class AssignmentExchangeTest {
   }
 
   @Example
-  void refusesTheEpochsOfAnotherNumberOfSegments() {
+  void refusesTheEpochsOfMoreSegmentsThanSplitsCanMake() {
     Pair pair =
         new Pair(
             new AssignmentMap(Configurations.SEGMENTS),
             new AssignmentMap(Configurations.SEGMENTS),
             MESSAGE_BYTES_MAX);
-    AssignmentMessage alien = new AssignmentMessage.Epochs(List.of(1L), true);
+    AssignmentMessage alien =
+        new AssignmentMessage.Epochs(
+            Collections.nCopies(SegmentLayout.ELASTIC_SEGMENTS_MAX + 1, 1L), true);
     assertThrows(IllegalArgumentException.class, () -> pair.first.onMessage(SECOND, alien));
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.gossip.agreement.Configuration;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,6 +16,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
 
 class AssignmentMapTest {
   @Property(tries = 200)
@@ -53,9 +55,16 @@ class AssignmentMapTest {
   }
 
   @Example
-  void refusesASegmentTheClusterDoesNotHave() {
+  void growsWithASegmentThatASplitHasAdded() {
     AssignmentMap map = new AssignmentMap(Configurations.SEGMENTS);
-    Configuration beyond = Configurations.decided(Configurations.SEGMENTS, 1);
+    map.adopt(Configurations.decided(Configurations.SEGMENTS, 1));
+    assertEquals(Configurations.SEGMENTS + 1, map.segmentCount());
+  }
+
+  @Test
+  void refusesASegmentTheClusterCannotHave() {
+    AssignmentMap map = new AssignmentMap(Configurations.SEGMENTS);
+    Configuration beyond = Configurations.decided(SegmentLayout.ELASTIC_SEGMENTS_MAX, 1);
     assertThrows(IllegalArgumentException.class, () -> map.adopt(beyond));
   }
 

@@ -196,7 +196,7 @@ final class AboveMaxmemoryTest {
   }
 
   private void assertAllCopiesAreEqual() {
-    for (int segment = 0; segment < cluster.layout().segmentCount(); segment++) {
+    for (int segment = 0; segment < cluster.layouts().get().segmentCount(); segment++) {
       for (TestNode backup : backups) {
         assertEquals(primary.copy(segment).usedBytes(), backup.copy(segment).usedBytes());
         assertTrue(backup.replica(segment).marks().isComplete());

@@ -173,7 +173,7 @@ class WholeSegmentLocksTest {
     cluster.lost = Step::hasDecide;
     cluster.multi("SET a 1; SET b 1");
     pass(3);
-    cluster.closed = cluster.layout().segmentOfKey(Words.bytes("a"));
+    cluster.closed = cluster.layouts().get().segmentOfKey(Words.bytes("a"));
     reads.repeat(() -> cluster.plain(0, "GET other"));
 
     assertTrue(cluster.await(cut()) instanceof Reply.Failure);
