@@ -194,10 +194,21 @@ final class LeaderSync {
     } else if (follower.state() == State.BEHIND
         && !replica.order().isIncomplete()
         && !replica.ownCopy().isPurging()
-        && (!follower.isLearner() || context.moveBudget().mayBegin(follower.node(), isSmall()))
+        && (!follower.isLearner() || budgetAllows(follower))
         && mayStart(follower.node())) {
       start(follower);
     }
+  }
+
+  /**
+   * The remaining copies of a move do not wait for the debt of its first copy. At a low rate limit
+   * the move would count as stalled before that is paid, and would start over for ever.
+   */
+  private boolean budgetAllows(FollowerProgress learner) {
+    boolean partlyDone = followers.all().stream().anyMatch(it -> it.isLearner() && it.isInSync());
+    return partlyDone
+        ? context.moveBudget().hasTurn(learner.node(), isSmall())
+        : context.moveBudget().mayBegin(learner.node(), isSmall());
   }
 
   /**

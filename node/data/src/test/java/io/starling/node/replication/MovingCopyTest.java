@@ -118,6 +118,21 @@ class MovingCopyTest {
   }
 
   @Test
+  void theSecondCopyOfAMoveDoesNotWaitForTheDebtOfTheFirst() {
+    Ensemble five = new Ensemble("abcde", "a/abc", small(1 << 20));
+    five.awaitServing('a');
+    assertEquals("OK", five.submit('a', "SET key " + "v".repeat(300)).toString());
+    five.actor('a').context().limitMoves(5);
+    five.hold("a>e");
+    five.aim('a', new Placement<>(Ensemble.id('a'), Ensemble.members("ade")), List.of());
+    five.passUntil(() -> five.actor('a').context().movedBytes() >= 300);
+    five.release("a>e");
+    five.pass(10_000);
+
+    assertEquals(Ensemble.members("ade"), five.replica('a').configuration().members());
+  }
+
+  @Test
   void whatCompressesWellIsHeldBackAsMuch() {
     for (int i = 0; i < 60; i++) {
       assertEquals("OK", ensemble.submit('a', "SET key" + i + " " + "v".repeat(2_000)).toString());

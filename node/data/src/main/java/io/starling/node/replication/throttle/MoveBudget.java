@@ -95,9 +95,13 @@ public final class MoveBudget {
    * @param small whether it is over with a frame or two, and waits for no other stream
    */
   public boolean mayBegin(NodeId to, boolean small) {
-    boolean hasTurn =
-        shipping.getOrDefault(to, 0) < SHIPPING_MAX && !busyUntilNanos.containsKey(to);
-    return isPaid() && (small || hasTurn);
+    return isPaid() && hasTurn(to, small);
+  }
+
+  /** Whether the node can take another stream, whatever is owed. */
+  public boolean hasTurn(NodeId to, boolean small) {
+    return small
+        || (shipping.getOrDefault(to, 0) < SHIPPING_MAX && !busyUntilNanos.containsKey(to));
   }
 
   /** A node takes no stream for a while: as many as it takes at a time are on their way to it. */
