@@ -49,7 +49,9 @@ final class TwinDeadlines extends ConnectionWorkload {
     if (lifetimes.stream().anyMatch(each -> each < 0 && each != MISSING)
         || (shorter == MISSING ? longer > apartMillis : shorter != longer)) {
       throw violation(
-          Invariant.I30, "in one transaction, keys with one deadline had the PTTLs " + lifetimes);
+          Invariant.I30,
+          "in one transaction, keys with one deadline had the PTTLs %s; clocks were up to %s ms apart"
+              .formatted(lifetimes, apartMillis));
     }
     if (shorter != MISSING) {
       observed(Observation.LIFETIMES_COMPARED);
