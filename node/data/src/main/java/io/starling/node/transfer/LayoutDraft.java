@@ -78,6 +78,12 @@ final class LayoutDraft {
     return this;
   }
 
+  /** Adds to the last event the share of its source's load that has gone to its target. */
+  LayoutDraft movedLoad(double share) {
+    next.getEventsBuilder(next.getEventsCount() - 1).setLoadShare((float) share);
+    return this;
+  }
+
   LayoutChange done() {
     return new LayoutChange(
         before, new SegmentLayout(next.build()), transfer, /* restores= */ false);

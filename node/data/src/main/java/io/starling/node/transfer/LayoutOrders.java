@@ -164,7 +164,10 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
     LayoutDraft draft = new LayoutDraft(layout);
     draft.next.removeMoves(index);
     LayoutTask task = new LayoutTask.Reslotting(layout, moves().get(index));
-    return draft.record(wallMillis, "cancelled: " + task.title(), reason, task.segments()).done();
+    return draft
+        .record(wallMillis, "cancelled: " + task.title(), reason, task.segments())
+        .movedLoad(moves().get(index).getLoadShare() * task.progress())
+        .done();
   }
 
   /** Stores the layout again in a segment that has lost it. */

@@ -250,10 +250,7 @@ public sealed interface LayoutTask {
       if (slotsFrom(endSlot) == 0) {
         draft.next.removeMoves(layout.state().getMovesList().indexOf(move));
         finish(this, draft, wallMillis);
-        draft
-            .next
-            .getEventsBuilder(draft.next.getEventsCount() - 1)
-            .setLoadShare(move.getLoadShare());
+        draft.movedLoad(move.getLoadShare());
       }
       return draft.done();
     }

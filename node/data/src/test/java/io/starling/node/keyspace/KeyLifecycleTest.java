@@ -16,6 +16,7 @@ import io.starling.node.command.table.CommandTable;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.segment.HeapSegmentStore;
 import java.util.ArrayList;
@@ -253,6 +254,7 @@ class KeyLifecycleTest {
   @Test
   void sortRefusesPatternsThatLeaveTheSegment() {
     segment.segments = 256;
+    segment.number = new SegmentLayout(256).segmentOfKey(new byte[] {'a'});
     run("RPUSH {a}l 1 2; MSET {a}1 9 {a}2 3");
     assertEquals("[2, 1]", run("SORT {a}l BY {a}*"));
     assertEquals(

@@ -47,6 +47,7 @@ public final class StoredSegment implements CommandServices {
   int level = FeatureLevel.LATEST;
   int pageBytes = 64;
   int segments = 1;
+  int number;
   boolean late;
 
   /** That of the latest request. */
@@ -86,6 +87,7 @@ public final class StoredSegment implements CommandServices {
     CommandView fresh =
         new CommandView(new ViewSource(copy, queue, level, this, random), nowMillis, () -> true);
     fresh.setContext(context);
+    fresh.enterSegment(number);
     return fresh;
   }
 

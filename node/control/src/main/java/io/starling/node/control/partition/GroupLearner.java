@@ -110,14 +110,12 @@ public final class GroupLearner {
         || under.stream().mapToLong(Crossing::second).distinct().count() < BUSY_SECONDS_MIN) {
       return Optional.empty();
     }
-    Map<Key, Integer> uses = new LinkedHashMap<>();
-    under.forEach(
-        crossing ->
-            crossing.keys().forEach(key -> uses.merge(key, crossing.weight(), Integer::sum)));
-    Map.Entry<Key, Integer> hottest =
-        Collections.max(uses.entrySet(), Map.Entry.comparingByValue());
+    Map.Entry<Key, Integer> hottest = hottest(under);
+    // A queue under a longer prefix must not vouch for random pairs beside it.
+    int exactUses =
+        hottest(under.stream().filter(each -> each.prefix().equals(prefix)).toList()).getValue();
     double share = hottest.getValue() / count;
-    return share < HOT_KEY_SHARE_MIN
+    return share < HOT_KEY_SHARE_MIN || exactUses < HOT_KEY_SHARE_MIN * exact
         ? Optional.empty()
         : Optional.of(
             new Candidate(
@@ -127,5 +125,13 @@ public final class GroupLearner {
                     + " transactions a second crossed segments under this prefix, and "
                     + Math.round(100 * share)
                     + "% of them used one key."));
+  }
+
+  private static Map.Entry<Key, Integer> hottest(List<Crossing> crossings) {
+    Map<Key, Integer> uses = new LinkedHashMap<>();
+    for (Crossing each : crossings) {
+      each.keys().forEach(key -> uses.merge(key, each.weight(), Integer::sum));
+    }
+    return Collections.max(uses.entrySet(), Map.Entry.comparingByValue());
   }
 }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.IntSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +26,16 @@ public final class KeyTraffic {
   /** Halves in about a day, so that the slots of a daily peak still stand out before the next. */
   private static final float DAILY_DECAY = 0.99992f;
 
-  private static final int LATEST_KEYS = 1_024;
+  private static final int LATEST_SECONDS = 5;
+  private static final double SPREAD_KEY_SHARE_MAX = 0.02;
 
   /** By slot; then, for grouped keys, by home. */
   private final float[] recent = new float[HashSlot.COUNT + SegmentLayout.ELASTIC_SEGMENTS_MAX];
 
   private final float[] daily = new float[recent.length];
-  private final Deque<byte[]> latest = new ArrayDeque<>();
+  private final Deque<List<Reservoir.Sample<byte[]>>> latest = new ArrayDeque<>();
   private final Map<ByteString, Long> usedAtSecond = new LinkedHashMap<>();
-  private double commandsPerSecond;
+
   private long second;
 
   /**
@@ -43,12 +45,15 @@ public final class KeyTraffic {
 
   /** Takes the keys of one second, from each event loop. */
   public void observe(SegmentLayout layout, List<Reservoir.Sample<byte[]>> samples) {
-    double commands = 0;
+
     for (Reservoir.Sample<byte[]> sample : samples) {
-      commands += (double) SampleDistance.MEAN * sample.weight() * sample.items().size();
+
       sample.items().forEach(key -> add(layout, key, sample.weight()));
     }
-    commandsPerSecond += (commands - commandsPerSecond) / 3;
+    latest.add(List.copyOf(samples));
+    if (latest.size() > LATEST_SECONDS) {
+      latest.remove();
+    }
     if (++second % DECAY_SECONDS == 0) {
       for (int i = 0; i < recent.length; i++) {
         recent[i] *= RECENT_DECAY;
@@ -65,17 +70,27 @@ public final class KeyTraffic {
     if (group != null) {
       usedAtSecond.replace(group.getPrefix(), second);
     }
-    latest.add(key);
-    if (latest.size() > LATEST_KEYS) {
-      latest.remove();
-    }
   }
 
   public double commandsPerSecond(ByteString prefix) {
+    return SampleDistance.MEAN * usesOfKeys(prefix).getSum() / LATEST_SECONDS;
+  }
+
+  /** Whether a prefix is in use, and none of its keys stands out as those of a queue do. */
+  public boolean isSpread(ByteString prefix) {
+    IntSummaryStatistics uses = usesOfKeys(prefix);
+    return uses.getCount() > 0 && uses.getMax() <= SPREAD_KEY_SHARE_MAX * uses.getSum();
+  }
+
+  private IntSummaryStatistics usesOfKeys(ByteString prefix) {
     byte[] wanted = prefix.toByteArray();
-    return commandsPerSecond
-        * latest.stream().filter(key -> HashSlot.hasPrefix(key, wanted)).count()
-        / Math.max(1, latest.size());
+    Map<ByteString, Integer> uses = new LinkedHashMap<>();
+    for (Reservoir.Sample<byte[]> sample : latest.stream().flatMap(List::stream).toList()) {
+      sample.items().stream()
+          .filter(key -> HashSlot.hasPrefix(key, wanted))
+          .forEach(key -> uses.merge(ByteString.copyFrom(key), sample.weight(), Integer::sum));
+    }
+    return uses.values().stream().mapToInt(Integer::intValue).summaryStatistics();
   }
 
   /**

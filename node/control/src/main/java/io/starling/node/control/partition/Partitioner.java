@@ -73,7 +73,7 @@ public final class Partitioner {
   private final GroupLearner learner = new GroupLearner();
   private final SplitRule rule;
 
-  /** By prefix or segment number. One is added a second at most. */
+  /** By prefix or segment number. */
   private final Map<Object, Long> notBeforeNanos = new LinkedHashMap<>();
 
   private volatile List<SplitRule.Verdict> verdicts = List.of();
@@ -121,8 +121,9 @@ public final class Partitioner {
       return;
     }
     if (judges) {
-      split();
+      split(layout);
       merge(layout);
+      dropOutgrown(layout);
       dropUnused(layout, own);
     } else if (settings.learnsGroups() && layout.state().getGroupsCount() < LEARNED_GROUPS_MAX) {
       learner.candidates().stream()
@@ -148,8 +149,7 @@ public final class Partitioner {
         why ->
             reject(prefix, -1, "did not group a prefix", candidate.reason() + " But " + why + ".");
     double ownShare = (double) Math.max(1, node.primaries().size()) / layout.segmentCount();
-    if (traffic.commandsPerSecond(prefix) / ownShare * node.secondsPerCommand()
-        > settings.loadMax() * node.room().loopCores()) {
+    if (exceedsLoad(traffic.commandsPerSecond(prefix) / ownShare)) {
       reject.accept("its other commands exceed split-load");
       return;
     }
@@ -211,39 +211,64 @@ public final class Partitioner {
                       prefix,
                       FoundKeys.newBuilder()
                           .setUsualBytes(sum.getUsualBytes() + found.getUsualBytes())
-                          .setOversizedBytes(sum.getOversizedBytes() + found.getOversizedBytes())
+                          .setOversizedBytes(sum.getOversizedBytes() + oversizedBytes(found))
                           .build(),
                       then));
         });
   }
 
-  private void split() {
+  /** The search stops at an immovable slot, so its size is unknown. */
+  private long oversizedBytes(FoundKeys found) {
+    return found.getImmovable() ? settings.bytesMax() : found.getOversizedBytes();
+  }
+
+  private boolean exceedsLoad(double commandsPerSecond) {
+    return commandsPerSecond * node.secondsPerCommand()
+        > settings.loadMax() * node.room().loopCores();
+  }
+
+  private void split(SegmentLayout layout) {
     for (SplitRule.Verdict verdict : verdicts) {
       KeyTraffic.Cut cut = verdict.cut();
       int segment = verdict.segment();
       if (cut != null && mayTry(segment)) {
-        measure(
-            List.of(cut.slots()),
-            ByteString.EMPTY,
-            FoundKeys.getDefaultInstance(),
-            found -> {
-              if (verdict.bySize()
-                  ? found.getUsualBytes() < SplitRule.SHARE_MIN * settings.bytesMax()
-                  : found.getOversizedBytes() > found.getUsualBytes()) {
-                reject(
-                    segment,
-                    segment,
-                    "did not split",
-                    verdict.reason() + " But most of it is in a few slots or in key groups.");
-              } else {
-                List<NodeId> members = node.membersLike(segment);
-                node.order(
-                    verdict.reason(), orders -> orders.split(cut.slots(), cut.share(), members));
-              }
-            });
+        SegmentLayout.Range below =
+            new SegmentLayout.Range(layout.firstSlot(segment), cut.slots().first(), segment);
+        splitAtFirstFit(
+            verdict,
+            verdict.bySize() && below.size() > 0
+                ? List.of(cut, new KeyTraffic.Cut(below, 1 - cut.share()))
+                : List.of(cut));
         return;
       }
     }
+  }
+
+  private void splitAtFirstFit(SplitRule.Verdict verdict, List<KeyTraffic.Cut> cuts) {
+    int segment = verdict.segment();
+    if (cuts.isEmpty()) {
+      reject(
+          segment,
+          segment,
+          "did not split",
+          verdict.reason() + " But most of it is in a few slots or in key groups.");
+      return;
+    }
+    KeyTraffic.Cut cut = cuts.getFirst();
+    measure(
+        List.of(cut.slots()),
+        ByteString.EMPTY,
+        FoundKeys.getDefaultInstance(),
+        found -> {
+          if (verdict.bySize()
+              ? found.getUsualBytes() < SplitRule.SHARE_MIN * settings.bytesMax()
+              : found.getOversizedBytes() > found.getUsualBytes()) {
+            splitAtFirstFit(verdict, cuts.subList(1, cuts.size()));
+          } else {
+            List<NodeId> members = node.membersLike(segment);
+            node.order(verdict.reason(), orders -> orders.split(cut.slots(), cut.share(), members));
+          }
+        });
   }
 
   private void merge(SegmentLayout layout) {
@@ -260,12 +285,55 @@ public final class Partitioner {
         all -> {
           for (int segment : own) {
             OptionalInt partner = SplitRule.partnerOf(layout, segment, all);
-            if (partner.isPresent()) {
-              node.order(reason, orders -> orders.merge(segment, partner.getAsInt()));
+            if (partner.isPresent() && mayTry(segment)) {
+              mergeIfMovable(segment, partner.getAsInt(), reason);
               return;
             }
           }
         });
+  }
+
+  private void mergeIfMovable(int source, int target, String reason) {
+    measure(
+        List.of(new SegmentLayout.Range(0, HashSlot.COUNT, source)),
+        ByteString.EMPTY,
+        FoundKeys.getDefaultInstance(),
+        found -> {
+          if (found.getOversizedBytes() > 0) {
+            reject(source, source, "did not merge", reason + " But a slot is too large to move.");
+          } else {
+            node.order(reason, orders -> orders.merge(source, target));
+          }
+        });
+  }
+
+  /** A queue stays grouped whatever its load or backlog, since it would be far slower apart. */
+  private void dropOutgrown(SegmentLayout layout) {
+    for (KeyGroup group : layout.state().getGroupsList()) {
+      ByteString prefix = group.getPrefix();
+      if (settings.learnsGroups()
+          && !waiting
+          && group.getLearned()
+          && SegmentLayout.isFormed(group)
+          && rule.staysOver(group.getHome(), nowNanos)
+          && mayTry(prefix)
+          && traffic.isSpread(prefix)) {
+        notBeforeNanos.put(prefix, nowNanos + AFTER_REJECTION.toNanos());
+        measure(
+            List.of(new SegmentLayout.Range(0, HashSlot.COUNT, group.getHome())),
+            prefix,
+            FoundKeys.getDefaultInstance(),
+            found -> {
+              if (found.getUsualBytes() > settings.bytesMax()
+                  || exceedsLoad(traffic.commandsPerSecond(prefix))) {
+                node.order(
+                    "It was learned, exceeds split-load or split-size, and no longer has a busy key.",
+                    orders -> orders.removeGroup(prefix, /* declined= */ true));
+              }
+            });
+        return;
+      }
+    }
   }
 
   private void dropUnused(SegmentLayout layout, List<SplitRule.Measured> own) {

@@ -150,13 +150,16 @@ public final class SplitRule {
       objection = "most of it is one slot or in key groups";
     } else if (!price.paysOff(room.policy())) {
       objection = "the gain is too small";
-    } else if (nowNanos - overSinceNanos.getOrDefault(segment.segment(), nowNanos)
-        < PATIENCE.toNanos()) {
+    } else if (!staysOver(segment.segment(), nowNanos)) {
       objection = "it has not lasted long enough";
     }
     return objection == null
         ? new Verdict(segment.segment(), reason, cut, bySize)
         : new Verdict(segment.segment(), reason + " No split: " + objection + ".", null, bySize);
+  }
+
+  boolean staysOver(int segment, long nowNanos) {
+    return nowNanos - overSinceNanos.getOrDefault(segment, nowNanos) >= PATIENCE.toNanos();
   }
 
   /** The segments that have been cold for long enough to merge. */

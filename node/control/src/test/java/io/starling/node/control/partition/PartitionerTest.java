@@ -59,6 +59,7 @@ class PartitionerTest {
   private FoundKeys sizes = FoundKeys.newBuilder().setUsualBytes(1 << 20).build();
   private Supplier<String> commandKey = () -> "other:" + random.nextInt();
   private int commandWeight = 1;
+  private int emptyFromSlot = HashSlot.COUNT;
   private boolean paused;
   private long nowMillis = 20_000 * DAY;
 
@@ -129,6 +130,43 @@ class PartitionerTest {
   }
 
   @Test
+  void groupsAQueueWithoutTheRandomPairsBesideIt() {
+    pass(
+        60,
+        () ->
+            random.nextInt(5) > 0
+                ? job()
+                : "app:user:" + random.nextInt() + " app:order:" + random.nextInt());
+    assertEquals(List.of("app:mail:"), groups());
+  }
+
+  @Test
+  void groupsNoPrefixWithAnImmovableSlot() {
+    sizes = FoundKeys.newBuilder().setOversized(true).setImmovable(true).build();
+    pass(60, this::job);
+    assertEquals(List.of(), groups());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000000, 2000, true", "1000000, 1, false", "5, 2000, false"})
+  void removesALearnedGroupThatIsTooLargeUnlessItHasABusyKey(
+      int keysInUse, long mebibytes, boolean removed) {
+    partitioner =
+        new Partitioner(
+            new PartitionSettings(true, false, 0.5, 1L << 30, Duration.ofMinutes(10)),
+            new FakeNode());
+    pass(10, this::job);
+    Layout.Builder formed = layout.state().toBuilder();
+    formed.getGroupsBuilder(0).setEndSlot(HashSlot.COUNT);
+    layout = new SegmentLayout(formed.build());
+    commandKey = () -> "app:mail:" + random.nextInt(keysInUse);
+    primaries = List.of(new SplitRule.Measured(formed.getGroups(0).getHome(), 2L << 30, 0, 0, 0));
+    sizes = FoundKeys.newBuilder().setUsualBytes(mebibytes << 20).build();
+    pass(60, () -> "");
+    assertEquals(removed, layout.state().getGroups(0).getRemoving());
+  }
+
+  @Test
   void groupsNoPrefixThatIsTooLarge() {
     sizes = FoundKeys.newBuilder().setUsualBytes(300 << 20).build();
     pass(60, this::job);
@@ -192,7 +230,18 @@ class PartitionerTest {
   }
 
   @Test
-  void mergesOnceBothHalvesHaveStayedCold() {
+  void splitsOffTheLowerHalfIfTheUpperIsEmpty() {
+    primaries = List.of(new SplitRule.Measured(0, 2L << 30, 0, 0, 0));
+    sizes = FoundKeys.newBuilder().setUsualBytes(900 << 20).build();
+    emptyFromSlot = 2_048;
+    pass(60, () -> "");
+    assertEquals(2_048, layout.state().getMoves(0).getEndSlot());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void mergesOnceBothHalvesHaveStayedColdIfAllSlotsCanMove(boolean movable) {
+    sizes = sizes.toBuilder().setOversizedBytes(movable ? 0 : 64 << 20).build();
     layout =
         new SegmentLayout(
             Layout.newBuilder()
@@ -208,7 +257,9 @@ class PartitionerTest {
     pass(590, () -> "");
     assertEquals(0, layout.state().getMovesCount());
     pass(40, () -> "");
-    assertEquals("merge segment 1 into 0", LayoutTask.all(layout).getFirst().title());
+    assertEquals(
+        movable ? List.of("merge segment 1 into 0") : List.of(),
+        LayoutTask.all(layout).stream().map(LayoutTask::title).toList());
   }
 
   /**
@@ -302,7 +353,8 @@ class PartitionerTest {
     @Override
     public void measure(
         SegmentLayout.Range slots, ByteString prefix, Consumer<Optional<FoundKeys>> result) {
-      result.accept(Optional.of(sizes));
+      result.accept(
+          Optional.of(slots.first() < emptyFromSlot ? sizes : FoundKeys.getDefaultInstance()));
     }
 
     @Override
