@@ -25,7 +25,7 @@ final class RunReader {
   private final PackedArguments arguments = new PackedArguments();
   private final RecentCommand commands =
       new RecentCommand(request -> CommandTable.find(request.get(0)));
-  private final IntSupplier nextSlot = () -> HashSlot.of(nextArguments().get(RequestRun.KEY));
+  private final IntSupplier nextSlot = this::slotOfNext;
   private final LocalLoop loop;
   private SegmentLayout layout = new SegmentLayout(1);
   private int start;
@@ -131,5 +131,9 @@ final class RunReader {
   private PackedArguments nextArguments() {
     return arguments.moveTo(
         decoder.window(), builder.bounds(), builder.nextBounds(), argumentCount);
+  }
+
+  private int slotOfNext() {
+    return HashSlot.of(nextArguments().get(RequestRun.KEY));
   }
 }
