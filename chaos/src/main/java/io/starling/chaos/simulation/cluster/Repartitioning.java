@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +65,12 @@ public final class Repartitioning {
   }
 
   public void start() {
-    orderLater();
+    start(this::draw);
+  }
+
+  /** Gives scripted orders instead of random ones. */
+  public void start(BiFunction<SegmentLayout, SplittableRandom, LayoutChange> orders) {
+    orderLater(orders);
     cluster.machines().forEach(this::pollLater);
   }
 
@@ -91,7 +97,7 @@ public final class Repartitioning {
         .allMatch(each -> each.featureLevel() >= FeatureLevel.ELASTIC && !each.isFounding());
   }
 
-  private void orderLater() {
+  private void orderLater(BiFunction<SegmentLayout, SplittableRandom, LayoutChange> orders) {
     SplittableRandom once = random.split();
     cluster
         .queue()
@@ -111,9 +117,10 @@ public final class Repartitioning {
                     () ->
                         agentOf(process)
                             .order(
-                                layout -> draw(layout, once), reply -> ordering.remove(process)));
+                                layout -> orders.apply(layout, once),
+                                reply -> ordering.remove(process)));
               }
-              orderLater();
+              orderLater(orders);
             });
   }
 

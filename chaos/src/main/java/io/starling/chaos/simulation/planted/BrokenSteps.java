@@ -136,8 +136,7 @@ final class BrokenSteps {
         });
   }
 
-  private static Sabotage mistaking(
-      Predicate<Step> steps, Predicate<Reply> replies, Reply instead) {
+  static Sabotage mistaking(Predicate<Step> steps, Predicate<Reply> replies, Reply instead) {
     return new Sabotage() {
       @Override
       public Reply stepReply(Step step, Reply given) {

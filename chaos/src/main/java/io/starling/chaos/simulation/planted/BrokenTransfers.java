@@ -7,6 +7,7 @@ import io.starling.node.keyspace.CommandView;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.transaction.Steps;
 import io.starling.node.transaction.participant.Staging;
+import io.starling.node.transaction.proto.TransactionProto.FindKeys;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.node.transaction.proto.TransactionProto.Step.KindCase;
 import io.starling.storage.id.SegmentLayout;
@@ -76,6 +77,34 @@ final class BrokenTransfers {
                 .forEach(segment -> next.setLastDescents(segment, 0));
             changed.getLockBuilder().setNextLayout(next.build().toByteString());
           }
+          return BrokenSteps.take(view, changed);
+        });
+  }
+
+  static Sabotage ignoresVotes() {
+    return BrokenSteps.mistaking(
+        step -> !step.getPrepare().getChanges().getLayout().isEmpty(), reply -> true, Reply.OK);
+  }
+
+  static Sabotage passesTransactions() {
+    return inStep(
+        KindCase.LOCK,
+        (view, step) -> {
+          Step.Builder changed = step.toBuilder();
+          if (!step.getLock().getNextLayout().isEmpty()) {
+            changed.getLockBuilder().setWholeSegment(false);
+          }
+          return BrokenSteps.take(view, changed);
+        });
+  }
+
+  static Sabotage exportsHalf() {
+    return inStep(
+        KindCase.EXPORT_KEYS,
+        (view, step) -> {
+          Step.Builder changed = step.toBuilder();
+          FindKeys.Builder keys = changed.getExportKeysBuilder().getKeysBuilder();
+          keys.setEndSlot((keys.getFirstSlot() + keys.getEndSlot()) / 2);
           return BrokenSteps.take(view, changed);
         });
   }

@@ -365,7 +365,19 @@ public enum PlantedBug {
   UNREWOUND_SCAN(
       List.of(I34),
       "SCAN does not go back to a segment that has gained keys",
-      BrokenTransfers::hidesDescents);
+      BrokenTransfers::hidesDescents),
+  TRANSFER_WITHOUT_VOTE(
+      List.of(I20, I22, Invariant.I38),
+      "a transfer commits although a participant has not prepared",
+      BrokenTransfers::ignoresVotes),
+  TRANSFER_PASSES_INTENT(
+      List.of(I20, I22, Invariant.I38),
+      "a transfer does not wait for the transactions of its source",
+      BrokenTransfers::passesTransactions),
+  INCOMPLETE_EXPORT(
+      List.of(I20, I22, Invariant.I38),
+      "a transfer copies only half of its slots",
+      BrokenTransfers::exportsHalf);
 
   @SuppressWarnings("ImmutableEnumChecker") // From List.of.
   private final List<Invariant> breaks;

@@ -151,7 +151,13 @@ public enum Scenario {
       "snapshots and writes arrive while the decision of a large request is late",
       5,
       PlantedBug.UNPINNED_REQUEST,
-      TransactionScripts::delayDecisions);
+      TransactionScripts::delayDecisions),
+  INTERRUPTED_TRANSFERS(
+      "resharding",
+      "each step of a transfer meets a crash, a move or a power loss of all nodes",
+      5,
+      PlantedBug.TRANSFER_WITHOUT_VOTE,
+      TransferScript::interruptTransfers);
 
   /** Those in which a segment has one copy, so that nothing makes up for its loss. */
   private static final Set<Scenario> ALONE =
@@ -251,7 +257,8 @@ public enum Scenario {
   public boolean runsTransactions() {
     return this == INTERRUPTED_COMMITS
         || this == POWER_LOSS_DURING_COMMITS
-        || this == SNAPSHOTS_OF_LARGE_COMMITS;
+        || this == SNAPSHOTS_OF_LARGE_COMMITS
+        || this == INTERRUPTED_TRANSFERS;
   }
 
   /** All bugs that it is written to expose. */
@@ -260,6 +267,7 @@ public enum Scenario {
       case INTERRUPTED_COMMITS ->
           EnumSet.range(PlantedBug.UNLOCKED_KEYS, PlantedBug.LEAKED_COMMIT_RECORD);
       case POWER_LOSS_DURING_COMMITS -> EnumSet.of(bug, PlantedBug.UNSYNCED_COMMIT_RECORD);
+      case INTERRUPTED_TRANSFERS -> EnumSet.range(bug, PlantedBug.INCOMPLETE_EXPORT);
       default -> EnumSet.of(bug);
     };
   }

@@ -12,37 +12,25 @@ import io.starling.chaos.simulation.client.TransactionCleanup;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.chaos.simulation.cluster.RunCharacter;
+import io.starling.chaos.simulation.scenario.StepInterrupter.Fault;
 import io.starling.node.transaction.proto.TransactionProto.Step.KindCase;
 import io.starling.storage.id.SegmentLayout;
-import io.starling.storage.keyspace.TransactionRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
 
 /** Runs transactions across segments, with faults at the steps of their commits. */
 final class TransactionScripts {
-  private static final int SEGMENTS = 4;
+  static final int SEGMENTS = 4;
   private static final int ROUNDS = 6;
-  private static final long MOMENT_NANOS = Duration.ofMillis(4).toNanos();
   private static final Duration STALL_MAX = Duration.ofSeconds(2);
   private static final int CLIENTS = 6;
 
   /** Long enough for an inquiry, but shorter than an unprepared lock lasts. */
   private static final Duration SHORT_STALL = Duration.ofMillis(700);
-
-  private enum Fault {
-    NONE,
-    DRIVER_DIES,
-    PRIMARY_RESTARTS,
-    REPLY_LOST,
-    SEGMENT_MOVES,
-    RECORDS_DAMAGED
-  }
 
   private record Interruption(KindCase step, Duration stall, Fault fault) {}
 
@@ -60,12 +48,14 @@ final class TransactionScripts {
   private final Cluster cluster;
   private final SplittableRandom random;
   private final Applications applications;
+  private final StepInterrupter faults;
 
   private TransactionScripts(Stage stage) {
     this.stage = stage;
     this.cluster = stage.cluster();
     this.random = stage.splitRandom();
     this.applications = new Applications(cluster, random.split());
+    this.faults = new StepInterrupter(stage, random, step -> true);
   }
 
   /** Segments must not all share their disks, or a sync for one would cover the others. */
@@ -114,9 +104,14 @@ final class TransactionScripts {
       round.accept(i);
       stage.await("all replicas to be in sync", stage::isSound);
     }
+    audit(stage, applications);
+  }
+
+  /** Ends the workloads, and checks what they have left. */
+  static void audit(Stage stage, Applications applications) {
     applications.stop();
     stage.await("transactions to finish", applications::isIdle);
-    TransactionCleanup cleanup = new TransactionCleanup(cluster);
+    TransactionCleanup cleanup = new TransactionCleanup(stage.cluster());
     stage.await("the clean-up", cleanup::isComplete);
     stage.await("the removal of the records kept for drivers", cleanup::leavesNoRecord);
     applications.audit();
@@ -130,36 +125,13 @@ final class TransactionScripts {
         random.nextInt(3) == 0
             ? Fault.values()[random.nextInt(Fault.values().length)]
             : next.fault();
-    atNext(
+    faults.atNext(
         next.step(),
         (long) (next.stall().toNanos() * random.nextDouble(0.6, 1)),
-        (driver, segment) -> strike(fault, driver, segment));
+        (driver, segment) -> faults.strike(fault, driver, segment));
     stage.pass(next.stall().plusMillis(200));
     stage.heal();
     cluster.machines().forEach(Machine::start);
-  }
-
-  private void strike(Fault fault, Machine driver, int segment) {
-    Machine primary = stage.primary(segment);
-    switch (fault) {
-      case DRIVER_DIES -> driver.crash();
-      case PRIMARY_RESTARTS -> {
-        primary.crash();
-        primary.start();
-      }
-      case REPLY_LOST -> stage.cut(List.of(primary), List.of(driver));
-      case SEGMENT_MOVES -> stage.replace(segment, primary, stage.outsider(segment));
-      case RECORDS_DAMAGED -> {
-        if (cluster.character().replicas() > 1) {
-          stage
-              .primary(random.nextBoolean() ? segment : random.nextInt(SEGMENTS))
-              .disk()
-              .stores()
-              .damageAll(key -> TransactionRecord.of(key) != null);
-        }
-      }
-      case NONE -> {}
-    }
   }
 
   /** Meanwhile a segment moves, or a machine catches up. */
@@ -175,45 +147,6 @@ final class TransactionScripts {
     KindCase kind =
         List.of(KindCase.DECIDE, KindCase.RESOLVE, KindCase.RESOLVE, KindCase.FORGET)
             .get(random.nextInt(4));
-    atNext(kind, 0, (driver, target) -> blackOut());
-  }
-
-  private void blackOut() {
-    for (int segment = 0; segment < SEGMENTS; segment++) {
-      cluster.witness().entries().lossAccepted(segment, List.of());
-    }
-    cluster.machines().forEach(machine -> machine.losePower(true));
-    cluster.machines().forEach(Machine::start);
-  }
-
-  /**
-   * Waits for a step of one kind, and causes a fault a moment later. That step is stalled, and so
-   * are its repetitions.
-   */
-  private void atNext(KindCase kind, long stallNanos, ObjIntConsumer<Machine> fault) {
-    AtomicBoolean struck = new AtomicBoolean();
-    cluster
-        .stepFaults()
-        .start(
-            (sender, segment, step) -> {
-              if (step.getKindCase() != kind || random.nextBoolean()) {
-                return 0;
-              }
-              cluster
-                  .stepFaults()
-                  .start(
-                      (anySender, to, later) ->
-                          to == segment && later.equals(step) ? stallNanos : 0);
-              cluster
-                  .queue()
-                  .after(
-                      random.nextLong(MOMENT_NANOS),
-                      () -> {
-                        fault.accept(sender, segment);
-                        struck.set(true);
-                      });
-              return stallNanos;
-            });
-    stage.await("a step of kind " + kind, struck::get);
+    faults.atNext(kind, 0, (driver, target) -> faults.blackOut());
   }
 }
