@@ -2,6 +2,7 @@ package io.starling.node.server;
 
 import io.starling.node.client.server.Parameter;
 import io.starling.node.cluster.ClusterMetadata;
+import io.starling.node.control.partition.PartitionSettings;
 import io.starling.node.settings.BalanceSettings;
 import io.starling.node.settings.ClusterPortSettings;
 import io.starling.node.settings.ClusterSettings;
@@ -41,6 +42,7 @@ final class NodeParameters {
             cluster(settings.cluster(), facts),
             disk(settings),
             balance(settings.balance()),
+            partition(settings.balance().partition()),
             List.of(
                 fixed(Setting.SCALE_LEAD_TIME, millis(settings.scaling().leadTime())),
                 fixed(Setting.SCALE_IN_DELAY, millis(settings.scaling().scaleInDelay()))),
@@ -120,6 +122,15 @@ final class NodeParameters {
         fixed(Setting.EVACUATION, millis(balance.evacuation())),
         fixed(Setting.WARM_UP, millis(balance.warmUp())),
         fixed(Setting.GRACE, millis(balance.grace())));
+  }
+
+  private static List<Parameter> partition(PartitionSettings partition) {
+    return List.of(
+        fixed(Setting.LEARN_GROUPS, partition.learnsGroups() ? "yes" : "no"),
+        fixed(Setting.AUTO_SPLIT, partition.splits() ? "yes" : "no"),
+        fixed(Setting.SPLIT_LOAD, percent(OptionalDouble.of(partition.loadMax()))),
+        fixed(Setting.SPLIT_SIZE, partition.bytesMax()),
+        fixed(Setting.MERGE_AFTER, millis(partition.mergeAfter())));
   }
 
   private static List<Parameter> clusterPort(ClusterPortSettings port) {

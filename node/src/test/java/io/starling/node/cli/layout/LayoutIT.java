@@ -171,7 +171,7 @@ class LayoutIT {
         client.mget(IntStream.range(0, KEYS).mapToObj(i -> "q:key:" + i).toArray(String[]::new)));
     for (int i = 0; i < 4; i++) {
       assertEquals(KEYS / 4, Set.copyOf(client.lrange("q:list:" + i, 0, -1)).size());
-      assertEquals(3_400, client.ttl("q:key:" + i), 200);
+      assertEquals(3_400.0, (double) client.ttl("q:key:" + i), 200.0);
     }
   }
 
