@@ -71,6 +71,10 @@ final class StepInterrupter {
     stage.await("a step of kind " + kind, struck::get);
   }
 
+  Fault draw() {
+    return List.of(Fault.values()).get(random.nextInt(Fault.values().length));
+  }
+
   void strike(Fault fault, Machine driver, int segment) {
     Machine primary = stage.primary(segment);
     switch (fault) {

@@ -121,10 +121,7 @@ final class TransactionScripts {
 
   private void interruptOne(int round) {
     Interruption next = INTERRUPTIONS.get(round % INTERRUPTIONS.size());
-    Fault fault =
-        random.nextInt(3) == 0
-            ? Fault.values()[random.nextInt(Fault.values().length)]
-            : next.fault();
+    Fault fault = random.nextInt(3) == 0 ? faults.draw() : next.fault();
     faults.atNext(
         next.step(),
         (long) (next.stall().toNanos() * random.nextDouble(0.6, 1)),

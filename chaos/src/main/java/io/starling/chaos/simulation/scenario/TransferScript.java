@@ -92,7 +92,7 @@ final class TransferScript {
 
   private void interrupt(KindCase step, boolean losesPower) {
     long stallNanos = random.nextInt(3) == 0 ? 0 : random.nextLong(STALL_MAX.toNanos());
-    Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
+    Fault fault = faults.draw();
     interrupt(
         step,
         stallNanos,
