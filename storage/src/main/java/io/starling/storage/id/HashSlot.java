@@ -1,5 +1,8 @@
 package io.starling.storage.id;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
@@ -13,6 +16,11 @@ public final class HashSlot {
 
   /** At {@code 256 * n + b}: the CRC of byte b followed by n zeros, for four bytes a step. */
   private static final short[] CRC16 = crcTable();
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final long LOW_BITS = 0x0101010101010101L;
+  private static final long HIGH_BITS = LOW_BITS << 7;
 
   private HashSlot() {}
 
@@ -47,7 +55,16 @@ public final class HashSlot {
   }
 
   private static int indexOf(byte[] bytes, char wanted, int from, int to) {
-    for (int i = from; i < to; i++) {
+    int i = from;
+    for (; i + Long.BYTES <= to; i += Long.BYTES) {
+      long difference = (long) WORDS.get(bytes, i) ^ (wanted * LOW_BITS);
+      // The lowest bit set is in the first zero byte.
+      long zeros = (difference - LOW_BITS) & ~difference & HIGH_BITS;
+      if (zeros != 0) {
+        return i + Long.numberOfTrailingZeros(zeros) / Byte.SIZE;
+      }
+    }
+    for (; i < to; i++) {
       if (bytes[i] == wanted) {
         return i;
       }

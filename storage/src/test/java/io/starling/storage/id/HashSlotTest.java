@@ -1,5 +1,6 @@
 package io.starling.storage.id;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -90,5 +91,17 @@ final class HashSlotTest {
 
   private static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Test
+  void findsATagAtAnyOffsetAmongAnyBytes() {
+    for (int filler = 0; filler < 256; filler++) {
+      for (int offset = 0; offset < 20 && filler != '{' && filler != '}'; offset++) {
+        String around = Character.toString(filler).repeat(offset);
+        assertEquals(
+            HashSlot.of((around + "t").getBytes(ISO_8859_1)),
+            HashSlot.of((around + "{" + around + "t}" + around).getBytes(ISO_8859_1)));
+      }
+    }
   }
 }

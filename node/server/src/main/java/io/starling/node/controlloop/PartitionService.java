@@ -7,6 +7,7 @@ import io.starling.node.control.Controller;
 import io.starling.node.control.balance.Reason;
 import io.starling.node.control.partition.Partitioner;
 import io.starling.node.control.partition.SplitRule;
+import io.starling.node.load.SegmentLoad;
 import io.starling.node.loop.NodeLoop;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.sketch.Reservoir;
@@ -32,6 +33,8 @@ import java.util.function.Supplier;
  */
 public final class PartitionService {
   private static final int CHECK_SECONDS = 5;
+  private static final int CHECKS_PER_FORECAST = 12;
+  private static final double NEGLIGIBLE_CORES = 0.02;
 
   private final NodeParts node;
   private final Controller controller;
@@ -125,16 +128,26 @@ public final class PartitionService {
   }
 
   private final class LiveNode implements Partitioner.Node {
+    private final double[] forecasts = new double[SegmentLayout.ELASTIC_SEGMENTS_MAX];
+
     @Override
     public List<SplitRule.Measured> primaries() {
       long wallMillis = System.currentTimeMillis();
       int inUse = layouts.layout().segmentCount();
       return controller.load().load().segments().stream()
           .filter(each -> each.primary() && each.segment() < inUse)
-          .map(
-              each ->
-                  SplitRule.Measured.of(each, controller.load().forecastCores(each, wallMillis)))
+          .map(each -> SplitRule.Measured.of(each, forecastCores(each, wallMillis)))
           .toList();
+    }
+
+    /** Most segments are far below the limit, and need not be forecast at every check. */
+    private double forecastCores(SegmentLoad load, long wallMillis) {
+      int segment = load.segment();
+      if (forecasts[segment] > NEGLIGIBLE_CORES
+          || (seconds / CHECK_SECONDS + segment) % CHECKS_PER_FORECAST == 0) {
+        forecasts[segment] = controller.load().forecastCores(load, wallMillis);
+      }
+      return forecasts[segment];
     }
 
     @Override
