@@ -2,11 +2,14 @@ package io.starling.node.control.migration;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.replication.protocol.MoveProgress;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** One segment on its way to other members, as its source sees it. */
 final class Move {
@@ -21,6 +24,7 @@ final class Move {
   private final TreeMap<NodeId, Long> offers = new TreeMap<>();
 
   private final List<NodeId> granted = new ArrayList<>();
+  private final Set<NodeId> begun = new TreeSet<>();
   private long offerAtNanos;
   private double reached;
   private long advancedAtNanos;
@@ -72,7 +76,11 @@ final class Move {
   }
 
   /** Takes note of how far it is. Answers whether that is further than ever. */
-  boolean advances(double now, long nowNanos) {
+  boolean advances(MoveProgress progress, long nowNanos) {
+    progress.newcomers().stream()
+        .filter(each -> each.part() > 0)
+        .forEach(each -> begun.add(each.node()));
+    double now = progress.reached();
     boolean further = now > reached;
     if (further) {
       reached = now;
@@ -81,9 +89,9 @@ final class Move {
     return further;
   }
 
-  /** Whether anything of it has arrived; before that it may have to wait for others. */
-  boolean hasBegun() {
-    return reached > 0;
+  /** Whether anything has arrived at a newcomer; before that it may be busy with other copies. */
+  boolean hasBegunAt(NodeId newcomer) {
+    return begun.contains(newcomer);
   }
 
   /** When it last came further; when it was offered, if it never did. */

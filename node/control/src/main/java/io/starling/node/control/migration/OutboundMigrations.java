@@ -182,7 +182,7 @@ final class OutboundMigrations {
     arrivals.values().removeIf(at -> nowNanos - at > settings.standstillMax().toNanos());
     for (Move move : moves.values()) {
       MoveProgress now = progress.get(move.from().segment());
-      if (now != null && move.advances(now.reached(), nowNanos)) {
+      if (now != null && move.advances(now, nowNanos)) {
         move.offers().keySet().forEach(node -> arrivals.put(node, nowNanos));
       }
     }
@@ -194,12 +194,13 @@ final class OutboundMigrations {
   }
 
   /**
-   * Many moves are granted at a time and few stream: one that has not begun waits for others on
+   * Many moves are granted at a time and few stream: a copy that has not begun waits for others on
    * their way to the same node, for as long as they come further.
    */
   private boolean isStalled(Move move, long nowNanos) {
     boolean waits =
-        !move.hasBegun() && move.offers().keySet().stream().anyMatch(arrivals::containsKey);
+        move.offers().keySet().stream()
+            .anyMatch(node -> !move.hasBegunAt(node) && arrivals.containsKey(node));
     return !waits && nowNanos - move.advancedAtNanos() > settings.standstillMax().toNanos();
   }
 

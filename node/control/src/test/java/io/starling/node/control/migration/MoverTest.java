@@ -22,6 +22,7 @@ import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -420,6 +421,31 @@ class MoverTest {
     reached(0.5);
     assertEquals(List.of(), List.copyOf(mover.arriving()));
     assertEquals(placement(1, 1, 2, 3), aims.get(other).placement());
+  }
+
+  @Test
+  void aMoveKeepsItsFirstCopyWhileItsSecondTargetIsBusyWithAnother() {
+    adopt(1, 1, 1, 2, 3);
+    int other = SEGMENT + 1;
+    var unused = mover.adopted(new Configuration(other, 1, id(1), ids(1, 2, 3)), now);
+    TreeMap<Integer, MigrationRequest> wants = new TreeMap<>();
+    wants.put(SEGMENT, new MigrationRequest(placement(4, 2, 3, 4), MoveKind.FILL, 10));
+    wants.put(other, new MigrationRequest(placement(1, 1, 4, 5), MoveKind.FILL, 10));
+    mover.want(wants, stays);
+    tick();
+    receive(4, new Granted(100));
+    receive(4, new Granted(101));
+    receive(5, new Granted(102));
+    List<Newcomer> filled = List.of(new Newcomer(id(5), true, false, 1, 0, 1, ""));
+    mover.observe(
+        new TreeMap<>(
+            Map.of(other, new MoveProgress(placement(1, 1, 4, 5), Stage.FILLING, filled))),
+        now);
+    for (int part = 1; part < 3; part++) {
+      now += SETTINGS.standstillMax().toNanos();
+      reached(part / 10.0);
+    }
+    assertEquals(placement(1, 1, 4, 5), aims.get(other).placement());
   }
 
   @Test
