@@ -17,30 +17,33 @@ public final class KnownSeeds {
           MAJORITY_FOR_ALL,
           IGNORED_DEADLINE,
           MERGE_BELIEVES_ALL,
-          HIDDEN_GAP,
           IMMORTAL_STAGED_FILE ->
           OptionalLong.of(2);
-      case SPOKEN_BEFORE_THE_SYNC, INTENT_WITHOUT_LAYOUT, UNREWOUND_SCAN -> OptionalLong.of(3);
+      case SPOKEN_BEFORE_THE_SYNC, HIDDEN_GAP, UNREWOUND_SCAN -> OptionalLong.of(3);
       case UNSYNCED_SWITCH, FORGOTTEN_EPOCH -> OptionalLong.of(4);
       case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNRECORDED_LOG, OUTDATED_LOCK ->
           OptionalLong.of(5);
       case REORDERED_QUEUE, SKIPPED_SEGMENT -> OptionalLong.of(6);
-      case WORD_OF_ANOTHER, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
+      case EXPIRED_STAGED_FILE -> OptionalLong.of(9);
       case HALVED_DEADLINE -> OptionalLong.of(10);
       case IGNORED_WATCH -> OptionalLong.of(12);
+      case INTENT_WITHOUT_LAYOUT -> OptionalLong.of(13);
       case FORGOTTEN_MOVE -> OptionalLong.of(14);
       case UNLOCKED_LOG -> OptionalLong.of(18);
+      case WORD_OF_ANOTHER -> OptionalLong.of(28);
       case EARLY_HANDOVER -> OptionalLong.of(30);
       case STALE_READ -> OptionalLong.of(32);
       case SEPARATE_EXPIRY -> OptionalLong.of(34);
       case MAP_BEFORE_JOURNAL -> OptionalLong.of(35);
-      case RENEWAL_KEEPS_THE_BASE, UNRENEWED_WAIT -> OptionalLong.of(37);
-      case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE -> OptionalLong.of(39);
+      case UNRENEWED_WAIT -> OptionalLong.of(37);
+      case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE, INCOMPLETE_SOURCE ->
+          OptionalLong.of(39);
       case IGNORED_RECEIPT -> OptionalLong.of(42);
       case DECIDED_ALONE -> OptionalLong.of(43);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
+      case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(103);
       case UNLOCKED_SNAPSHOT -> OptionalLong.of(112);
-      case INCOMPLETE_SOURCE -> OptionalLong.of(242);
+
       case TWO_PROPOSALS_IN_A_BALLOT -> OptionalLong.of(587);
       default -> OptionalLong.empty();
     };
