@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The one search for {@link MovingKeys} that a primary keeps between the steps of transfers. */
 public final class KeySearch {
-  /** After this long without use, a search gives way to another. */
+  /** After this long without a scan step or a transfer, a search gives way to another. */
   private static final Duration YIELDS_AFTER = Duration.ofSeconds(2);
 
   private static final Duration LIFETIME = Duration.ofSeconds(10);
@@ -24,6 +24,7 @@ public final class KeySearch {
   private final LongSupplier nanos;
   private @Nullable MovingKeys keys;
   private long usedNanos;
+  private long advancedNanos;
 
   KeySearch(LongSupplier nanos) {
     this.nanos = nanos;
@@ -32,7 +33,7 @@ public final class KeySearch {
   Reply find(CommandView view, FindKeys wanted) {
     SegmentCopy copy = view.storedEntries().copy();
     MovingKeys found = keys;
-    if (found != null && !found.hasPurposeOf(wanted) && !isUnusedFor(YIELDS_AFTER)) {
+    if (found != null && !found.hasPurposeOf(wanted) && !hasPassed(YIELDS_AFTER, advancedNanos)) {
       return StepStatus.CONFLICT.reply();
     }
     if (found == null || !found.serves(copy, view.services().layouts().get(), wanted)) {
@@ -41,6 +42,9 @@ public final class KeySearch {
       found.open();
     }
     usedNanos = nanos.getAsLong();
+    if (!found.isScanned()) {
+      advancedNanos = usedNanos;
+    }
     keys = found;
     view.charge(found.scanMore());
     if (found.isIncomplete()) {
@@ -74,6 +78,7 @@ public final class KeySearch {
         || wanted.getEndSlot() > found.endSlot()) {
       return null;
     }
+    advancedNanos = nanos.getAsLong();
     if (wanted.getEndSlot() == found.endSlot()) {
       close();
     }
@@ -85,7 +90,7 @@ public final class KeySearch {
   }
 
   public void tick() {
-    if (keys != null && isUnusedFor(LIFETIME)) {
+    if (keys != null && hasPassed(LIFETIME, usedNanos)) {
       close();
     }
   }
@@ -97,7 +102,7 @@ public final class KeySearch {
     }
   }
 
-  private boolean isUnusedFor(Duration time) {
-    return nanos.getAsLong() - usedNanos > time.toNanos();
+  private boolean hasPassed(Duration time, long sinceNanos) {
+    return nanos.getAsLong() - sinceNanos > time.toNanos();
   }
 }
