@@ -13,6 +13,7 @@ import io.starling.node.transaction.proto.TransactionProto.Step.KindCase;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -25,14 +26,12 @@ final class BrokenTransfers {
   }
 
   static Sabotage locksByOldLayout() {
-    return inStep(
+    return editing(
         KindCase.LOCK,
-        (view, step) -> {
-          Step.Builder changed = step.toBuilder();
+        step -> {
           if (step.getLock().getNextLayout().isEmpty()) {
-            changed.getLockBuilder().setLayoutVersion(Integer.MAX_VALUE);
+            step.getLockBuilder().setLayoutVersion(Integer.MAX_VALUE);
           }
-          return BrokenSteps.take(view, changed);
         });
   }
 
@@ -53,21 +52,15 @@ final class BrokenTransfers {
   }
 
   static Sabotage preparesWithoutLayout() {
-    return inStep(
-        KindCase.PREPARE,
-        (view, step) -> {
-          Step.Builder changed = step.toBuilder();
-          changed.getPrepareBuilder().getChangesBuilder().clearLayout();
-          return BrokenSteps.take(view, changed);
-        });
+    return editing(
+        KindCase.PREPARE, step -> step.getPrepareBuilder().getChangesBuilder().clearLayout());
   }
 
   /** The layouts that nodes learn do not say which segments gained keys from higher ones. */
   static Sabotage hidesDescents() {
-    return inStep(
+    return editing(
         KindCase.LOCK,
-        (view, step) -> {
-          Step.Builder changed = step.toBuilder();
+        step -> {
           if (!step.getLock().getNextLayout().isEmpty()) {
             Layout.Builder next =
                 SegmentLayout.decode(step.getLock().getNextLayout().asReadOnlyByteBuffer())
@@ -75,9 +68,8 @@ final class BrokenTransfers {
                     .toBuilder();
             IntStream.range(0, next.getLastDescentsCount())
                 .forEach(segment -> next.setLastDescents(segment, 0));
-            changed.getLockBuilder().setNextLayout(next.build().toByteString());
+            step.getLockBuilder().setNextLayout(next.build().toByteString());
           }
-          return BrokenSteps.take(view, changed);
         });
   }
 
@@ -87,24 +79,30 @@ final class BrokenTransfers {
   }
 
   static Sabotage passesTransactions() {
-    return inStep(
+    return editing(
         KindCase.LOCK,
-        (view, step) -> {
-          Step.Builder changed = step.toBuilder();
+        step -> {
           if (!step.getLock().getNextLayout().isEmpty()) {
-            changed.getLockBuilder().setWholeSegment(false);
+            step.getLockBuilder().setWholeSegment(false);
           }
-          return BrokenSteps.take(view, changed);
         });
   }
 
   static Sabotage exportsHalf() {
-    return inStep(
+    return editing(
         KindCase.EXPORT_KEYS,
+        step -> {
+          FindKeys.Builder keys = step.getExportKeysBuilder().getKeysBuilder();
+          keys.setEndSlot((keys.getFirstSlot() + keys.getEndSlot()) / 2);
+        });
+  }
+
+  private static Sabotage editing(KindCase kind, Consumer<Step.Builder> edit) {
+    return inStep(
+        kind,
         (view, step) -> {
           Step.Builder changed = step.toBuilder();
-          FindKeys.Builder keys = changed.getExportKeysBuilder().getKeysBuilder();
-          keys.setEndSlot((keys.getFirstSlot() + keys.getEndSlot()) / 2);
+          edit.accept(changed);
           return BrokenSteps.take(view, changed);
         });
   }
