@@ -12,8 +12,8 @@ import java.util.function.BiPredicate;
 
 /**
  * One step of a client's SCAN. The cursor is a position in scan order, so it means the same after
- * the store grew and on another node. Keys of one position come in one step: therefore a key that
- * is there from the first step to the last is returned, whatever comes and goes beside it.
+ * the store grew and on another node. Keys of one stop come in one step: therefore a key that is
+ * there from the first step to the last is returned, whatever comes and goes beside it.
  *
  * <p>A store has no order within a slice, so a step reads at least one whole slice and keeps the
  * lowest positions. It visits {@code count} keys unless {@link #SLICES_MAX} slices did not hold as
@@ -23,7 +23,7 @@ final class KeyWalk {
   /** Slices read in one step at most. */
   static final int SLICES_MAX = 16;
 
-  /** Keys visited in one step at most, but for those that share the last position. */
+  /** Keys visited in one step at most, but for those that share the last stop. */
   static final int COUNT_MAX = 10_000;
 
   private final SegmentStore store;
@@ -44,7 +44,7 @@ final class KeyWalk {
   }
 
   KeyPage from(long cursor) {
-    next = Math.clamp(cursor, 0, ScanOrder.END);
+    next = ScanOrder.stopOf(Math.clamp(cursor, 0, ScanOrder.END));
     skipEmptyLeaves();
     for (int slices = 0; slices < SLICES_MAX && next < ScanOrder.END; slices++) {
       readSlice(next);
@@ -73,7 +73,7 @@ final class KeyWalk {
     store.scan(
         ScanOrder.sliceAt(from, store.sliceCount()),
         (key, header, value) -> {
-          long position = ScanOrder.positionOf(key.placementHash());
+          long position = ScanOrder.stopOf(ScanOrder.positionOf(key.placementHash()));
           cost += ScanCost.ofVisit(key);
           if (position >= from && position < next && isInSpace(key, header)) {
             keep(position, key, header);

@@ -17,6 +17,11 @@ public final class ScanOrder {
   /** One past the last position. */
   public static final long END = 1L << 32;
 
+  /**
+   * A client's scan stops only at multiples of this, which leaves its cursor bits for other uses.
+   */
+  public static final int STOP_WIDTH = 1 << 12;
+
   private static final int LEAF_BITS = 10;
   private static final int RANK_SHIFT = 32 - LEAF_BITS;
 
@@ -25,6 +30,11 @@ public final class ScanOrder {
   /** The position of a key with this placement hash. */
   public static long positionOf(long placementHash) {
     return Integer.toUnsignedLong(Integer.reverse((int) placementHash));
+  }
+
+  /** The last stop up to a position. */
+  public static long stopOf(long position) {
+    return position & -STOP_WIDTH;
   }
 
   /** The leaf of a key with this placement hash, 0 to 1023. */

@@ -12,7 +12,9 @@ import io.starling.node.transaction.LayoutChange;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +22,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
 
 class LayoutLawsTest {
   private static final List<NodeId> MEMBERS = List.of(new NodeId(1, 1));
@@ -123,6 +126,29 @@ class LayoutLawsTest {
       assertTrue(Long.parseLong(cursor) < 1L << 53);
     }
     assertEquals(Set.of(), unseen);
+  }
+
+  @Property
+  void aScanGoesBackOnlyForLaterDescentsHoweverManyThereAre(
+      @ForAll @IntRange(max = 100_000_000) int before,
+      @ForAll @IntRange(min = 1, max = 8_000_000) int between) {
+    ScanCursor cursor = new ScanCursor(3, 1L << 31);
+    byte[] text = cursor.format(withDescents(before, before)).getBytes(UTF_8);
+
+    assertEquals(
+        Optional.of(cursor), ScanCursor.parse(text, withDescents(before + between, before)));
+    assertEquals(
+        Optional.of(new ScanCursor(1, 0)),
+        ScanCursor.parse(text, withDescents(before + between, before + 1)));
+  }
+
+  private static SegmentLayout withDescents(int all, int lastToSegmentOne) {
+    return new SegmentLayout(
+        Layout.newBuilder()
+            .setFoundingSegments(8)
+            .setDescents(all)
+            .addAllLastDescents(List.of(0, lastToSegmentOne))
+            .build());
   }
 
   @Example

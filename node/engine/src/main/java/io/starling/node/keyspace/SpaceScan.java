@@ -37,7 +37,7 @@ record SpaceScan(Overlay entries, long space, BiPredicate<Key, EntryHeader> want
     List<Key> keys = new ArrayList<>();
     int visited = 0;
     long previous = -1;
-    for (Key key : changedBetween(cursor, end)) {
+    for (Key key : changedBetween(ScanOrder.stopOf(cursor), end)) {
       EntryHeader header = entries.peek(key);
       if (header == null || !header.isHead()) {
         continue;
@@ -75,6 +75,6 @@ record SpaceScan(Overlay entries, long space, BiPredicate<Key, EntryHeader> want
   }
 
   private static long position(Key key) {
-    return ScanOrder.positionOf(key.placementHash());
+    return ScanOrder.stopOf(ScanOrder.positionOf(key.placementHash()));
   }
 }
