@@ -84,6 +84,12 @@ final class LayoutDraft {
     return this;
   }
 
+  /** Marks the last event. */
+  LayoutDraft cancelled() {
+    next.getEventsBuilder(next.getEventsCount() - 1).setCancelled(true);
+    return this;
+  }
+
   LayoutChange done() {
     return new LayoutChange(
         before, new SegmentLayout(next.build()), transfer, /* restores= */ false);

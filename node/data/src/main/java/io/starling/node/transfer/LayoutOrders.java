@@ -167,6 +167,7 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
     return draft
         .record(wallMillis, "cancelled: " + task.title(), reason, task.segments())
         .movedLoad(moves().get(index).getLoadShare() * task.progress())
+        .cancelled()
         .done();
   }
 

@@ -13,6 +13,7 @@ import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.KeyGroup;
+import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
 import io.starling.storage.id.proto.LayoutProto.SlotMove;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ public final class Partitioner {
   private static final Duration AFTER_REJECTION = Duration.ofMinutes(10);
 
   private static final Duration AFTER_ATTEMPT = Duration.ofSeconds(15);
+  private static final Duration AFTER_CANCELLATION = Duration.ofHours(1);
 
   /** The node. Results come in the partitioner's thread. */
   public interface Node {
@@ -81,6 +83,7 @@ public final class Partitioner {
   private long nowNanos;
   private long seconds;
   private boolean waiting;
+  private int seenVersion;
 
   public Partitioner(PartitionSettings settings, Node node) {
     this.settings = settings;
@@ -111,6 +114,7 @@ public final class Partitioner {
   public void decide(SegmentLayout layout, boolean paused, long nanos) {
     nowNanos = nanos;
     notBeforeNanos.values().removeIf(until -> nanos - until >= 0);
+    respectCancellations(layout);
     boolean judges = ++seconds % JUDGE_SECONDS == 0;
     List<SplitRule.Measured> own = judges ? node.primaries() : List.of();
     if (judges) {
@@ -131,6 +135,15 @@ public final class Partitioner {
           .findFirst()
           .ifPresent(each -> consider(layout, each));
     }
+  }
+
+  private void respectCancellations(SegmentLayout layout) {
+    for (LayoutEvent event : layout.state().getEventsList()) {
+      if (event.getCancelled() && event.getVersion() > seenVersion) {
+        notBeforeNanos.put(event.getSegments(0), nowNanos + AFTER_CANCELLATION.toNanos());
+      }
+    }
+    seenVersion = layout.version();
   }
 
   private boolean mayTry(Object subject) {

@@ -212,6 +212,19 @@ class PartitionerTest {
   }
 
   @Test
+  void leavesASegmentAloneForAnHourAfterACancellation() {
+    layout =
+        new LayoutOrders(new LayoutOrders(layout, 0, "").merge(0, 1).next(), 0, "")
+            .cancel(0)
+            .next();
+    primaries = List.of(segment(0, 0.9));
+    pass(3_590, () -> "");
+    assertEquals(0, layout.state().getMovesCount());
+    pass(20, () -> "");
+    assertEquals(1, layout.state().getMovesCount());
+  }
+
+  @Test
   void doesNotSplitForOneHotKey() {
     commandKey = () -> "hot";
     primaries = List.of(segment(layout.segmentOfKey("hot".getBytes(UTF_8)), 0.9));
