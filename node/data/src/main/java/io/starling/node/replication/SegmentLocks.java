@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import io.starling.antientropy.copy.SegmentCopy;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
@@ -47,6 +48,9 @@ final class SegmentLocks implements LockQueue.Server {
   /** False while there is no lock and no waiter, so that ordinary requests look at neither. */
   private boolean active;
 
+  /** The generation that the segment has lost with its data, and awaits again; 0 if none. */
+  private int lostGeneration;
+
   private boolean resumeScheduled;
 
   /** The view of the request that is being resubmitted. */
@@ -61,6 +65,7 @@ final class SegmentLocks implements LockQueue.Server {
     this.table = new LockTable(replica.configuration().epoch(), this::resumeSoon);
     this.queue = new LockQueue(table, this);
     this.participant = new Participant(table, queue, context::nanos, this::lostPart);
+    checkGeneration();
   }
 
   LockQueue queue() {
@@ -71,9 +76,33 @@ final class SegmentLocks implements LockQueue.Server {
     return participant.recentChanges();
   }
 
-  /** See {@link LockQueue#holdsBack}. */
+  /** Whether a request was taken without an evaluation; see {@link LockQueue#holdsBack}. */
   boolean holdsBack(SegmentRequest request, ReplyReceiver receiver) {
-    return active && queue.holdsBack(request, receiver, context.nanos());
+    return active
+        && (refusesAsStale(request, receiver)
+            || queue.holdsBack(request, receiver, context.nanos()));
+  }
+
+  private boolean refusesAsStale(SegmentRequest request, ReplyReceiver receiver) {
+    boolean stale = request.context().layoutVersion() < lostGeneration && !request.takesAnyLayout();
+    if (stale) {
+      receiver.receive(Misrouted.STALE);
+    }
+    return stale;
+  }
+
+  /** Without an intent, a segment is behind a committed layout only if it has lost data. */
+  private void checkGeneration() {
+    SegmentCopy copy = replica.copy();
+    int known = context.output().commandServices().layouts().get().generation(replica.segment());
+    boolean behind =
+        copy != null && copy.census().databases().generation(replica.segment()) < known;
+    if (!behind) {
+      lostGeneration = 0;
+    } else if (copy.census().intents().isEmpty()) {
+      lostGeneration = known;
+      active = true;
+    }
   }
 
   /** Whether there is certainly no lock and no waiter. */
@@ -206,12 +235,13 @@ final class SegmentLocks implements LockQueue.Server {
 
   void tick() {
     restore();
+    checkGeneration();
     participant.search().tick();
     if (!active) {
       return;
     }
     queue.beginTick();
-    active = !table.isEmpty() || !queue.isEmpty();
+    active = !table.isEmpty() || !queue.isEmpty() || lostGeneration > 0;
     if (!table.isEmpty()) {
       participant.expire(this::isGone);
     }

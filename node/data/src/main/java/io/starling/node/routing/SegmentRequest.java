@@ -99,7 +99,8 @@ public record SegmentRequest(
     }
   }
 
-  private boolean takesAnyLayout() {
+  /** Whether it is evaluated even if an outdated layout has routed it. */
+  public boolean takesAnyLayout() {
     return isMonitoring()
         || isTransactionStep()
         || (command != null && command.has(Trait.WATCH_TOKEN) && arguments.size() == 2);

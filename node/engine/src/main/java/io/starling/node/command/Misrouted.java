@@ -15,6 +15,13 @@ public final class Misrouted {
   /** {@code segment.layout VERSION}: the stored layout if that is later, otherwise nil. */
   public static final String QUERY = "segment.layout";
 
+  /**
+   * {@code segment.drop-foreign SEGMENT CURSOR}: one step of removing the keys that a segment had
+   * given away before it lost its latest writes. The reply is the next cursor, and 0 at the end or
+   * if the segment has its layout.
+   */
+  public static final String DROP_FOREIGN = "segment.drop-foreign";
+
   /** The segment has gained or lost keys. It refuses all later requests of that version too. */
   public static final Reply STALE =
       Reply.failure(ErrorCode.TRYAGAIN, "keys have moved between segments; nothing was changed");

@@ -15,6 +15,7 @@ import io.starling.node.replication.Replica;
 import io.starling.node.shard.Shard;
 import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
+import io.starling.node.transfer.ForeignKeySweep;
 import io.starling.node.transfer.LayoutAgent;
 import io.starling.node.transfer.LayoutOrders;
 import io.starling.node.transfer.LayoutTask;
@@ -194,10 +195,25 @@ public final class LayoutService {
       } else if (version < (segment == 0 ? latest.version() : latest.generation(segment))
           && replica.isServing()
           && restoring.compareAndSet(false, true)) {
-        var unused =
-            order("It was lost with the segment's data.", orders -> orders.restore(segment))
-                .thenRun(() -> restoring.set(false));
+        loop.run(
+            new ForeignKeySweep(
+                    node.loops().router(),
+                    known,
+                    segment,
+                    loop.eventLoop(),
+                    swept -> restore(segment, swept))
+                ::start);
       }
+    }
+  }
+
+  private void restore(int segment, boolean swept) {
+    if (swept) {
+      var unused =
+          order("It was lost with the segment's data.", orders -> orders.restore(segment))
+              .thenRun(() -> restoring.set(false));
+    } else {
+      restoring.set(false);
     }
   }
 

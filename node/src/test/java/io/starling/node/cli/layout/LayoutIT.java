@@ -11,6 +11,8 @@ import io.starling.node.cli.backup.BackupCommand;
 import io.starling.node.cli.backup.RestoreCommand;
 import io.starling.node.server.RealNode;
 import io.starling.node.settings.Setting;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
@@ -82,12 +85,8 @@ class LayoutIT {
       for (String order :
           List.of("split 0", "group q:", "split 1 --at 9000", "ungroup q:", "merge 2 --into 0")) {
         run(third, order);
-        RealNode.await(
-            order,
-            () -> LayoutReport.fetch(new AdminClient(third.admin()), null),
-            report ->
-                hasFinished(
-                    report, order.startsWith("ungroup") ? "remove" : order.substring(0, 5)));
+        awaitEvent(
+            third, "finished: " + (order.startsWith("ungroup") ? "remove" : order.substring(0, 5)));
       }
 
       client.rpush("q:d", "job");
@@ -139,9 +138,58 @@ class LayoutIT {
     }
   }
 
-  private static boolean hasFinished(LayoutReport report, String verb) {
-    return !report.events().isEmpty()
-        && report.events().getFirst().what().startsWith("finished: " + verb);
+  @Test
+  void aSegmentThatLosesItsHalfOfATransferGivesUpTheKeysAgain() throws Exception {
+    Path data = directory.resolve("second");
+    Path older = directory.resolve("older");
+    try (RealNode first =
+            RealNode.found(
+                directory.resolve("first"), Map.of(Setting.SEGMENTS, "2", Setting.REPLICAS, "1"));
+        RealNode second = first.join(data, Map.of());
+        Jedis outdated = first.client()) {
+      second.awaitReady(2);
+      first.takeOver(0);
+      second.takeOver(1);
+      fill(outdated);
+      stop(second);
+      copy(data, older);
+      try (RealNode again = second.restart()) {
+        again.awaitReady(2);
+        run(first, "merge 1 --into 0");
+        awaitEvent(first, "finished: merge");
+      }
+      Files.move(data, directory.resolve("lost"));
+      Files.move(older, data);
+
+      try (RealNode behind = second.restart()) {
+        behind.awaitReady(2);
+        outdated.set("a", "was in segment 1");
+        awaitEvent(first, "restored the layout of segment 1");
+
+        assertEquals("was in segment 1", once(behind, client -> client.get("a")));
+        assertEquals(KEYS + 5, outdated.dbSize());
+        assertFilled(outdated);
+      }
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  private static void stop(RealNode node) {
+    node.close();
+  }
+
+  private static void awaitEvent(RealNode node, String start) throws InterruptedException {
+    RealNode.await(
+        start,
+        () -> LayoutReport.fetch(new AdminClient(node.admin()), null).events(),
+        events -> !events.isEmpty() && events.getFirst().what().startsWith(start));
   }
 
   private void backUpFlushAndRestore(Jedis client) {

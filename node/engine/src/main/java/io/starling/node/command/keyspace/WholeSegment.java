@@ -10,6 +10,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ final class WholeSegment {
   private static final long STEP_BYTES_MAX = 1 << 20;
 
   private static final int SCAN_COUNT_DEFAULT = 10;
+  private static final int DROPPED_KEYS_MAX = 500;
   private static final int RANDOM_CANDIDATES = 8;
   private static final int RANDOM_STEPS_MAX = 8;
 
@@ -38,6 +40,23 @@ final class WholeSegment {
     return view.layout().version() > Integers.parse(arguments.get(1))
         ? new Reply.Bulk(view.layout().state().toByteArray())
         : Reply.NIL;
+  }
+
+  /** See {@link Misrouted#DROP_FOREIGN}. */
+  static Reply dropForeign(SegmentView view, List<byte[]> arguments) {
+    SegmentLayout latest = view.services().layouts().get();
+    int segment = (int) Integers.parse(arguments.get(1));
+    if (view.layout().generation(segment) >= latest.generation(segment)) {
+      return Reply.number(0);
+    }
+    ScanStep step =
+        step(
+            view,
+            cursor(arguments.get(2)),
+            DROPPED_KEYS_MAX,
+            (key, type) -> latest.segmentOfKey(key.bytes()) != segment);
+    step.keys().forEach(view::delete);
+    return Reply.number(step.nextCursor());
   }
 
   static Reply count(SegmentView view, List<byte[]> arguments) {
