@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 public abstract sealed class Application
     permits JobQueue,
         FencedLock,
+        Claims,
         Transfers,
         PageChurn,
         Swaps,

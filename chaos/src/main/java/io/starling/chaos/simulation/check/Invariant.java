@@ -39,6 +39,7 @@ public enum Invariant {
   I36("a snapshot shows one instant of the cluster between its request and its end"),
   I37("a large request leaves no staged file and no share of memory behind"),
   I38("every key is stored by its one owner, and every change of the layout ends"),
+  I39("no older key survives an acknowledged flush"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

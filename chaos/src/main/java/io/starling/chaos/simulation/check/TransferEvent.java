@@ -4,6 +4,7 @@ package io.starling.chaos.simulation.check;
 public enum TransferEvent {
   LAYOUT_CHANGED,
   KEYS_TRANSFERRED,
+  FLUSH_CHECKED,
   SEGMENT_ADDED,
   TASK_FINISHED
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.starling.chaos.application.Application;
 import io.starling.chaos.application.ApplicationClient;
 import io.starling.chaos.application.Bank;
+import io.starling.chaos.application.Claims;
 import io.starling.chaos.application.FencedLock;
 import io.starling.chaos.application.JobQueue;
 import io.starling.chaos.application.ListAppend;
@@ -68,6 +69,9 @@ public final class Applications {
       perhapsSpanning(Invariant.I21, prefix -> new ListAppend(prefix, 12));
       perhapsSpanning(Invariant.I22, prefix -> new Bank(prefix, 8));
       perhapsSpanning(Invariant.I22, Swaps::new);
+      if (layoutMayChange) {
+        perhapsSpanning(Invariant.I21, Claims::new);
+      }
     }
     SplittableRandom stalls = random.split();
     cluster

@@ -13,7 +13,10 @@ public final class PeerQueues {
 
   private static final int ONE_FULL_IN = 16;
 
+  private static final int ONE_LOST_POP_IN = 4;
+
   private @Nullable RandomGenerator random;
+  private @Nullable RandomGenerator popLosses;
 
   public void start(RandomGenerator generator) {
     random = generator;
@@ -21,6 +24,16 @@ public final class PeerQueues {
 
   public void stop() {
     random = null;
+    popLosses = null;
+  }
+
+  /** From now on, some replies to blocking pops are dropped. */
+  public void losePops(RandomGenerator generator) {
+    popLosses = generator;
+  }
+
+  public boolean losesPop() {
+    return popLosses != null && popLosses.nextInt(ONE_LOST_POP_IN) == 0;
   }
 
   boolean hasRoomFor(ForwardMessage message) {

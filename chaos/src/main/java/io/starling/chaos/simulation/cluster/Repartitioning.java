@@ -263,6 +263,7 @@ public final class Repartitioning {
         throw new InvariantViolatedException(
             Invariant.I38, InvariantViolatedException.NO_SEGMENT, next + " was committed twice");
       }
+      cluster.sabotage().committed(next);
       Coverage coverage = cluster.witness().coverage();
       coverage.happened(keys > 0 ? TransferEvent.KEYS_TRANSFERRED : TransferEvent.LAYOUT_CHANGED);
       if (next.segmentCount() > change.before().segmentCount()) {

@@ -15,6 +15,7 @@ import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,6 +163,9 @@ public interface Sabotage {
   default boolean reportsOutgrown() {
     return true;
   }
+
+  /** A change of the layout has committed. */
+  default void committed(SegmentLayout layout) {}
 
   /** A node has appended a write to its journal. */
   default void journalled(Write write) {}

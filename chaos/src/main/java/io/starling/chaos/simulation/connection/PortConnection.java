@@ -41,15 +41,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class PortConnection implements Caller {
 
-  /** No other client uses or flushes this database. */
-  static final ClientContext CONTEXT = ClientContext.DEFAULT.withDatabase(5);
-
   private static final Reply QUEUED = new Reply.Status("QUEUED");
 
   private final PortNode node;
   private final Sabotage sabotage;
   private final SpanningCommands spanning;
   private final Ordering ordering;
+  private final ClientContext selected;
   private final LongSupplier ids;
   private final long id;
   private final Runnable onBlocked;
@@ -64,11 +62,13 @@ final class PortConnection implements Caller {
   /** Whether the latest command goes through {@link #order}; always, unless a bug is planted. */
   private boolean tracked = true;
 
-  PortConnection(PortNode node, Ordering ordering, LongSupplier ids, Runnable onBlocked) {
+  PortConnection(
+      PortNode node, SimulatedConnection.Options options, LongSupplier ids, Runnable onBlocked) {
+    this.selected = ClientContext.DEFAULT.withDatabase(options.database());
     this.node = node;
     this.sabotage = node.cluster().sabotage();
 
-    this.ordering = sabotage.ordering(ordering);
+    this.ordering = sabotage.ordering(options.ordering());
     this.ids = ids;
     this.id = ids.getAsLong();
     this.onBlocked = onBlocked;
@@ -137,7 +137,7 @@ final class PortConnection implements Caller {
         commands.stream().map(words -> Access.of(rowOf(words))).reduce(Access.READ, Access::and);
     List<byte[]> request = TransactionRequests.exec(TransactionRequests.NO_TOKEN, access, commands);
     List<Integer> segments = segmentsOf(commands);
-    if (segments.size() > 1) {
+    if (segments.size() != 1) {
       runAcrossSegments(request, reply);
     } else {
       router().submit(toPrimary(segments.getFirst(), request), reply);
@@ -184,7 +184,7 @@ final class PortConnection implements Caller {
   }
 
   void runAcrossSegments(List<byte[]> words, ReplyReceiver reply) {
-    Transaction transaction = new Transaction(words, CONTEXT, levels().write());
+    Transaction transaction = new Transaction(words, selected, levels().write());
     requests.runAlone(
         () ->
             node.runner()
@@ -253,7 +253,7 @@ final class PortConnection implements Caller {
 
   @Override
   public ClientContext context() {
-    return CONTEXT.routedBy(layout().version());
+    return selected.routedBy(layout().version());
   }
 
   @Override

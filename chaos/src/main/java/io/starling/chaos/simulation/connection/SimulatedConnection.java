@@ -28,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedConnection {
 
+  /** No other kind of client uses or flushes this database, or the next two. */
+  public static final int DATABASE = 5;
+
+  /** What a client selects when it connects. */
+  public record Options(Ordering ordering, int database) {}
+
   private static final long WAY_NANOS_MAX = 500_000;
   private static final long GAP_NANOS_MAX = 200_000;
   private static final long RESET_NOTICED_NANOS = 250_000_000;
@@ -35,7 +41,7 @@ public final class SimulatedConnection {
 
   private final Cluster cluster;
   private final EventQueue queue;
-  private final Ordering ordering;
+  private final Options options;
   private final RandomGenerator random;
   private final LongSupplier ids;
   private @Nullable PortConnection port;
@@ -46,8 +52,8 @@ public final class SimulatedConnection {
    * @param ids rising numbers that no other client of the run uses
    */
   public SimulatedConnection(
-      Cluster cluster, Ordering ordering, RandomGenerator random, LongSupplier ids) {
-    this.ordering = ordering;
+      Cluster cluster, Options options, RandomGenerator random, LongSupplier ids) {
+    this.options = options;
     this.cluster = cluster;
     this.queue = cluster.queue();
     this.random = random;
@@ -114,7 +120,7 @@ public final class SimulatedConnection {
       port =
           process == null
               ? null
-              : new PortConnection(new PortNode(cluster, process), ordering, ids, this::blocked);
+              : new PortConnection(new PortNode(cluster, process), options, ids, this::blocked);
     }
     Pipeline pipeline = new Pipeline(commands, then);
     open = pipeline;

@@ -4,14 +4,19 @@ import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.blocking.BlockingCall;
 import io.starling.node.command.blocking.LocalWaits;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Drives the server's {@link BlockedCommand} for one call, in virtual time. */
 final class SimulatedWait implements BlockedCommand.Driver {
+
+  private static final Duration LOSS_NOTICED = Duration.ofSeconds(1);
+  private static final Reply LOST = Reply.failure(ErrorCode.UNKNOWN, "the reply was lost");
 
   private final PortConnection connection;
   private final PortNode node;
@@ -57,7 +62,18 @@ final class SimulatedWait implements BlockedCommand.Driver {
   @Override
   public void submit(int segment, List<byte[]> arguments, Consumer<Reply> reply) {
     SegmentRequest request = connection.toPrimary(segment, arguments);
-    (request.isMonitoring() ? node.router() : connection.router()).submit(request, reply::accept);
+    (request.isMonitoring() ? node.router() : connection.router())
+        .submit(
+            request,
+            given -> {
+              if (request.mayWrite()
+                  && given instanceof Reply.Array
+                  && node.cluster().peerQueues().losesPop()) {
+                node.after(LOSS_NOTICED.toNanos(), () -> reply.accept(LOST));
+              } else {
+                reply.accept(given);
+              }
+            });
   }
 
   @Override

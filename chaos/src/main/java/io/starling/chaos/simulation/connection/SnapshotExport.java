@@ -59,6 +59,8 @@ final class SnapshotExport {
             (reply, segments) -> {
               if (reply instanceof Reply.Failure failure) {
                 fail(failure.text());
+              } else if (finished) {
+                closeEverywhere();
               } else {
                 receipts = ((Reply.Array) reply).items();
                 readLater(0);
@@ -93,7 +95,7 @@ final class SnapshotExport {
       fail(part.failure());
     } else {
       for (SnapshotPart.Value value : part.values()) {
-        if (value.database() == PortConnection.CONTEXT.database()) {
+        if (value.database() == SimulatedConnection.DATABASE) {
           keys.add(Reply.Bulk.of(value.key() + " " + String.join(" ", value.contents())));
         }
       }

@@ -107,11 +107,11 @@ final class BrokenTransfers {
         });
   }
 
-  private static Sabotage inStep(KindCase kind, BiFunction<SegmentView, Step, Reply> broken) {
+  static Sabotage inStep(KindCase kind, BiFunction<SegmentView, Step, Reply> broken) {
     return changing(BrokenSteps.evaluating(kind, broken)::request);
   }
 
-  private static Sabotage changing(UnaryOperator<SegmentRequest> change) {
+  static Sabotage changing(UnaryOperator<SegmentRequest> change) {
     return new Sabotage() {
       @Override
       public boolean concernsTransfers() {

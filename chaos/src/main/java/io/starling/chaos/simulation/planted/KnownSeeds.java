@@ -23,7 +23,7 @@ public final class KnownSeeds {
       case UNSYNCED_SWITCH, FORGOTTEN_EPOCH -> OptionalLong.of(4);
       case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNRECORDED_LOG, OUTDATED_LOCK ->
           OptionalLong.of(5);
-      case REORDERED_QUEUE, SKIPPED_SEGMENT -> OptionalLong.of(6);
+      case REORDERED_QUEUE, SKIPPED_SEGMENT, UNGROUPED_TAG -> OptionalLong.of(6);
       case EXPIRED_STAGED_FILE -> OptionalLong.of(9);
       case HALVED_DEADLINE -> OptionalLong.of(10);
       case IGNORED_WATCH -> OptionalLong.of(12);
@@ -39,7 +39,7 @@ public final class KnownSeeds {
       case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE, INCOMPLETE_SOURCE ->
           OptionalLong.of(39);
       case IGNORED_RECEIPT -> OptionalLong.of(42);
-      case DECIDED_ALONE -> OptionalLong.of(43);
+      case DECIDED_ALONE, OUTDATED_FLUSH -> OptionalLong.of(43);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
       case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(103);
       case UNLOCKED_SNAPSHOT -> OptionalLong.of(112);

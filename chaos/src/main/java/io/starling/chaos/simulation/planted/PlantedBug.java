@@ -377,7 +377,33 @@ public enum PlantedBug {
   INCOMPLETE_EXPORT(
       List.of(I20, I22, Invariant.I38),
       "a transfer copies only half of its slots",
-      BrokenTransfers::exportsHalf);
+      BrokenTransfers::exportsHalf),
+  DROPPED_PAGE(List.of(I20), "a transfer omits a page", BrokenBatches::dropsAPage),
+  REUSED_FILE(
+      List.of(I20), "a transferred value keeps its source's file id", BrokenBatches::keepsFileIds),
+  SURVIVING_WATCH(
+      List.of(I21),
+      "a watch survives the transfer of its absent key",
+      BrokenRerouting::keepsWatches),
+  RECALL_AT_NEW_OWNER(
+      List.of(I31),
+      "the receipt of a pop is sought at the key's new owner",
+      BrokenRerouting::recallsAtNewOwner),
+  ADOPTED_IN_FLIGHT(
+      List.of(I26),
+      "a connection uses a new layout before its refused requests are routed again",
+      BrokenRerouting::adoptsInFlight),
+
+  FLUSHED_LAYOUT(
+      List.of(Invariant.I38, I26, I21),
+      "a flush erases the segment's layout",
+      BrokenRerouting::flushesTheLayout),
+  OUTDATED_FLUSH(
+      List.of(Invariant.I39), "a flush ignores generations", BrokenRerouting::flushesByOldLayout),
+  UNGROUPED_TAG(
+      List.of(I17, I18, I19, Invariant.I38),
+      "a node matches groups against the whole of a tagged key",
+      BrokenRerouting::overlooksTags);
 
   @SuppressWarnings("ImmutableEnumChecker") // From List.of.
   private final List<Invariant> breaks;

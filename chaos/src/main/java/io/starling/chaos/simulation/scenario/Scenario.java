@@ -157,7 +157,13 @@ public enum Scenario {
       "each step of a transfer meets a crash, a move or a power loss of all nodes",
       5,
       PlantedBug.TRANSFER_WITHOUT_VOTE,
-      TransferScript::interruptTransfers);
+      TransferScript::interruptTransfers),
+  BUSY_TRANSFERS(
+      "resharding",
+      "pipelines, watches, blocked clients, scans and flushes meet transfers",
+      3,
+      PlantedBug.SURVIVING_WATCH,
+      BusyTransferScript::play);
 
   /** Those in which a segment has one copy, so that nothing makes up for its loss. */
   private static final Set<Scenario> ALONE =
@@ -258,7 +264,8 @@ public enum Scenario {
     return this == INTERRUPTED_COMMITS
         || this == POWER_LOSS_DURING_COMMITS
         || this == SNAPSHOTS_OF_LARGE_COMMITS
-        || this == INTERRUPTED_TRANSFERS;
+        || this == INTERRUPTED_TRANSFERS
+        || this == BUSY_TRANSFERS;
   }
 
   /** All bugs that it is written to expose. */
@@ -267,7 +274,8 @@ public enum Scenario {
       case INTERRUPTED_COMMITS ->
           EnumSet.range(PlantedBug.UNLOCKED_KEYS, PlantedBug.LEAKED_COMMIT_RECORD);
       case POWER_LOSS_DURING_COMMITS -> EnumSet.of(bug, PlantedBug.UNSYNCED_COMMIT_RECORD);
-      case INTERRUPTED_TRANSFERS -> EnumSet.range(bug, PlantedBug.INCOMPLETE_EXPORT);
+      case INTERRUPTED_TRANSFERS -> EnumSet.range(bug, PlantedBug.REUSED_FILE);
+      case BUSY_TRANSFERS -> EnumSet.range(bug, PlantedBug.FLUSHED_LAYOUT);
       default -> EnumSet.of(bug);
     };
   }

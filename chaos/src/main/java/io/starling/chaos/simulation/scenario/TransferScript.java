@@ -78,7 +78,7 @@ final class TransferScript {
     repartitioning.audit();
   }
 
-  private static LayoutChange mergeWithinPair(SegmentLayout layout, SplittableRandom once) {
+  static LayoutChange mergeWithinPair(SegmentLayout layout, SplittableRandom once) {
     int source = layout.ranges().get(once.nextInt(layout.ranges().size())).segment();
     return new LayoutOrders(layout, 0, "simulated").merge(source, source ^ 1);
   }

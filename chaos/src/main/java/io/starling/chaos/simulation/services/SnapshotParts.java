@@ -1,11 +1,14 @@
 package io.starling.chaos.simulation.services;
 
 import io.starling.node.command.SegmentCut;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of snapshots that one process holds. */
@@ -16,12 +19,18 @@ public final class SnapshotParts {
   /** By snapshot, in the order of their numbers. */
   private final Map<Long, List<SnapshotPart>> parts = new TreeMap<>();
 
+  private final Set<Long> ended = new TreeSet<>();
+
   SnapshotParts(int machine) {
     this.machine = machine;
   }
 
   /** Begins a part, closes the segment's earlier ones, and returns a receipt. */
   Reply begin(long snapshot, SegmentCut cut) {
+    if (ended.contains(snapshot)) {
+      // A server frees such a part after a timeout. Here that has run already.
+      return Reply.failure(ErrorCode.TRYAGAIN, "the snapshot has ended");
+    }
     List<SnapshotPart> begun = parts.computeIfAbsent(snapshot, unused -> new ArrayList<>());
     begun.stream().filter(part -> part.segment() == cut.segment()).forEach(SnapshotPart::close);
     begun.add(new SnapshotPart(cut));
@@ -45,6 +54,7 @@ public final class SnapshotParts {
   }
 
   public void close(long snapshot) {
+    ended.add(snapshot);
     List<SnapshotPart> closed = parts.remove(snapshot);
     if (closed != null) {
       closed.forEach(SnapshotPart::close);

@@ -51,8 +51,13 @@ abstract class ConnectionWorkload {
     return Ordering.DEFAULT;
   }
 
+  int database() {
+    return SimulatedConnection.DATABASE;
+  }
+
   final SimulatedConnection connect(SplittableRandom random) {
-    return new SimulatedConnection(cluster, ordering(), random.split(), ids);
+    return new SimulatedConnection(
+        cluster, new SimulatedConnection.Options(ordering(), database()), random.split(), ids);
   }
 
   /** A key that was never used. */

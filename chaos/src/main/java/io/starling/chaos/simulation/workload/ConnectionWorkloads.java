@@ -39,6 +39,9 @@ public final class ConnectionWorkloads {
     this.cluster = cluster;
     this.random = random;
     for (WorkloadKind kind : WorkloadKind.values()) {
+      if (kind == WorkloadKind.FLUSHES && !transfers) {
+        continue;
+      }
       SplittableRandom own = random.split();
       int oneIn = cluster.character().large().isTiny() ? ONE_LARGE_RUN_IN : ONE_RUN_IN;
       if (own.nextInt(transfers ? ONE_TRANSFERRING_RUN_IN : oneIn) == 0
@@ -48,12 +51,22 @@ public final class ConnectionWorkloads {
     }
   }
 
+  /** Runs the first workload that checks each of these invariants. */
+  public ConnectionWorkloads(Cluster cluster, SplittableRandom random, List<Invariant> checked) {
+    this.cluster = cluster;
+    this.random = random;
+    checked.forEach(invariant -> drawn.put(checking(invariant).getFirst(), random.split()));
+  }
+
+  private static List<WorkloadKind> checking(Invariant invariant) {
+    return Stream.of(WorkloadKind.values())
+        .filter(kind -> kind.invariants().contains(invariant))
+        .toList();
+  }
+
   /** Whether only connection workloads check an invariant, and this run has none of those. */
   public boolean leaveUnchecked(Invariant invariant) {
-    List<WorkloadKind> checking =
-        Stream.of(WorkloadKind.values())
-            .filter(kind -> kind.invariants().contains(invariant))
-            .toList();
+    List<WorkloadKind> checking = checking(invariant);
     return !checking.isEmpty() && checking.stream().noneMatch(drawn::containsKey);
   }
 

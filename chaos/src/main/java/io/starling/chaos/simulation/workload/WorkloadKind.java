@@ -17,7 +17,9 @@ enum WorkloadKind {
   KEY_PRIORITY,
   SCANS,
   SCRIPTED_TRANSFERS,
-  SNAPSHOTS_OF_TRANSFERS;
+  SNAPSHOTS_OF_TRANSFERS,
+  /** Only in runs with transfers. The string workload flushes in the others. */
+  FLUSHES;
 
   ConnectionWorkload create(ConnectionWorkload.Setup setup) {
     return switch (this) {
@@ -29,6 +31,7 @@ enum WorkloadKind {
       case TWIN_DEADLINES -> new TwinDeadlines(setup);
       case BLOCKING_QUEUES -> new BlockingQueues(setup);
       case KEY_PRIORITY -> new KeyPriority(setup);
+      case FLUSHES -> new Flushes(setup);
       case SCANS -> new Scans(setup);
       case SCRIPTED_TRANSFERS -> new ScriptedTransfers(setup);
       case SNAPSHOTS_OF_TRANSFERS -> new SnapshotsOfTransfers(setup);
@@ -46,6 +49,7 @@ enum WorkloadKind {
       case TWIN_DEADLINES -> List.of(Invariant.I30);
       case BLOCKING_QUEUES -> List.of(Invariant.I31, Invariant.I32);
       case KEY_PRIORITY -> List.of(Invariant.I32, Invariant.I33);
+      case FLUSHES -> List.of(Invariant.I39);
       case SCANS -> List.of(Invariant.I34);
       case SCRIPTED_TRANSFERS -> List.of(Invariant.I35);
       case SNAPSHOTS_OF_TRANSFERS -> List.of(Invariant.I36);
@@ -60,7 +64,8 @@ enum WorkloadKind {
     boolean severalSegments = character.layout().segmentCount() > 1;
     return !character.memory().evicts()
         && switch (this) {
-          case PIPELINED_LISTS,
+          case FLUSHES,
+              PIPELINED_LISTS,
               BLOCKING_QUEUES,
               SCANS,
               SCRIPTED_TRANSFERS,
