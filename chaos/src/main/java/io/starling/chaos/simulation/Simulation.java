@@ -207,7 +207,6 @@ public final class Simulation {
     runUntil(upgrade::isComplete, RECOVERY_MAX, () -> everywhere("the upgrade is not finalized"));
     if (setup.transfers()) {
       awaitEndOf(repartitioning::unfinished, Invariant.I38, TASKS_MAX);
-      awaitFills();
     }
     recover();
     if (setup.large()
@@ -257,23 +256,6 @@ public final class Simulation {
   private boolean isFoundingOverdue() {
     return queue.nowNanos() > FOUNDING_MAX.toNanos()
         && cluster.witness().configurations().latest().stream().anyMatch(Configuration::isFounding);
-  }
-
-  /**
-   * Transfers add segments, logs and tombstones. One node may have to send four copies of each at 5
-   * kB/s, so the time limit applies to each segment in turn.
-   */
-  private void awaitFills() {
-    for (long left = unfilledSegments(); left > 0; left--) {
-      long before = left;
-      runUntil(() -> unfilledSegments() < before, RECOVERY_MAX, health::whyNotWhole);
-    }
-  }
-
-  private long unfilledSegments() {
-    return cluster.witness().configurations().latest().stream()
-        .filter(each -> each.members().size() < cluster.character().replicas())
-        .count();
   }
 
   /** Waits until the cluster is whole, and a moment later still is. */

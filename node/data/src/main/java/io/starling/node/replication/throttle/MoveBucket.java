@@ -15,6 +15,7 @@ public final class MoveBucket {
   private static final int SMALL_PART = 8;
 
   private static final double BEGIN_SECONDS_MAX = 0.25;
+  private static final double BEGIN_DEBT_SECONDS_MAX = 1;
   private static final double SAVED_SECONDS_MAX = 0.04;
 
   /** After a debt, this much may be saved instead, so that late ticks do not lower the rate. */
@@ -68,7 +69,14 @@ public final class MoveBucket {
     charge(bytes);
   }
 
+  /**
+   * The later copies of a move start whatever is owed. Their repeated attempts must not pile up a
+   * debt.
+   */
   synchronized void begin(boolean small) {
+    if (owedSeconds() > BEGIN_DEBT_SECONDS_MAX) {
+      return;
+    }
     charge(
         (long) Math.min(BEGIN_BYTES, BEGIN_SECONDS_MAX * bytesPerSecond)
             / (small ? SMALL_PART : 1));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -184,5 +185,20 @@ class MoveBudgetTest {
     assertEquals(List.of("a"), done);
     budget.tick(100 * MILLI);
     assertEquals(List.of("a", "b"), done);
+  }
+
+  @Test
+  void repeatedAttemptsPileUpNoDebt() {
+    NodeId target = new NodeId(1, 1);
+    MoveBudget slow = new MoveBudget(1, 0);
+    slow.limit(30_000, 0);
+    for (int i = 0; i < 1_000; i++) {
+      slow.begun(target, false);
+      slow.shipped(target);
+    }
+
+    slow.tick(Duration.ofSeconds(2).toNanos());
+
+    assertTrue(slow.mayBegin(target, false));
   }
 }
