@@ -120,6 +120,11 @@ public interface SegmentView {
     return true;
   }
 
+  /** Whether the driver of a transaction evaluates the request, and not a copy of a segment. */
+  default boolean isAtDriver() {
+    return false;
+  }
+
   /** Whether commands on the whole keyspace can be evaluated here. */
   default boolean holdsAllKeys() {
     return layout().segmentCount() == 1;

@@ -346,4 +346,9 @@ final class SpanningView implements SegmentView {
   public List<Effect> effects() {
     return effects;
   }
+
+  @Override
+  public boolean isAtDriver() {
+    return true;
+  }
 }

@@ -168,7 +168,7 @@ public final class TransactionCommands {
     }
     if (command.scope() instanceof ExecutionScope.ByEverySegment
         && command.is(CommandFlag.WRITE)
-        && !view.isLarge()
+        && !view.isAtDriver()
         && view.layout().segmentCount() == 1) {
       // A key that this transaction created and now flushes leaves no trace in its write.
       view.primary().watches().closeUnlessIntact(key -> view.typeOf(key) != null);
