@@ -3,6 +3,7 @@ package io.starling.node.replication;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.node.eviction.EvictableSegment;
 import io.starling.node.quota.SegmentSum;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class ReplicaTicker {
   private final SegmentSum reserveBytes = new SegmentSum();
   private final Map<Integer, EvictableSegment> evictableBySegment = new TreeMap<>();
   private List<EvictableSegment> evictable = List.of();
+  private int layoutVersion;
 
   public ReplicaTicker(ReplicaContext context) {
     this.context = context;
@@ -44,6 +46,7 @@ public final class ReplicaTicker {
     if (context.peers().takeNewlyReachable(context.nanos())) {
       schedule.wakeAll();
     }
+    wakeForNewLayout(replicas);
     List<Replica> due = schedule.due(bySegment, context.nanos());
     boolean someWait = context.permits().beginRound();
     List<Replica> inOrder = new ArrayList<>(due);
@@ -57,6 +60,17 @@ public final class ReplicaTicker {
       context.permits().endRound();
       context.loadTurns().endRound();
       finishTick(replicas, due);
+    }
+  }
+
+  /** A primary must notice if it lacks a transfer that has committed. */
+  private void wakeForNewLayout(List<Replica> replicas) {
+    SegmentLayout layout = context.output().commandServices().layouts().get();
+    if (layout.version() > layoutVersion) {
+      replicas.stream()
+          .filter(replica -> layout.generation(replica.segment()) > layoutVersion)
+          .forEach(replica -> replica.state().wake());
+      layoutVersion = layout.version();
     }
   }
 

@@ -24,6 +24,7 @@ import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -61,6 +62,11 @@ public final class LayoutService {
   private final AtomicBoolean polling = new AtomicBoolean();
   private final AtomicBoolean restoring = new AtomicBoolean();
   private volatile SortedMap<String, String> obstacles = Collections.emptySortedMap();
+
+  /** Both belong to the loop of segment 0. */
+  private final BitSet unsurveyed = new BitSet();
+
+  private long surveyedEpoch;
 
   LayoutService(NodeParts node, DecisionLog decisions) {
     this.node = node;
@@ -188,6 +194,9 @@ public final class LayoutService {
         continue;
       }
       int segment = replica.segment();
+      if (segment == 0 && replica.isServing()) {
+        survey(replica.configuration().epoch());
+      }
       SegmentLayout stored = copy.census().databases().layout();
       int version = stored == null ? 0 : stored.version();
       if (version > latest.version() && replica.isServing()) {
@@ -204,6 +213,24 @@ public final class LayoutService {
                     swept -> restore(segment, swept))
                 ::start);
       }
+    }
+  }
+
+  /**
+   * If segment 0 has lost its latest layout, only other segments have it. Each is asked once in an
+   * epoch.
+   */
+  private void survey(long epoch) {
+    if (epoch != surveyedEpoch && isElastic()) {
+      surveyedEpoch = epoch;
+      unsurveyed.set(1, node.configurations().segmentCount());
+    }
+    for (int segment : unsurveyed.stream().toArray()) {
+      unsurveyed.clear(segment);
+      node.loops()
+          .router()
+          .refreshLayout(
+              segment, known, reply -> unsurveyed.set(segment, reply instanceof Reply.Failure));
     }
   }
 

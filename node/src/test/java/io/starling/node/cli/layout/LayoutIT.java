@@ -30,6 +30,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
@@ -138,8 +140,10 @@ class LayoutIT {
     }
   }
 
-  @Test
-  void aSegmentThatLosesItsHalfOfATransferGivesUpTheKeysAgain() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"0, 1", "1, 0"})
+  void aSegmentThatLosesItsHalfOfATransferGivesUpTheKeysAgain(int source, int target)
+      throws Exception {
     Path data = directory.resolve("second");
     Path older = directory.resolve("older");
     try (RealNode first =
@@ -148,14 +152,18 @@ class LayoutIT {
         RealNode second = first.join(data, Map.of());
         Jedis outdated = first.client()) {
       second.awaitReady(2);
-      first.takeOver(0);
-      second.takeOver(1);
+      second.await(
+          status ->
+              status.segments().stream().anyMatch(it -> it.primary().equals(status.nodeId())));
+      new AdminClient(first.admin()).act("cluster/pause-moves", Map.of(), null);
+      first.takeOver(target);
+      second.takeOver(source);
       fill(outdated);
       stop(second);
       copy(data, older);
       try (RealNode again = second.restart()) {
         again.awaitReady(2);
-        run(first, "merge 1 --into 0");
+        run(first, "merge " + source + " --into " + target);
         awaitEvent(first, "finished: merge");
       }
       Files.move(data, directory.resolve("lost"));
@@ -163,11 +171,10 @@ class LayoutIT {
 
       try (RealNode behind = second.restart()) {
         behind.awaitReady(2);
-        outdated.set("a", "was in segment 1");
-        awaitEvent(first, "restored the layout of segment 1");
 
-        assertEquals("was in segment 1", once(behind, client -> client.get("a")));
-        assertEquals(KEYS + 5, outdated.dbSize());
+        awaitEvent(first, "restored the layout of segment " + source);
+
+        assertEquals(KEYS + 4, outdated.dbSize());
         assertFilled(outdated);
       }
     }

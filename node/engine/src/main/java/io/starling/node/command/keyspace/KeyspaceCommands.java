@@ -229,7 +229,8 @@ public final class KeyspaceCommands {
           internal(SEGMENT_STATS, 1, READ_FAST, WholeSegment::stats)
               .traits(LEVEL_ONE, UNMETERED, STATISTICS),
           internal(Misrouted.QUERY, 2, READ_FAST, WholeSegment::layout).traits(UNMETERED),
-          internal(Misrouted.DROP_FOREIGN, 3, EDIT_SLOW, WholeSegment::dropForeign),
+          internal(Misrouted.DROP_FOREIGN, 3, EDIT_SLOW, WholeSegment::dropForeign)
+              .traits(BOUNDED_BY_SIZE),
           internal("segment.swapdb", 3, EDIT_SLOW, Databases::swap),
           internal("segment.flush", 1, EDIT_SLOW, Databases::flushDatabase).traits(LEVEL_ONE),
           internal("segment.flushall", 1, EDIT_SLOW, Databases::flushAll).traits(LEVEL_ONE));

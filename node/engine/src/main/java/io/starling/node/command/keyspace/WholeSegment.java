@@ -44,6 +44,9 @@ final class WholeSegment {
 
   /** See {@link Misrouted#DROP_FOREIGN}. */
   static Reply dropForeign(SegmentView view, List<byte[]> arguments) {
+    if (view.isAtDriver()) {
+      throw new RefusedException("only the primary knows its own layout");
+    }
     SegmentLayout latest = view.services().layouts().get();
     int segment = (int) Integers.parse(arguments.get(1));
     if (view.layout().generation(segment) >= latest.generation(segment)) {
