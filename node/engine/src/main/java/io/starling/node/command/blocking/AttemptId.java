@@ -8,4 +8,7 @@ package io.starling.node.command.blocking;
  */
 public record AttemptId(long connection, long serial) {
   static final AttemptId NONE = new AttemptId(0, 0);
+
+  /** In the requests of a shared line without members. */
+  static final AttemptId NOBODY = new AttemptId(0, -1);
 }

@@ -202,6 +202,13 @@ public final class BlockingAttempts {
     view.primary().waits().register(interest);
     Finding finding =
         call.readsStreams() ? tryStreams(view, call, interest) : lookAtTypes(view, interest);
+    // A renewal may be evaluated several times, so that of an empty line must not look like a
+    // waiter's.
+    if (finding == Finding.READY
+        && !call.readsStreams()
+        && !request.attempt().equals(AttemptId.NOBODY)) {
+      interest.keys().forEach(each -> view.primary().waits().renewTurn(interest, each));
+    }
     boolean held = finding != Finding.READY && isHeld(view, interest);
     // No attempt will follow.
     if (held || (request.shared() && finding != Finding.READY)) {
@@ -222,7 +229,7 @@ public final class BlockingAttempts {
       if (type == interest.type()) {
         WaitQueues waits = view.primary().waits();
         if (waits.mayTake(interest, key)) {
-          interest.keys().forEach(each -> waits.renewTurn(interest, each));
+
           return Finding.READY;
         }
         boolean silent =

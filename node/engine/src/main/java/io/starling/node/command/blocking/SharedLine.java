@@ -169,7 +169,10 @@ final class SharedLine implements Registration.Holder {
   @Override
   public Registration.Message message(String name) {
     Member head = head();
-    WaitRequest request = request(head == null ? lastTicket : head.ticket, command);
+    WaitRequest request =
+        head == null
+            ? request(lastTicket, command).withAttempt(AttemptId.NOBODY, Guard.NONE)
+            : request(head.ticket, command);
     return reply -> waits.host().submit(segment, database, request.encode(name), reply);
   }
 

@@ -170,8 +170,8 @@ public final class WaitQueues {
   }
 
   /**
-   * Whether nothing shows that the woken waiter of a key still waits. A line renews once even
-   * without members.
+   * Whether nothing shows that the woken waiter of a key still waits. The last member of a line may
+   * leave during its first renewal.
    */
   public boolean isTurnSilent(Interest asking, DatabaseKey key) {
     Turn turn = turns.get(new QueueId(key, asking.queue()));
