@@ -41,6 +41,12 @@ public final class HashSlot {
     return crc(bytes, from, to) & (COUNT - 1);
   }
 
+  /** The same, given what {@link #hashedFrom} returns. */
+  static int of(byte[] bytes, int from, int hashedFrom, int to) {
+    return crc(bytes, hashedFrom, hashedFrom == from ? to : indexOf(bytes, '}', hashedFrom, to))
+        & (COUNT - 1);
+  }
+
   /** Whether the hashed text of a key begins with a prefix that has no brace. */
   public static boolean hasPrefix(byte[] key, byte[] prefix) {
     int start = hashedFrom(key, 0, key.length);

@@ -115,17 +115,23 @@ public final class SegmentLayout {
 
   /** The owner of a key in part of an array. */
   public int segmentOfKey(byte[] bytes, int from, int to) {
-    int slot = HashSlot.of(bytes, from, to);
     if (version == 0) {
-      return slot * founding / HashSlot.COUNT;
+      return HashSlot.of(bytes, from, to) * founding / HashSlot.COUNT;
     }
-    KeyGroup group = groups == null ? null : groups.find(bytes, from, to);
+    int hashedFrom = HashSlot.hashedFrom(bytes, from, to);
+    KeyGroup group = groups == null ? null : groups.find(bytes, hashedFrom, to);
+    if (group != null && isFormed(group)) {
+      return group.getHome();
+    }
+    int slot = HashSlot.of(bytes, from, hashedFrom, to);
     return group != null && covers(group, slot) ? group.getHome() : segmentOfSlot(slot);
   }
 
   /** The group whose prefix a key has, also while it is being formed or removed. */
   public @Nullable KeyGroup groupOf(byte[] key) {
-    return groups == null ? null : groups.find(key, 0, key.length);
+    return groups == null
+        ? null
+        : groups.find(key, HashSlot.hashedFrom(key, 0, key.length), key.length);
   }
 
   /** Whether the home of a group owns all keys with its prefix. */

@@ -2,6 +2,7 @@ package io.starling.node.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import io.starling.node.transaction.LayoutChange;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.id.proto.LayoutProto.KeyGroup;
 import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.util.List;
 import java.util.Optional;
@@ -149,6 +151,28 @@ class LayoutLawsTest {
             .setDescents(all)
             .addAllLastDescents(List.of(0, lastToSegmentOne))
             .build());
+  }
+
+  @Property(tries = 20)
+  void aKeyIsInTheGroupWhosePrefixItHas(@ForAll long seed) {
+    List<String> prefixes =
+        new Random(seed)
+            .ints(0, 1_200)
+            .distinct()
+            .limit(LayoutOrders.GROUPS_MAX)
+            .mapToObj(i -> i + ":")
+            .toList();
+    SegmentLayout layout = new SegmentLayout(1);
+    for (String prefix : prefixes) {
+      layout = orders(layout).addGroup(ByteString.copyFromUtf8(prefix), false).next();
+    }
+    for (int i = 0; i < 1_200; i++) {
+      KeyGroup group = layout.groupOf((i + ":job").getBytes(UTF_8));
+      assertEquals(
+          prefixes.contains(i + ":") ? i + ":" : null,
+          group == null ? null : group.getPrefix().toStringUtf8());
+      assertNull(layout.groupOf(("{" + i + "}:").getBytes(UTF_8)));
+    }
   }
 
   @Example
