@@ -141,6 +141,7 @@ final class ClientServer {
         new SyncExtension(
             new RdbExport(
                 services.snapshots(),
+                services.layouts(),
                 parts.loops().transactions(),
                 services.scripting(),
                 services.access(),

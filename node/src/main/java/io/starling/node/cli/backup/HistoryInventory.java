@@ -11,9 +11,11 @@ import io.starling.node.history.SavedHistory;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.wire.EventCodec;
 import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** What a backup holds of announced events and load history. */
 final class HistoryInventory {
@@ -24,6 +26,7 @@ final class HistoryInventory {
   private boolean any;
   private int segmentCount;
   private long segments;
+  private @Nullable SegmentLayout layout;
 
   /**
    * Takes any auxiliary field.
@@ -36,6 +39,8 @@ final class HistoryInventory {
       RdbException.require(
           segmentCount >= 1 && segmentCount <= HashSlot.COUNT,
           "the number of segments is out of range");
+    } else if (name.equals("starling-layout")) {
+      layout = SegmentLayout.ofText(new String(value, US_ASCII));
     } else if (name.startsWith(SavedHistory.FIELD_PREFIX)) {
       any = true;
       addItem(name.substring(SavedHistory.FIELD_PREFIX.length()), value);
@@ -45,7 +50,8 @@ final class HistoryInventory {
   private void addItem(String subject, byte[] item) {
     int segment = SavedHistory.segmentOf(subject);
     if (segment >= 0) {
-      RdbException.require(segment < segmentCount, "a load history has no segment");
+      RdbException.require(
+          segment < SegmentLayout.capacityFor(segmentCount), "a load history has no segment");
       long unused = HistoryCodec.merge(LoadHistory.ofSegment(), item, System.currentTimeMillis());
       segments++;
     } else if (subject.equals(SavedHistory.EVENTS)
@@ -62,8 +68,10 @@ final class HistoryInventory {
   }
 
   /** Of the cluster that was backed up. */
-  int segmentCount() {
-    return segmentCount;
+  SegmentLayout layout() {
+    return layout != null
+        ? layout
+        : new SegmentLayout(Integer.highestOneBit(Math.max(1, segmentCount)));
   }
 
   List<PlannedEvent> events() {

@@ -1,6 +1,5 @@
 package io.starling.node.cli.backup;
 
-import io.starling.forecast.history.HistoryShares;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.events.EventTarget;
 import io.starling.node.events.PlannedEvent;
@@ -9,6 +8,7 @@ import io.starling.node.history.SavedHistory;
 import io.starling.node.importing.TargetCluster;
 import io.starling.node.remote.Endpoint;
 import io.starling.node.remote.RespClient;
+import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -28,15 +28,12 @@ final class HistoryRestore implements AutoCloseable {
   private final Endpoint endpoint;
   private final HistoryInventory saved;
   private final int segmentCount;
+  private final HistoryDivision division;
   private final Consumer<String> warnings;
   private final Set<String> reasons = new HashSet<>();
   private @Nullable RespClient client;
   private boolean unreachable;
 
-  /** The sum of the histories so far whose slots start in the target's segment {@link #first}. */
-  private @Nullable HistoryShares shares;
-
-  private int first;
   private long events;
   private long segments;
   private long failures;
@@ -45,7 +42,9 @@ final class HistoryRestore implements AutoCloseable {
       throws IOException {
     this.endpoint = endpoint;
     this.saved = saved;
-    this.segmentCount = TargetCluster.layout(endpoint).founding().segmentCount();
+    SegmentLayout layout = TargetCluster.layout(endpoint);
+    this.segmentCount = layout.segmentCount();
+    this.division = new HistoryDivision(saved.layout(), layout, this::sendSegment);
     this.warnings = warnings;
   }
 
@@ -82,37 +81,21 @@ final class HistoryRestore implements AutoCloseable {
     }
   }
 
-  /** Both counts are powers of two, so a segment is a whole number of the other cluster's. */
   private void addSegment(int segment, byte[] item) {
     if (segment < 0) {
       fail("a kind of history", "it is from a later release");
-      return;
+    } else {
+      division.add(segment, item);
     }
-    if (Integer.bitCount(saved.segmentCount()) != 1) {
-      fail("the load history of a segment", "the segments had been split");
-      return;
-    }
-    int target = (int) ((long) segment * segmentCount / saved.segmentCount());
-    if (target != first) {
-      finish();
-    }
-    first = target;
-    if (shares == null) {
-      shares = new HistoryShares();
-    }
-    shares.add(item, System.currentTimeMillis());
   }
 
   /** Sends what is still held. */
   void finish() {
-    if (shares != null) {
-      int count = Math.max(1, segmentCount / saved.segmentCount());
-      byte[] share = shares.share(count);
-      shares = null;
-      for (int segment = first; segment < first + count; segment++) {
-        segments += send(Integer.toString(segment), share, "the load history of a segment") ? 1 : 0;
-      }
-    }
+    division.finish();
+  }
+
+  private void sendSegment(byte[] history, int segment) {
+    segments += send(Integer.toString(segment), history, "the load history of a segment") ? 1 : 0;
   }
 
   private boolean send(String subject, byte[] item, String what) {
@@ -154,13 +137,13 @@ final class HistoryRestore implements AutoCloseable {
     report.add("restoredEvents", "events restored", events);
     report.add("restoredHistories", "histories restored", segments);
     report.add("failedHistories", "histories failed", failures);
-    if (segments > 0 && segmentCount != saved.segmentCount()) {
+    if (segments > 0 && segmentCount != saved.layout().segmentCount()) {
       warnings.accept(
           "The backup has %d segments and the cluster %d, so each segment's load history was %s."
               .formatted(
-                  saved.segmentCount(),
+                  saved.layout().segmentCount(),
                   segmentCount,
-                  segmentCount < saved.segmentCount()
+                  segmentCount < saved.layout().segmentCount()
                       ? "added to its neighbours'"
                       : "divided evenly"));
     }

@@ -10,6 +10,7 @@ import io.starling.node.script.Scripting;
 import io.starling.node.snapshot.ClusterSnapshot;
 import io.starling.node.snapshot.Snapshots;
 import io.starling.node.transaction.TransactionRunner;
+import io.starling.storage.id.KnownLayout;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
  */
 public record RdbExport(
     Snapshots snapshots,
+    KnownLayout layouts,
     TransactionRunner transactions,
     Scripting scripting,
     AccessControl access,
@@ -88,11 +90,14 @@ public record RdbExport(
     }
   }
 
-  private static void describe(ClusterSnapshot snapshot, RdbFileWriter file) {
+  private void describe(ClusterSnapshot snapshot, RdbFileWriter file) {
     file.aux("ctime", TimeUnit.MILLISECONDS.toSeconds(snapshot.instantMillis()));
     file.aux("starling-instant", snapshot.instantMillis());
     file.aux("starling-keys", snapshot.keyCount());
     file.aux("starling-segments", snapshot.segmentCount());
+    if (layouts.get().version() > 0) {
+      file.aux("starling-layout", layouts.get().toText().getBytes(ISO_8859_1));
+    }
   }
 
   private void writeCatalog(SyncOptions options, RdbFileWriter file) {
