@@ -103,6 +103,7 @@ final class SegmentLocks implements LockQueue.Server {
       lostGeneration = known;
       active = true;
     }
+    participant.setLostGeneration(lostGeneration);
   }
 
   /** Whether there is certainly no lock and no waiter. */
@@ -116,7 +117,8 @@ final class SegmentLocks implements LockQueue.Server {
   }
 
   boolean isLocked(Key stored) {
-    return !restored || (table.isLocked(stored) && StoredKeys.isHead(stored));
+    return !restored
+        || ((lostGeneration > 0 || table.isLocked(stored)) && StoredKeys.isHead(stored));
   }
 
   /** False if an intent is damaged. Nothing can be served until it is repaired. */

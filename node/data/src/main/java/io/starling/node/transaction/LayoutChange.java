@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The step from one version of the layout to the next.
  *
  * @param transfer null if no key changes its owner
- * @param restores whether its participants may have lost their layouts
+ * @param restores whether the segment whose generation rises has lost its layout
  */
 public record LayoutChange(
     SegmentLayout before, SegmentLayout next, @Nullable Transfer transfer, boolean restores) {
@@ -32,7 +32,7 @@ public record LayoutChange(
 
   /** The version of the latest change in which a participant took part. */
   public int expectedVersionIn(int segment) {
-    if (restores) {
+    if (restores && next.generation(segment) == next.version()) {
       return 0;
     }
     return segment == 0 ? before.version() : before.generation(segment);

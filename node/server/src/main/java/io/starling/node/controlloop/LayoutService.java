@@ -18,21 +18,23 @@ import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
 import io.starling.node.transfer.ForeignKeySweep;
 import io.starling.node.transfer.LayoutAgent;
 import io.starling.node.transfer.LayoutOrders;
+import io.starling.node.transfer.LayoutSurvey;
 import io.starling.node.transfer.LayoutTask;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -57,22 +59,19 @@ public final class LayoutService {
   private final NodeLoop loop;
   private final KnownLayout known;
   private final LayoutAgent agent;
+  private final LayoutSurvey survey;
   private final LongAdder keys = new LongAdder();
   private final LatencyBuckets transfers = new LatencyBuckets();
   private final AtomicBoolean polling = new AtomicBoolean();
-  private final AtomicBoolean restoring = new AtomicBoolean();
+  private final Set<Integer> restoring = ConcurrentHashMap.newKeySet();
   private volatile SortedMap<String, String> obstacles = Collections.emptySortedMap();
-
-  /** Both belong to the loop of segment 0. */
-  private final BitSet unsurveyed = new BitSet();
-
-  private long surveyedEpoch;
 
   LayoutService(NodeParts node, DecisionLog decisions) {
     this.node = node;
     this.decisions = decisions;
     this.loop = node.loops().all().getFirst();
     this.known = node.loops().layouts();
+    this.survey = new LayoutSurvey(node.loops().router(), known);
     this.agent =
         new LayoutAgent(
             loop.transactions().runner(),
@@ -119,19 +118,44 @@ public final class LayoutService {
   /** Asks segment 0 for the latest layout. */
   void poll() {
     if (polling.compareAndSet(false, true)) {
-      loop.run(
-          () ->
-              node.loops()
-                  .router()
-                  .refreshLayout(
-                      0,
-                      known,
-                      reply -> {
-                        polling.set(false);
-                        agent.proceed();
-                        obstacles = agent.obstacles();
-                      }));
+      loop.run(() -> node.loops().router().refreshLayout(0, known, reply -> polled()));
     }
+  }
+
+  private void polled() {
+    agent.proceed();
+    List<LayoutTask> own =
+        LayoutTask.all(layout()).stream()
+            .filter(task -> isPrimaryOf(task.segments().getFirst()))
+            .toList();
+    Consumer<Reply> report =
+        surveyed -> {
+          SortedMap<String, String> found = agent.obstacles();
+          if (surveyed instanceof Reply.Failure failure) {
+            own.forEach(task -> found.put(task.title(), failure.text()));
+          }
+          obstacles = found;
+          polling.set(false);
+        };
+    if (isPrimaryOf(0) || !own.isEmpty()) {
+      survey(report);
+    } else {
+      report.accept(Reply.OK);
+    }
+  }
+
+  private void survey(Consumer<Reply> then) {
+    survey.run(epochOfFirst(), node.configurations().segmentCount(), then);
+  }
+
+  private long epochOfFirst() {
+    Configuration first = node.configurations().of(0);
+    return first == null ? 0 : first.epoch();
+  }
+
+  private boolean isPrimaryOf(int segment) {
+    Configuration latest = node.configurations().of(segment);
+    return latest != null && latest.primary().equals(node.disk().nodeId());
   }
 
   /** The result tells what was recorded, or is a failure. */
@@ -143,22 +167,38 @@ public final class LayoutService {
               ErrorCode.ERR, "this needs feature level 3: run `starling upgrade finalize`"));
     }
     CompletableFuture<Reply> result = new CompletableFuture<>();
-    AtomicReference<LayoutEvent> event = new AtomicReference<>(LayoutEvent.getDefaultInstance());
+    afterSurvey(() -> record(reason, change, result::complete), result::complete);
+    return result;
+  }
+
+  private void afterSurvey(Runnable task, Consumer<Reply> failed) {
     loop.run(
         () ->
-            agent.order(
-                layout -> {
-                  LayoutChange made =
-                      change.apply(new LayoutOrders(layout, System.currentTimeMillis(), reason));
-                  event.set(made.next().state().getEventsList().getLast());
-                  return made;
-                },
-                reply ->
-                    result.complete(
-                        reply instanceof Reply.Failure
-                            ? reply
-                            : new Reply.Status(Objects.requireNonNull(event.get()).getWhat()))));
-    return result;
+            survey(
+                reply -> {
+                  if (reply instanceof Reply.Failure) {
+                    failed.accept(reply);
+                  } else {
+                    task.run();
+                  }
+                }));
+  }
+
+  private void record(
+      String reason, Function<LayoutOrders, LayoutChange> change, Consumer<Reply> result) {
+    AtomicReference<LayoutEvent> event = new AtomicReference<>(LayoutEvent.getDefaultInstance());
+    agent.order(
+        layout -> {
+          LayoutChange made =
+              change.apply(new LayoutOrders(layout, System.currentTimeMillis(), reason));
+          event.set(made.next().state().getEventsList().getLast());
+          return made;
+        },
+        reply ->
+            result.accept(
+                reply instanceof Reply.Failure
+                    ? reply
+                    : new Reply.Status(Objects.requireNonNull(event.get()).getWhat())));
   }
 
   void measure(SegmentLayout.Range slots, ByteString prefix, Consumer<Optional<FoundKeys>> result) {
@@ -194,61 +234,44 @@ public final class LayoutService {
         continue;
       }
       int segment = replica.segment();
-      if (segment == 0 && replica.isServing()) {
-        survey(replica.configuration().epoch());
-      }
+
       SegmentLayout stored = copy.census().databases().layout();
       int version = stored == null ? 0 : stored.version();
       if (version > latest.version() && replica.isServing()) {
         node.loops().router().refreshLayout(segment, known, ignored -> {});
       } else if (version < (segment == 0 ? latest.version() : latest.generation(segment))
           && replica.isServing()
-          && restoring.compareAndSet(false, true)) {
-        loop.run(
-            new ForeignKeySweep(
-                    node.loops().router(),
-                    known,
-                    segment,
-                    loop.eventLoop(),
-                    swept -> restore(segment, swept))
-                ::start);
+          && restoring.add(segment)) {
+        afterSurvey(() -> sweep(segment), failure -> restoring.remove(segment));
       }
     }
   }
 
-  /**
-   * If segment 0 has lost its latest layout, only other segments have it. Each is asked once in an
-   * epoch.
-   */
-  private void survey(long epoch) {
-    if (epoch != surveyedEpoch && isElastic()) {
-      surveyedEpoch = epoch;
-      unsurveyed.set(1, node.configurations().segmentCount());
-    }
-    for (int segment : unsurveyed.stream().toArray()) {
-      unsurveyed.clear(segment);
-      node.loops()
-          .router()
-          .refreshLayout(
-              segment, known, reply -> unsurveyed.set(segment, reply instanceof Reply.Failure));
-    }
+  private void sweep(int segment) {
+    LOG.warn("Segment {} has lost its layout. Removing the keys that it had given away", segment);
+    new ForeignKeySweep(
+            node.loops().router(),
+            known,
+            segment,
+            loop.eventLoop(),
+            swept -> restore(segment, swept))
+        .start();
   }
 
   private void restore(int segment, boolean swept) {
     if (swept) {
       var unused =
           order("It was lost with the segment's data.", orders -> orders.restore(segment))
-              .thenRun(() -> restoring.set(false));
+              .thenRun(() -> restoring.remove(segment));
     } else {
-      restoring.set(false);
+      restoring.remove(segment);
     }
   }
 
   private final class Host implements LayoutAgent.Host {
     @Override
     public boolean leads(int segment) {
-      Configuration latest = node.configurations().of(segment);
-      return latest != null && latest.primary().equals(node.disk().nodeId());
+      return isPrimaryOf(segment) && survey.isComplete(epochOfFirst());
     }
 
     @Override

@@ -166,6 +166,11 @@ public final class PartitionService {
     }
 
     @Override
+    public long wallMillis() {
+      return System.currentTimeMillis();
+    }
+
+    @Override
     public double secondsPerCommand() {
       return controller.load().unitSeconds();
     }

@@ -50,6 +50,8 @@ public final class Partitioner {
 
     SplitRule.Room room();
 
+    long wallMillis();
+
     /** What a plain command costs here. */
     double secondsPerCommand();
 
@@ -140,7 +142,10 @@ public final class Partitioner {
   private void respectCancellations(SegmentLayout layout) {
     for (LayoutEvent event : layout.state().getEventsList()) {
       if (event.getCancelled() && event.getVersion() > seenVersion) {
-        notBeforeNanos.put(event.getSegments(0), nowNanos + AFTER_CANCELLATION.toNanos());
+        long ageMillis =
+            Math.clamp(node.wallMillis() - event.getAtMillis(), 0, AFTER_CANCELLATION.toMillis());
+        notBeforeNanos.put(
+            event.getSegments(0), nowNanos + AFTER_CANCELLATION.minusMillis(ageMillis).toNanos());
       }
     }
     seenVersion = layout.version();

@@ -214,7 +214,7 @@ class PartitionerTest {
   @Test
   void leavesASegmentAloneForAnHourAfterACancellation() {
     layout =
-        new LayoutOrders(new LayoutOrders(layout, 0, "").merge(0, 1).next(), 0, "")
+        new LayoutOrders(new LayoutOrders(layout, 0, "").merge(0, 1).next(), nowMillis, "")
             .cancel(0)
             .next();
     primaries = List.of(segment(0, 0.9));
@@ -351,6 +351,11 @@ class PartitionerTest {
     @Override
     public SplitRule.Room room() {
       return new SplitRule.Room(1, 4, Policy.of(Strategy.BALANCED));
+    }
+
+    @Override
+    public long wallMillis() {
+      return nowMillis;
     }
 
     @Override

@@ -26,6 +26,9 @@ public final class KeySearch {
   private long usedNanos;
   private long advancedNanos;
 
+  /** Where the latest transfer began. Repeating it is no progress. */
+  private int takenSlot = -1;
+
   KeySearch(LongSupplier nanos) {
     this.nanos = nanos;
   }
@@ -78,7 +81,10 @@ public final class KeySearch {
         || wanted.getEndSlot() > found.endSlot()) {
       return null;
     }
-    advancedNanos = nanos.getAsLong();
+    if (wanted.getFirstSlot() != takenSlot) {
+      takenSlot = wanted.getFirstSlot();
+      advancedNanos = nanos.getAsLong();
+    }
     if (wanted.getEndSlot() == found.endSlot()) {
       close();
     }

@@ -58,6 +58,7 @@ public final class Participant {
   private final KeySearch search;
   private final LongSupplier nanos;
   private final Function<TransactionRecord, Optional<Key>> lostPart;
+  private int lostGeneration;
 
   /**
    * @param lostPart finds a part of a record that was stored and has vanished, as when its key is
@@ -74,6 +75,11 @@ public final class Participant {
     this.nanos = nanos;
     this.search = new KeySearch(nanos);
     this.lostPart = lostPart;
+  }
+
+  /** Sets the generation that the segment has lost with its data; 0 once it is restored. */
+  public void setLostGeneration(int generation) {
+    lostGeneration = generation;
   }
 
   public KeySearch search() {
@@ -156,8 +162,13 @@ public final class Participant {
     if (!lock.getNextLayout().isEmpty()) {
       return lockLayout(view, id, lock, wait);
     }
-    if (view.layout().generation(view.segment()) > lock.getLayoutVersion()) {
+    if (Math.max(lostGeneration, view.layout().generation(view.segment()))
+        > lock.getLayoutVersion()) {
       return Misrouted.STALE;
+    }
+    // A snapshot would export foreign keys, and a swap could hide them from their sweep.
+    if (lostGeneration > 0 && lock.getWholeSegment()) {
+      throw new RefusedException(ErrorCode.TRYAGAIN, "the segment awaits the repair of its layout");
     }
     List<Key> keys = new ArrayList<>();
     lock.getKeysList().forEach(name -> keys.add(Intents.storedKey(view, name)));

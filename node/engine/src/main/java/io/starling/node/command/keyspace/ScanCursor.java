@@ -65,7 +65,7 @@ public record ScanCursor(int segment, long place) {
     if (descents == 0) {
       return Long.toString(segment * SegmentView.CURSOR_LIMIT + place);
     }
-    long counted = (descents - 1) % DESCENTS_PERIOD;
+    long counted = (descents - 1L) % DESCENTS_PERIOD;
     long high = (1 + counted % STAMPS) * SegmentLayout.capacityFor(layout.segmentCount()) + segment;
     return Long.toString(
         high * SegmentView.CURSOR_LIMIT + ScanOrder.stopOf(place) + counted / STAMPS);

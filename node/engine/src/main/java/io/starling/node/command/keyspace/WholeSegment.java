@@ -48,6 +48,9 @@ final class WholeSegment {
       throw new RefusedException("only the primary knows its own layout");
     }
     SegmentLayout latest = view.services().layouts().get();
+    if (latest.version() < view.context().layoutVersion()) {
+      throw new RefusedException("the primary has yet to learn the layout");
+    }
     int segment = (int) Integers.parse(arguments.get(1));
     if (view.layout().generation(segment) >= latest.generation(segment)) {
       return Reply.number(0);
