@@ -175,10 +175,7 @@ public final class Repartitioning {
         : tasks.stream().map(task -> task.title() + " " + obstacles(task)).toList().toString();
   }
 
-  /**
-   * A node can stay at its limit for good. The simulated limits are so low that layouts alone may
-   * fill one.
-   */
+  /** A node can stay at its limit for good. */
   private boolean awaitsMemory(LayoutTask task) {
     MemoryLimit limit = cluster.character().memory();
     return !limit.equals(MemoryLimit.NONE) && obstacles(task).contains(LayoutChange.NO_ROOM);

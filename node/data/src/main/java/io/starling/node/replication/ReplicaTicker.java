@@ -90,9 +90,17 @@ public final class ReplicaTicker {
   }
 
   private void measure(int segment, @Nullable SegmentCopy copy, boolean member) {
-    usedBytes.set(segment, copy != null && member ? copy.usedBytes() : 0);
+    usedBytes.set(segment, copy != null && member ? dataBytes(copy) : 0);
     garbageBytes.set(segment, copy != null && member ? copy.census().garbageBytes() : 0);
     reserveBytes.set(segment, copy != null && !member ? copy.usedBytes() : 0);
+  }
+
+  /**
+   * Neither deletion nor eviction could free the layout, of which every segment may have a copy.
+   */
+  private static long dataBytes(SegmentCopy copy) {
+    SegmentLayout layout = copy.census().databases().layout();
+    return copy.usedBytes() - (layout == null ? 0 : layout.state().getSerializedSize());
   }
 
   private void reschedule(int segment, Replica replica) {
