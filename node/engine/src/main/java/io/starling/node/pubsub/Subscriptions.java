@@ -101,6 +101,18 @@ public final class Subscriptions {
     return (int) (delivered - before);
   }
 
+  /**
+   * Passes a message of this node to the subscribers of its channel, and perhaps to those of
+   * patterns.
+   */
+  public void announce(Publication publication, boolean toPatterns) {
+    if (toPatterns) {
+      deliver(publication);
+    } else {
+      push(SubscriptionKind.CHANNEL, Key.of(publication.channel()), publication);
+    }
+  }
+
   /** What {@link #deliver} would return now. */
   public int receiverCount(byte[] channel, boolean sharded) {
     int count = listenersOf(kindOf(sharded), Key.of(channel)).size();

@@ -51,6 +51,7 @@ final class DiagnosticCommands {
         entry("script|help", DiagnosticCommands::help),
         entry("function|help", DiagnosticCommands::help),
         entry("pubsub|help", DiagnosticCommands::help),
+        entry("sentinel|help", DiagnosticCommands::help),
         entry("acl|help", DiagnosticCommands::help),
         entry("command|help", DiagnosticCommands::help),
         entry("slowlog|help", DiagnosticCommands::help),

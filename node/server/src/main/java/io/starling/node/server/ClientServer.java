@@ -48,6 +48,7 @@ final class ClientServer {
   private final CrossSegment crossSegment;
   private final BlockedClients blocked;
   private final ImportHold importHold;
+  private final SentinelService sentinel;
   private final ClientPorts ports;
 
   ClientServer(NodeParts parts, DataPlane data, ControlPlane control, SecureRandom random) {
@@ -84,6 +85,8 @@ final class ClientServer {
     this.importHold =
         new ImportHold(data.catalog(), data.clock(), parts.quota(), InstantSource.system());
     importHold.start(parts.eventLoops().iterator().next(), blocked::recheckAll);
+    this.sentinel =
+        new SentinelService(parts, control.loop().controller().placement(), cluster, data.broker());
     this.ports =
         new ClientPorts(
             data.commands(),
@@ -148,6 +151,7 @@ final class ClientServer {
                 history::save)));
     all.add(new LoadHistoryExtension(history::restore));
     all.addAll(pubSub.extensions());
+    all.add(sentinel.extension());
     all.add(importHold);
     return all;
   }
@@ -182,6 +186,10 @@ final class ClientServer {
   /** Opens both ports. */
   void listen(NodeTls tls) throws IOException {
     settings.bind(ports, tls.forClients().orElse(null));
+  }
+
+  SentinelService sentinel() {
+    return sentinel;
   }
 
   ClientPorts ports() {

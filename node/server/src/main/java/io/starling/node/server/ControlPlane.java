@@ -155,8 +155,9 @@ final class ControlPlane {
    * Starts the periodic work.
    *
    * @param removed stops this node if the cluster has removed it
+   * @param afterTick runs on the control thread
    */
-  void start(KnownPeers knownPeers, Runnable removed) {
+  void start(KnownPeers knownPeers, Runnable removed, Runnable afterTick) {
     PlacementReconciler placement = controller.placement();
     loop.start(
         tick -> {
@@ -170,6 +171,7 @@ final class ControlPlane {
           tick.run();
           initialReplication.tick(System.nanoTime());
           weight.tick();
+          afterTick.run();
           lastSeen.forget(
               left.stream().filter(node -> !placement.away().containsKey(node)).toList());
           knownPeers.note(parts.membership().members());

@@ -135,7 +135,7 @@ public final class Node implements RunningNode {
     data.snapshots().start(parts::liveNodes, parts.eventLoops(), parts.metrics());
     parts.transport().start();
     entry.startMembership(parts.membership());
-    control.start(entry.knownPeers(), this::stopAsRemoved);
+    control.start(entry.knownPeers(), this::stopAsRemoved, clients.sentinel()::tick);
   }
 
   private void openClientPorts() throws IOException, InterruptedException {
@@ -172,6 +172,7 @@ public final class Node implements RunningNode {
   @Override
   public void stop(Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
+    clients.sentinel().announceStop();
     control.handOver(limit);
     data.snapshots().stop();
     clients.ports().drainWithin(Duration.ofNanos(deadline - System.nanoTime()));

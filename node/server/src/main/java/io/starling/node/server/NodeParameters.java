@@ -47,6 +47,7 @@ final class NodeParameters {
                 fixed(Setting.SCALE_LEAD_TIME, millis(settings.scaling().leadTime())),
                 fixed(Setting.SCALE_IN_DELAY, millis(settings.scaling().scaleInDelay()))),
             List.of(fixed(Setting.KEY_PATTERNS, settings.keyPatterns())),
+            List.of(fixed(Setting.SENTINEL_NAMES, settings.sentinelNames())),
             clusterPort(settings.clusterPort()),
             process(settings))
         .flatMap(List::stream)

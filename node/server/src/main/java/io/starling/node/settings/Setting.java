@@ -311,6 +311,7 @@ public enum Setting {
 
   NOTIFY_KEYSPACE_EVENTS(
       Group.CLIENTS, "LETTERS", "", "Keyspace events to publish, such as Ex; none if empty."),
+  SENTINEL_NAMES(Group.CLIENTS, "NAME,...", "mymaster", "Service names that Sentinel clients use."),
   SLOWLOG_LOG_SLOWER_THAN(
       Group.CLIENTS,
       "MICROS",

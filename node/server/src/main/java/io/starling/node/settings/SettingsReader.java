@@ -52,6 +52,7 @@ final class SettingsReader {
           new ScalingSettings(time(Setting.SCALE_LEAD_TIME), time(Setting.SCALE_IN_DELAY)),
           parsed(Setting.KEY_PATTERNS, KeyPatterns::parse),
           parsed(Setting.NOTIFY_KEYSPACE_EVENTS, KeyspaceEvents::new),
+          parsed(Setting.SENTINEL_NAMES, ServiceNames::parse),
           clients(),
           LargeRequestSettings.parse(
               setting -> sources.value(setting).text(), Runtime.getRuntime().maxMemory()),

@@ -60,7 +60,8 @@ public final class CommandTable {
               ConnectionRows.ROWS,
               ServerRows.ROWS,
               ClusterRows.REPLICATION,
-              ClusterRows.ROWS));
+              ClusterRows.ROWS,
+              SentinelRows.ROWS));
 
   /** What nodes ask of a segment on behalf of a client's command. */
   private static final List<Command> INTERNAL =

@@ -15,6 +15,7 @@ public final class SampleCalls {
               row ->
                   !row.description().since().startsWith("7.2")
                       && !row.name().startsWith("load")
+                      && !row.name().startsWith("sentinel")
                       && !row.name().equals("client|levels")
                       && !row.name().equals("client|ordering"))
           .toList();

@@ -152,6 +152,11 @@ public final class Broker implements EffectPublisher {
     return true;
   }
 
+  /** See {@link Subscriptions#announce}. No other node gets it. */
+  public synchronized void announce(Publication publication, boolean toPatterns) {
+    core.subscriptions().announce(publication, toPatterns);
+  }
+
   void query(NameFilter filter, Consumer<SubscriberCounts> asker) {
     step(now -> core.query(filter, asker, now));
   }

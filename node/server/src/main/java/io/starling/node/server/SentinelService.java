@@ -1,0 +1,107 @@
+package io.starling.node.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.starling.node.client.cluster.ClusterNode;
+import io.starling.node.client.cluster.ClusterView;
+import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.pubsub.Broker;
+import io.starling.node.client.sentinel.SentinelCommands;
+import io.starling.node.client.sentinel.ServiceDirectory;
+import io.starling.node.command.Effect;
+import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.controlloop.NodeParts;
+import io.starling.node.shard.SegmentSnapshot;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Feeds the {@link ServiceDirectory}, and announces its switches to this node's subscribers. */
+final class SentinelService {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SentinelService.class);
+
+  /** Leases that lapse for less than this, as in a garbage collection, send no client away. */
+  private static final Duration LAPSE_MAX = Duration.ofMillis(500);
+
+  private final NodeParts parts;
+  private final PlacementReconciler placement;
+  private final ClusterView cluster;
+  private final Broker broker;
+  private final ServiceDirectory directory;
+  private final SentinelCommands commands;
+
+  private boolean served;
+  private long trustedUntilNanos = System.nanoTime();
+  private boolean stopping;
+
+  SentinelService(
+      NodeParts parts, PlacementReconciler placement, ClusterView cluster, Broker broker) {
+    this.parts = parts;
+    this.placement = placement;
+    this.cluster = cluster;
+    this.broker = broker;
+    this.directory = new ServiceDirectory(parts.settings().sentinelNames().names());
+    this.commands = new SentinelCommands(directory, cluster);
+  }
+
+  ConnectionExtension extension() {
+    return commands;
+  }
+
+  /** Sends clients elsewhere while this node still serves them. */
+  synchronized void announceStop() {
+    stopping = true;
+    tick();
+  }
+
+  synchronized void tick() {
+    long now = System.nanoTime();
+    List<ClusterNode> nodes = cluster.nodes();
+    boolean isolated = !holdsLeases(now) || !reachesHalf(nodes);
+    List<ServiceDirectory.Candidate> candidates = new ArrayList<>();
+    for (ClusterNode node : nodes) {
+      boolean self = node.id().equals(cluster.self());
+      if (primariesOf(node) > 0 && !(self && isolated)) {
+        candidates.add(
+            new ServiceDirectory.Candidate(
+                node, (self && stopping) || placement.leaveOf(node.id()).isLeaving()));
+      }
+    }
+    directory.update(candidates, now).forEach(this::announce);
+  }
+
+  private boolean holdsLeases(long nowNanos) {
+    boolean serves =
+        parts.loops().all().stream()
+            .anyMatch(loop -> loop.snapshot().stream().anyMatch(SegmentSnapshot::serving));
+    if (served && !serves) {
+      trustedUntilNanos = nowNanos + LAPSE_MAX.toNanos();
+    }
+    served = serves;
+    return serves || nowNanos - trustedUntilNanos < 0;
+  }
+
+  /** A segment with a single copy needs no lease, so its primary also serves it when cut off. */
+  private boolean reachesHalf(List<ClusterNode> present) {
+    return 2 * present.stream().mapToInt(this::primariesOf).sum()
+        >= cluster.layout().segmentCount();
+  }
+
+  private int primariesOf(ClusterNode node) {
+    return parts.configurations().primariesOf(node.id());
+  }
+
+  /** Applications that subscribe to {@code *} get no such message where Sentinel is not in use. */
+  private void announce(ServiceDirectory.Switch change) {
+    if (commands.wasUsed()) {
+      LOG.info("+switch-master {}", change.text());
+    }
+    broker.announce(
+        new Effect.Publication(
+            "+switch-master".getBytes(UTF_8), change.text().getBytes(UTF_8), /* sharded= */ false),
+        /* toPatterns= */ commands.wasUsed());
+  }
+}
