@@ -16,6 +16,7 @@ import io.starling.node.transaction.participant.LockWait;
 import io.starling.node.transaction.participant.Participant;
 import io.starling.node.transaction.participant.RecentChanges;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionRecord;
 import java.util.List;
@@ -41,6 +42,7 @@ final class SegmentLocks implements LockQueue.Server {
   private final LockTable table;
   private final LockQueue queue;
   private final Participant participant;
+  private final KnownLayout layouts;
 
   /** Until the stored intents have been read, any key may be locked. */
   private boolean restored;
@@ -62,6 +64,7 @@ final class SegmentLocks implements LockQueue.Server {
     this.context = context;
     this.pending = pending;
     this.server = server;
+    this.layouts = context.output().commandServices().layouts();
     this.table = new LockTable(replica.configuration().epoch(), this::resumeSoon);
     this.queue = new LockQueue(table, this);
     this.participant = new Participant(table, queue, context::nanos, this::lostPart);
@@ -93,11 +96,12 @@ final class SegmentLocks implements LockQueue.Server {
 
   /** Without an intent, a segment is behind a committed layout only if it has lost data. */
   private void checkGeneration() {
+    if (layouts.get().version() == 0) {
+      return;
+    }
     SegmentCopy copy = replica.copy();
-    int known = context.output().commandServices().layouts().get().generation(replica.segment());
-    boolean behind =
-        copy != null && copy.census().databases().generation(replica.segment()) < known;
-    if (!behind) {
+    int known = layouts.get().generation(replica.segment());
+    if (copy == null || copy.census().databases().generation(replica.segment()) >= known) {
       lostGeneration = 0;
     } else if (copy.census().intents().isEmpty()) {
       lostGeneration = known;
