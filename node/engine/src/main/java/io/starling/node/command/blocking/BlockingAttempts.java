@@ -232,8 +232,10 @@ public final class BlockingAttempts {
 
           return Finding.READY;
         }
+        // A node may have lines, and so know this finding, before the segment has their level.
         boolean silent =
-            view.featureLevel() >= FeatureLevel.ELASTIC && waits.isTurnSilent(interest, key);
+            (interest.shared() || view.featureLevel() >= FeatureLevel.ELASTIC)
+                && waits.isTurnSilent(interest, key);
         finding =
             silent || finding == Finding.BEHIND_SILENT_WAITER
                 ? Finding.BEHIND_SILENT_WAITER
