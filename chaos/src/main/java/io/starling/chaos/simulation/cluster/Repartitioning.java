@@ -15,6 +15,7 @@ import io.starling.node.transfer.LayoutAgent;
 import io.starling.node.transfer.LayoutOrders;
 import io.starling.node.transfer.LayoutTask;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.KeyGroup;
 import io.starling.storage.keyspace.DatabaseMap;
@@ -153,7 +154,16 @@ public final class Repartitioning {
         new SegmentLayout.Range(
             once.nextInt(range.first(), range.end()), range.end(), range.segment()),
         0.5,
-        cluster.witness().configurations().latest().get(range.segment()).members());
+        membersLike(range.segment()));
+  }
+
+  /** None while one is being drained, as in the server. */
+  private List<NodeId> membersLike(int segment) {
+    List<NodeId> members = cluster.witness().configurations().latest().get(segment).members();
+    return cluster.machines().stream()
+            .anyMatch(machine -> machine.stay().isLeaving() && members.contains(machine.id()))
+        ? List.of()
+        : members;
   }
 
   private LayoutAgent agentOf(NodeProcess process) {

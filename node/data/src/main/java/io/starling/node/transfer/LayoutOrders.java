@@ -133,7 +133,7 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
       require(
           target < SegmentLayout.ELASTIC_SEGMENTS_MAX, "there are already " + target + " segments");
       require(!isBusy(target), "another segment is being created; try again shortly");
-      require(!members.isEmpty(), "the members of the segment are not known yet");
+      require(!members.isEmpty(), "a member of the segment is being drained, or is not known yet");
       members.forEach(
           node ->
               draft.next.addNextMembers(

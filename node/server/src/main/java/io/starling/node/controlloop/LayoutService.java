@@ -3,6 +3,7 @@ package io.starling.node.controlloop;
 import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.control.balance.DecisionLog;
@@ -56,6 +57,7 @@ public final class LayoutService {
 
   private final NodeParts node;
   private final DecisionLog decisions;
+  private final Function<NodeId, NodeLifecycle> lifecycles;
   private final NodeLoop loop;
   private final KnownLayout known;
   private final LayoutAgent agent;
@@ -66,7 +68,8 @@ public final class LayoutService {
   private final Set<Integer> restoring = ConcurrentHashMap.newKeySet();
   private volatile SortedMap<String, String> obstacles = Collections.emptySortedMap();
 
-  LayoutService(NodeParts node, DecisionLog decisions) {
+  LayoutService(NodeParts node, DecisionLog decisions, Function<NodeId, NodeLifecycle> lifecycles) {
+    this.lifecycles = lifecycles;
     this.node = node;
     this.decisions = decisions;
     this.loop = node.loops().all().getFirst();
@@ -206,14 +209,17 @@ public final class LayoutService {
   }
 
   /**
-   * The members of a segment, the live one with the fewest primary roles first; none if it is
-   * unknown.
+   * The members of a segment, the live one with the fewest primary roles first. None if it is
+   * unknown, or if one is being drained: that node could be gone before it learns of a new segment.
    */
   public List<NodeId> membersLike(int segment) {
     KnownConfigurations all = node.configurations();
     Configuration like = segment < all.segmentCount() ? all.of(segment) : null;
     List<NodeId> live = node.liveNodes();
     return like == null
+            || like.members().stream()
+                .map(lifecycles)
+                .anyMatch(it -> it == NodeLifecycle.DRAINS || it == NodeLifecycle.EVACUATES)
         ? List.of()
         : like.members().stream()
             .sorted(

@@ -53,7 +53,9 @@ public final class PartitionService {
     this.node = node;
     this.controller = controller;
     this.thread = thread;
-    this.layouts = new LayoutService(node, controller.balancer().log());
+    this.layouts =
+        new LayoutService(
+            node, controller.balancer().log(), member -> controller.placement().leaveOf(member));
     this.partitioner = new Partitioner(node.settings().balance().partition(), new LiveNode());
   }
 
