@@ -85,6 +85,7 @@ public final class Eviction {
   private long budget = BUDGET;
   private long evictedSinceTick;
   private long excessAtLastTick;
+  private long lowestKeylessExcess = Long.MAX_VALUE;
   private long progressAtNanos;
   private boolean stalled;
   private boolean backupIsFarOver;
@@ -242,7 +243,11 @@ public final class Eviction {
     long excess = quota.excessBytes();
     boolean farOver = evicts() && Math.min(excess, excessAtLastTick) > quota.evictionMarginBytes();
     boolean fell = excess < excessAtLastTick;
-    if (!farOver || fell) {
+    // Without keys, records of transactions still come and go. Only a new low is progress then.
+    boolean keyless = farOver && quota.nodeEvictableKeys() == 0;
+    boolean isLowest = !keyless || excess < lowestKeylessExcess;
+    lowestKeylessExcess = keyless ? Math.min(excess, lowestKeylessExcess) : Long.MAX_VALUE;
+    if (!farOver || (fell && isLowest)) {
       progressAtNanos = nowNanos;
     }
     use.reviewProtection(/* stillNeeded= */ farOver && fell, nowNanos);
