@@ -15,6 +15,8 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SimulationTest {
   @Test
@@ -73,6 +75,17 @@ class SimulationTest {
     LongStream.rangeClosed(1, 10)
         .mapToObj(seed -> Simulation.run(RunSetup.of(seed).gossiping(true)))
         .forEach(report -> assertNull(report.failure(), () -> "seed " + report.seed()));
+  }
+
+  /**
+   * They meet a move in debt, pops beside transfers and large requests, a drain during a split, and
+   * a full cache without keys.
+   */
+  @Tag("long")
+  @ParameterizedTest
+  @ValueSource(longs = {27, 31, 761, 3218, 5050, 5534, 9007, 11094})
+  void nothingIsViolatedInRareSituationsOfTransfers(long seed) {
+    assertNull(Simulation.run(RunSetup.of(seed).transferring(true)).failure());
   }
 
   @Tag("long")

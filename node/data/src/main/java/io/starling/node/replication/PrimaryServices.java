@@ -13,6 +13,7 @@ import io.starling.node.observers.ObservedSegment;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.StoredKeys;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,11 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
             replica
                 .view(queue.changes(), context.now().wallMillis(), () -> false)
                 .storedKey(key.database(), key.key()));
+  }
+
+  @Override
+  public boolean isChangingLayout() {
+    return locks.isLockedByLarge(StoredKeys.LAYOUT_LOCK);
   }
 
   @Override

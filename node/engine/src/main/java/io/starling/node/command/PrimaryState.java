@@ -42,4 +42,9 @@ public interface PrimaryState {
   default Reply beginSnapshot(long id) {
     throw new RefusedException("this segment cannot take snapshots");
   }
+
+  /** Whether a change of the layout holds its locks here. It counts as a large request. */
+  default boolean isChangingLayout() {
+    return false;
+  }
 }

@@ -106,6 +106,9 @@ public final class BlockingAttempts {
     if (!call.readsStreams() && awaitsSilentWaiter(view, interest)) {
       return new WaitRequest.Blocked(0, request).toReply();
     }
+    if (!call.readsStreams() && offersEarlierKey(view, interest)) {
+      return HELD;
+    }
     int savepoint = view.savepoint();
     Reply reply = retry(view, request.type(), call, interest);
     if (reply != null) {
@@ -136,6 +139,18 @@ public final class BlockingAttempts {
       }
     }
     return false;
+  }
+
+  /**
+   * A waiter loses its turn while a large request holds the key, and may be gone since. A new turn
+   * shows that.
+   */
+  private static boolean offersEarlierKey(SegmentView view, Interest interest) {
+    WaitQueues waits = view.primary().waits();
+    return interest.keys().subList(0, interest.keys().size() - 1).stream()
+        .takeWhile(key -> !waits.hasTurn(interest, key))
+        .anyMatch(
+            key -> !view.primary().isHeldByLargeRequest(key) && waits.offerToFirst(interest, key));
   }
 
   private Reply firstAttempt(SegmentView view, WaitRequest request, BlockingCall call) {
@@ -171,6 +186,10 @@ public final class BlockingAttempts {
     for (int i = 0; i < call.keyCount(); i++) {
       DatabaseKey key = new DatabaseKey(view.context().database(), Key.of(call.keys().get(i)));
       if (view.primary().isHeldByLargeRequest(key)) {
+        // A transfer is short, so a pop keeps the order of its keys and waits for it.
+        if (!call.readsStreams() && view.primary().isChangingLayout()) {
+          break;
+        }
         continue;
       }
       boolean hasType = view.typeOf(key) == type;

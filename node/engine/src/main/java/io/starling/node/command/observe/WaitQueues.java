@@ -161,6 +161,21 @@ public final class WaitQueues {
     return !turns.isEmpty() && hasTurn(interest, new QueueId(key, interest.queue()));
   }
 
+  /**
+   * Wakes the first waiter of a key with elements, if that is another one and has no turn. Tells
+   * whether it did.
+   */
+  public boolean offerToFirst(Interest asking, DatabaseKey key) {
+    QueueId id = new QueueId(key, asking.queue());
+    ValueType type = asking.type();
+    boolean unattended =
+        type != null && !mayTake(asking, key) && !turns.containsKey(id) && hasType.test(key, type);
+    if (unattended) {
+      due.add(id);
+    }
+    return unattended;
+  }
+
   /** A waiter has asked for a key at which it may have the turn. */
   public void renewTurn(Interest interest, DatabaseKey key) {
     if (hasTurn(interest, key)) {
