@@ -309,6 +309,15 @@ public final class Census {
     return all.bytes() - live.bytes() + (all.paged() > live.paged() ? pageBytes : garbage.bytes());
   }
 
+  public boolean hasExpiringFields() {
+    return live().withExpiringFields() > 0;
+  }
+
+  /** Whether a key or a hash field has a deadline. */
+  public boolean hasDeadlines() {
+    return live().expiring() > 0 || hasExpiringFields();
+  }
+
   public boolean hasPagedValues() {
     return pagedValues > 0;
   }

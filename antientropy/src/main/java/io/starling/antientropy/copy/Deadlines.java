@@ -9,6 +9,9 @@ import java.util.Arrays;
  * due. Writes only lower a bound; a scan makes it exact again. Takes 8 KiB once a key has a TTL.
  */
 final class Deadlines {
+  /** A bound that is always due, so that a scan finds the true one. */
+  static final long UNKNOWN = 1;
+
   private long[] earliestByRank = {};
 
   void add(long keyHash, long expireAtMillis) {
@@ -27,6 +30,13 @@ final class Deadlines {
   void reset(int fromRank, int endRank) {
     if (earliestByRank.length > 0) {
       Arrays.fill(earliestByRank, fromRank, endRank, Long.MAX_VALUE);
+    }
+  }
+
+  /** Makes leaves due whose scan has failed. */
+  void forget(int fromRank, int endRank) {
+    if (earliestByRank.length > 0) {
+      Arrays.fill(earliestByRank, fromRank, endRank, UNKNOWN);
     }
   }
 

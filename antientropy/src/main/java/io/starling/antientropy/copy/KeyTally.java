@@ -8,6 +8,7 @@ import io.starling.storage.segment.EntrySize;
 public final class KeyTally {
   private long keys;
   private long expiring;
+  private long withExpiringFields;
   private long paged;
   private long bytes;
 
@@ -19,6 +20,7 @@ public final class KeyTally {
   /** Adds a head if {@code sign} is 1, and takes it away if that is -1. */
   public void count(Key key, EntryHeader head, int sign) {
     keys += sign;
+    withExpiringFields += head.hasExpiringFields() ? sign : 0;
     paged += head.isPaged() ? sign : 0;
     bytes += sign * EntrySize.of(key, head);
     if (head.expires()) {
@@ -31,6 +33,7 @@ public final class KeyTally {
   public void add(KeyTally other) {
     keys += other.keys;
     expiring += other.expiring;
+    withExpiringFields += other.withExpiringFields;
     paged += other.paged;
     bytes += other.bytes;
     expiryHighSum += other.expiryHighSum;
@@ -43,6 +46,10 @@ public final class KeyTally {
 
   public long expiring() {
     return expiring;
+  }
+
+  public long withExpiringFields() {
+    return withExpiringFields;
   }
 
   long paged() {

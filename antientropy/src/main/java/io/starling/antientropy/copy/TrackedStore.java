@@ -4,6 +4,7 @@ import io.starling.antientropy.merkle.MerkleTree;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.entry.Version;
@@ -178,6 +179,9 @@ final class TrackedStore {
     if (now.expireAtMillis != EntryHeader.NEVER) {
       deadlines.add(now.keyHash, now.expireAtMillis);
     }
+    if ((now.flags & EntryHeader.EXPIRING_FIELDS) != 0) {
+      deadlines.add(now.keyHash, FieldDeadlines.endingAt(now.keyBytes, now.end).firstMillis());
+    }
     saw(now.epoch, now.sequence);
   }
 
@@ -323,13 +327,21 @@ final class TrackedStore {
 
   void scanForExpiry(int rank, LeafVisitor visitor) {
     deadlines.reset(rank, runEnd(rank));
-    scanLeaves(
-        rank,
-        runEnd(rank),
-        (leaf, key, header, value) -> {
-          deadlines.add(key.placementHash(), header.expireAtMillis());
-          visitor.visit(leaf, key, header, value);
-        });
+    try {
+      scanLeaves(
+          rank,
+          runEnd(rank),
+          (leaf, key, header, value) -> {
+            deadlines.add(key.placementHash(), header.expireAtMillis());
+            if (header.hasExpiringFields()) {
+              deadlines.add(key.placementHash(), FieldDeadlines.of(value.get()).firstMillis());
+            }
+            visitor.visit(leaf, key, header, value);
+          });
+    } catch (DamagedEntryException damaged) {
+      deadlines.forget(rank, runEnd(rank));
+      throw damaged;
+    }
   }
 
   int runEnd(int rank) {
@@ -361,7 +373,8 @@ final class TrackedStore {
     census.replace(key, old, now);
     if (now != null) {
       saw(now.version());
-      deadlines.add(key.placementHash(), now.expireAtMillis());
+      deadlines.add(
+          key.placementHash(), now.hasExpiringFields() ? Deadlines.UNKNOWN : now.expireAtMillis());
     }
     return true;
   }

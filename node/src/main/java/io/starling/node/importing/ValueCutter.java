@@ -115,7 +115,7 @@ final class ValueCutter {
           && field.weight() > FIELD_WEIGHT_MAX
           && Math.max(field.name().length, field.value().length) <= Entry.VALUE_LENGTH_MAX) {
         byte[] name = field.name();
-        run.set(i, new HashField(name, new byte[0]));
+        run.set(i, new HashField(name, new byte[0], field.expireAtMillis()));
         run.add(
             i + 1,
             new ValuePart.FieldValue(

@@ -7,8 +7,8 @@ package io.starling.storage.entry;
  * @param expireAtMillis wall-clock deadline in milliseconds since 1970, fixed by the primary;
  *     {@link #NEVER} if it does not expire. A deadline that has passed only hides the entry: it is
  *     gone when the primary's tombstone says so
- * @param flags a {@link ValueType}, and any of {@link #TOMBSTONE}, {@link #BATCH}, {@link #PASSING}
- *     and {@link #PAGED}
+ * @param flags a {@link ValueType}, and any of {@link #TOMBSTONE}, {@link #BATCH}, {@link
+ *     #PASSING}, {@link #PAGED} and {@link #EXPIRING_FIELDS}
  * @param valueLength in bytes, 0 to 8 MiB
  * @param valueHash {@link Entry#hashValue} of the value
  */
@@ -29,8 +29,12 @@ public record EntryHeader(
    */
   public static final int PASSING = 1 << 6;
 
+  /** Flag: the head of a hash ends with {@link FieldDeadlines}. From feature level 3. */
+  public static final int EXPIRING_FIELDS = 1 << 7;
+
   /** Every flag that has a meaning. */
-  public static final int KNOWN_FLAGS = TOMBSTONE | BATCH | ValueType.MASK | PAGED | PASSING;
+  public static final int KNOWN_FLAGS =
+      TOMBSTONE | BATCH | ValueType.MASK | PAGED | PASSING | EXPIRING_FIELDS;
 
   /** No deadline. */
   public static final long NEVER = 0;
@@ -60,9 +64,13 @@ public record EntryHeader(
     return (flags & PAGED) != 0;
   }
 
-  /** The flags that describe the value: its type and {@link #PAGED}. */
+  public boolean hasExpiringFields() {
+    return (flags & EXPIRING_FIELDS) != 0;
+  }
+
+  /** The flags that describe the value: its type, {@link #PAGED} and {@link #EXPIRING_FIELDS}. */
   public int valueFlags() {
-    return flags & (ValueType.MASK | PAGED);
+    return flags & (ValueType.MASK | PAGED | EXPIRING_FIELDS);
   }
 
   public boolean expires() {

@@ -4,6 +4,7 @@ import static io.starling.storage.record.RecordLayout.INT;
 
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
@@ -105,10 +106,15 @@ public final class EntryRecord extends EntryView {
     }
     byte stored = bytes[at + KEY + keyLength + RecordLayout.FLAGS];
     int valueLength = storedLength - RecordLayout.headLength(stored);
-    int valueLengthMax = (stored & EntryHeader.TOMBSTONE) == 0 ? Entry.VALUE_LENGTH_MAX : 0;
-    return (stored & RecordLayout.IN_PARTS) == 0
-        && valueLength >= 0
-        && valueLength <= valueLengthMax;
+    if ((stored & RecordLayout.IN_PARTS) != 0 || valueLength > Entry.VALUE_LENGTH_MAX) {
+      return false;
+    }
+    if ((stored & EntryHeader.TOMBSTONE) == 0) {
+      return valueLength >= 0;
+    }
+    return (RecordLayout.entryFlags(stored) & EntryHeader.TOMBSTONE) != 0
+        ? valueLength == 0
+        : valueLength >= FieldDeadlines.BYTES;
   }
 
   /** Moves to the record at an offset. */

@@ -46,7 +46,7 @@ public abstract sealed class EntryView permits EntryRecord, Lookup {
   final void readHead(byte[] head, int at) {
     int stored = head[at + RecordLayout.FLAGS];
     flags =
-        (stored & EntryHeader.PAGED) == 0
+        (stored & RecordLayout.SHARED_BITS) == 0
             ? stored & RecordLayout.ENTRY_FLAGS
             : RecordLayout.entryFlags(stored);
     epoch = Integer.toUnsignedLong((int) INT.get(head, at + RecordLayout.EPOCH));

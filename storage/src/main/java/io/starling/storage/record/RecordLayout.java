@@ -36,6 +36,9 @@ public final class RecordLayout {
   public static final int IN_PARTS = 1 << 7;
   static final int ENTRY_FLAGS = EXPIRES - 1;
 
+  /** The bits that can stand for other flags; see {@link #storedFlags}. */
+  static final int SHARED_BITS = EntryHeader.PAGED | EntryHeader.TOMBSTONE;
+
   private static final long EPOCH_MAX = 0xffff_ffffL;
 
   /** Little-endian numbers in an array of bytes. */
@@ -53,10 +56,15 @@ public final class RecordLayout {
         + ((flags & IN_PARTS) != 0 ? Integer.BYTES + Long.BYTES : 0);
   }
 
-  /** The byte is full, so PASSING is stored in the bit of PAGED. No entry can have both. */
+  /**
+   * The byte is full, so two flags take combinations that mean nothing else. PASSING is stored in
+   * the bit of PAGED, and EXPIRING_FIELDS in that of TOMBSTONE, since a tombstone has no type.
+   */
   private static int storedFlags(int flags) {
     int stored =
-        (flags & ENTRY_FLAGS) | ((flags & EntryHeader.PASSING) != 0 ? EntryHeader.PAGED : 0);
+        (flags & ENTRY_FLAGS)
+            | ((flags & EntryHeader.PASSING) != 0 ? EntryHeader.PAGED : 0)
+            | ((flags & EntryHeader.EXPIRING_FIELDS) != 0 ? EntryHeader.TOMBSTONE : 0);
     if (entryFlags(stored) != flags) {
       throw new IllegalArgumentException("unsupported entry flags " + flags);
     }
@@ -66,6 +74,9 @@ public final class RecordLayout {
   /** The inverse of {@link #storedFlags}. */
   static int entryFlags(int stored) {
     int flags = stored & ENTRY_FLAGS;
+    if ((flags & EntryHeader.TOMBSTONE) != 0 && ValueType.ofFlags(flags) == ValueType.HASH) {
+      return (flags & ~EntryHeader.TOMBSTONE) | EntryHeader.EXPIRING_FIELDS;
+    }
     boolean passing =
         (flags & EntryHeader.PAGED) != 0
             && ((flags & EntryHeader.TOMBSTONE) != 0
@@ -76,7 +87,7 @@ public final class RecordLayout {
   /** Writes the fields of a head up to its deadline, without the checksum. Returns their length. */
   public static int writeHead(EntryHeader header, byte[] out, int at) {
     int flags = header.flags();
-    int stored = (flags & ~EntryHeader.PAGED & ENTRY_FLAGS) == flags ? flags : storedFlags(flags);
+    int stored = (flags & ~SHARED_BITS & ENTRY_FLAGS) == flags ? flags : storedFlags(flags);
     Version version = header.version();
     long epoch = version.epoch();
     if (epoch < 0 || epoch > EPOCH_MAX) {

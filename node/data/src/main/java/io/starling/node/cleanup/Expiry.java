@@ -4,15 +4,19 @@ import io.starling.antientropy.copy.LeafVisitor;
 import io.starling.antientropy.copy.ScanCost;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
+import io.starling.node.keyspace.CommandView;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Removes the expired keys of one primary. A slice is a random sample of its segment, so the yield
- * of one scan sets the pause before the next: none while much has expired, up to the sweep interval
- * while little has.
+ * Removes the expired keys and hash fields of one primary. A slice is a random sample of its
+ * segment, so the yield of one scan sets the pause before the next: none while much has expired, up
+ * to the sweep interval while little has.
  */
 final class Expiry {
   /** A scan whose removals cost less than this, about eight small keys, earns the full pause. */
@@ -20,6 +24,11 @@ final class Expiry {
 
   /** If the writer takes no more removals, the pause is the sweep interval divided by this. */
   private static final int RETRY_DIVISOR = 50;
+
+  /** The same if the hashes with expired fields are locked or being written. */
+  private static final int LOCKED_DIVISOR = 10;
+
+  private static final int HASHES_MAX = 256;
 
   private final RemovalWriter writer;
   private final long intervalNanos;
@@ -37,10 +46,10 @@ final class Expiry {
   }
 
   boolean isDue(long nowNanos) {
-    return writer.copy().expiringCount() > 0 && nowNanos - dueAtNanos >= 0;
+    return writer.copy().census().hasDeadlines() && nowNanos - dueAtNanos >= 0;
   }
 
-  /** Scans at most one slice and makes at most one write. Returns the {@link ScanCost}. */
+  /** Scans at most one slice and makes at most two writes. Returns the {@link ScanCost}. */
   long step(long nowNanos, long wallMillis) {
     SegmentCopy copy = writer.copy();
     dueAtNanos = nowNanos + intervalNanos;
@@ -59,11 +68,25 @@ final class Expiry {
     } else {
       dueAtNanos = nowNanos + intervalNanos / (1 + expired.cost() / LOW_YIELD_COST);
     }
-    return scan.cost + expired.cost();
+    return scan.cost
+        + expired.cost()
+        + (scan.hashes.isEmpty() ? 0 : expireFields(scan.hashes, nowNanos));
+  }
+
+  /** A hash with more to remove stays due, and a later step comes back to it. */
+  private long expireFields(List<Key> hashes, long nowNanos) {
+    CommandView view = writer.removalView();
+    view.maintenance().expireFields(hashes.stream().filter(key -> !writer.isQueued(key)).toList());
+    long cost = view.workUnits();
+    boolean written = writer.writeRemovals(view, 0, 0);
+    long pauseNanos = intervalNanos / (written ? 1 + cost / LOW_YIELD_COST : LOCKED_DIVISOR);
+    dueAtNanos = nowNanos + Math.min(pauseNanos, dueAtNanos - nowNanos);
+    return cost;
   }
 
   private final class Scan implements LeafVisitor {
     private final Removal expired = new Removal();
+    private final List<Key> hashes = new ArrayList<>();
     private final long wallMillis;
     private long cost = ScanCost.SLICE;
 
@@ -79,6 +102,10 @@ final class Expiry {
           && !header.isVisibleAt(wallMillis)
           && !writer.isQueued(key)) {
         expired.add(key, header, value);
+      } else if (header.hasExpiringFields()
+          && hashes.size() < HASHES_MAX
+          && FieldDeadlines.of(value.get()).firstMillis() <= wallMillis) {
+        hashes.add(key);
       }
     }
   }

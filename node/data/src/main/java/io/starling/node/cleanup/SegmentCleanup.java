@@ -54,7 +54,7 @@ public final class SegmentCleanup {
 
   /** When the next scan for expired keys is due, or the given time if that is earlier. */
   public long nextTimerNanos(long latestNanos) {
-    return writer.copy().expiringCount() > 0 && expiry.dueAtNanos() - latestNanos < 0
+    return writer.copy().census().hasDeadlines() && expiry.dueAtNanos() - latestNanos < 0
         ? expiry.dueAtNanos()
         : latestNanos;
   }

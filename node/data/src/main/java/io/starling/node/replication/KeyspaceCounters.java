@@ -11,12 +11,24 @@ import io.starling.node.metrics.LoopCounter;
  * @param misses of the same commands
  */
 public record KeyspaceCounters(
-    LoopCounter hits, LoopCounter misses, LoopCounter expired, LoopCounter evicted) {
+    LoopCounter hits,
+    LoopCounter misses,
+    LoopCounter expired,
+    LoopCounter evicted,
+    LoopCounter expiredFields) {
   KeyspaceCounters() {
-    this(new LoopCounter(), new LoopCounter(), new LoopCounter(), new LoopCounter());
+    this(
+        new LoopCounter(),
+        new LoopCounter(),
+        new LoopCounter(),
+        new LoopCounter(),
+        new LoopCounter());
   }
 
   void countLookups(CommandView view) {
+    if (view.expiredFields() > 0) {
+      expiredFields.add(view.expiredFields());
+    }
     if (view.hits() + view.misses() > 0) {
       hits.add(view.hits());
       misses.add(view.misses());

@@ -267,6 +267,7 @@ final class WriteStream implements RemovalWriter {
     } else {
       return false;
     }
+    context.keyspace().expiredFields().add(view.expiredFields());
     Announcements.afterCommit(view, pending, null);
     return true;
   }

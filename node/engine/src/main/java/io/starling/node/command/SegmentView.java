@@ -1,5 +1,6 @@
 package io.starling.node.command;
 
+import io.starling.antientropy.copy.KeyTally;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.Reply;
@@ -102,6 +103,16 @@ public interface SegmentView {
   default @Nullable KeyActivity inspect(Key key) {
     return null;
   }
+
+  /**
+   * Asked by a command that finds expired hash fields: whether it may write that. If not, it only
+   * hides them.
+   */
+  default boolean mayExpireFields() {
+    return true;
+  }
+
+  default void countExpiredFields(int count) {}
 
   Pages pages();
 
@@ -297,5 +308,10 @@ public interface SegmentView {
   record ScanStep(List<Key> keys, long nextCursor) {}
 
   /** How many keys there are, how many of them expire, and when on average (0 if none does). */
-  record KeyStatistics(long keys, long expiring, long meanExpireAtMillis) {}
+  record KeyStatistics(long keys, long expiring, long meanExpireAtMillis, long withExpiringFields) {
+    public static KeyStatistics of(KeyTally tally) {
+      return new KeyStatistics(
+          tally.keys(), tally.expiring(), tally.meanExpireAtMillis(), tally.withExpiringFields());
+    }
+  }
 }

@@ -21,9 +21,7 @@ import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
-import io.starling.storage.keyspace.StoredKeys;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -37,9 +35,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandView implements SegmentView {
   private static final int ALL_DATABASES = (1 << DatabaseMap.DATABASES) - 1;
-
-  /** Sweeping a retired space costs a scan, however few keys it has. */
-  private static final int FLUSH_UNITS = 1_000;
 
   private final ViewSource source;
   private final Overlay entries;
@@ -169,12 +164,8 @@ public final class CommandView implements SegmentView {
 
   private void flush(int databases) {
     guard.checkAllKeys();
-    charge(FLUSH_UNITS);
-    for (int database = 0; database < DatabaseMap.DATABASES; database++) {
-      if ((databases & (1 << database)) != 0 && tally(database).keys() > 0 && heads.hasSpaces()) {
-        heads.retire(database);
-      }
-    }
+    dependOnAllWrites();
+    heads.flush(databases);
     replacedDatabases |= databases;
   }
 
@@ -190,14 +181,12 @@ public final class CommandView implements SegmentView {
 
   @Override
   public KeyStatistics keyStatistics() {
-    KeyTally tally = tally(context.database());
-    return new KeyStatistics(tally.keys(), tally.expiring(), tally.meanExpireAtMillis());
+    return KeyStatistics.of(tally(context.database()));
   }
 
   private KeyTally tally(int database) {
     dependOnAllWrites();
-    charge(1 + 2L * entries.own().size());
-    return entries.tally(heads.spaceOf(database));
+    return heads.tally(database);
   }
 
   @Override
@@ -221,6 +210,22 @@ public final class CommandView implements SegmentView {
     // No version confirms this to a follower.
     sawWhole |= primary == null;
     return primary == null ? null : primary.activityOf(inspected);
+  }
+
+  @Override
+  public boolean mayExpireFields() {
+    // A follower leaves the read to the primary, which records the expiry.
+    sawWhole |= primary == null;
+    return heads.mayRemove();
+  }
+
+  @Override
+  public void countExpiredFields(int count) {
+    heads.countExpiredFields(count);
+  }
+
+  public int expiredFields() {
+    return heads.expiredFields();
   }
 
   @Override
@@ -327,7 +332,7 @@ public final class CommandView implements SegmentView {
 
   /** Removals that no client asked for. */
   public Maintenance maintenance() {
-    return new Maintenance(entries, heads);
+    return new Maintenance(this, entries, heads);
   }
 
   @Override
@@ -488,13 +493,6 @@ public final class CommandView implements SegmentView {
 
   /** Shows the stored key of each head that the request has seen or set, some of them twice. */
   public void forEachKey(Consumer<Key> visitor) {
-    Consumer<Key> ifHead =
-        key -> {
-          if (StoredKeys.isHead(key) && !Objects.equals(key, inspected)) {
-            visitor.accept(key);
-          }
-        };
-    touched().forEach(ifHead);
-    changes().forEach((key, change) -> ifHead.accept(key));
+    entries.forEachUsedHead(inspected, visitor);
   }
 }

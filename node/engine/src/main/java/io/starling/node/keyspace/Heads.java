@@ -1,6 +1,7 @@
 package io.starling.node.keyspace;
 
 import io.starling.antientropy.copy.Census;
+import io.starling.antientropy.copy.KeyTally;
 import io.starling.node.command.CommandServices;
 import io.starling.node.command.Effect;
 import io.starling.node.command.EventClass;
@@ -10,6 +11,7 @@ import io.starling.node.command.paged.PageExtent;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.id.FeatureLevel;
@@ -37,6 +39,9 @@ final class Heads {
   /** Lets the effects of one request hold at most 32 MB. */
   private static final int EFFECT_BYTES_PER_UNIT = 16;
 
+  /** Sweeping a retired space costs a scan, however few keys it has. */
+  private static final int FLUSH_UNITS = 1_000;
+
   private final Overlay entries;
   private final CommandServices services;
   private final boolean hasSpaces;
@@ -45,6 +50,7 @@ final class Heads {
   private @Nullable SegmentLayout layout;
   private List<Effect> effects = List.of();
   private List<Key> expired = List.of();
+  private int expiredFields;
 
   Heads(Overlay entries, ViewSource source, long wallMillis, BooleanSupplier mayRemove) {
     this.entries = entries;
@@ -112,8 +118,23 @@ final class Heads {
         : -1;
   }
 
-  /** Gives a database an empty space. */
-  void retire(int database) {
+  /** Counts the keys of a database. */
+  KeyTally tally(int database) {
+    entries.budget().charge(1 + 2L * entries.own().size());
+    return entries.tally(spaceOf(database));
+  }
+
+  /** Gives an empty space to those databases of a bit mask that have keys. */
+  void flush(int databases) {
+    entries.budget().charge(FLUSH_UNITS);
+    for (int database = 0; database < DatabaseMap.DATABASES; database++) {
+      if ((databases & (1 << database)) != 0 && tally(database).keys() > 0 && hasSpaces) {
+        retire(database);
+      }
+    }
+  }
+
+  private void retire(int database) {
     entries.putDatabases(
         entries.databases().flush(database, entries.copy().census().highestSpace()));
   }
@@ -159,7 +180,36 @@ final class Heads {
     if (!visible && mayRemove.getAsBoolean()) {
       expire(stored, header);
     }
-    return visible;
+    return visible && !(header.hasExpiringFields() && hasLostAllFields(stored, header, atMillis));
+  }
+
+  /**
+   * Such a hash ends as a whole, like an expired key. One that is being loaded may get more fields.
+   */
+  private boolean hasLostAllFields(Key stored, EntryHeader header, long atMillis) {
+    FieldDeadlines deadlines =
+        FieldDeadlines.of(Objects.requireNonNull(entries.get(stored)).value());
+    boolean lost = deadlines.haveAllPassed(atMillis) && databaseOf(stored) >= 0;
+    if (lost && mayRemove()) {
+      replace(stored, header, Change.REMOVAL);
+      expired = append(expired, stored);
+      countExpiredFields(deadlines.fields());
+      announce(EventClass.HASH, "hexpired", stored);
+      announce(EventClass.GENERIC, "del", stored);
+    }
+    return lost;
+  }
+
+  boolean mayRemove() {
+    return mayRemove.getAsBoolean();
+  }
+
+  void countExpiredFields(int count) {
+    expiredFields += count;
+  }
+
+  int expiredFields() {
+    return expiredFields;
   }
 
   void expire(Key stored, EntryHeader header) {

@@ -4,6 +4,8 @@ import io.starling.antientropy.copy.Census;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.node.command.EventClass;
+import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.hash.HashValue;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
@@ -18,10 +20,17 @@ public final class Maintenance {
 
   private static final int VALUE_BYTES_PER_VISIT = 8_192;
 
+  /** Bounds the write of {@link #expireFields}: each field changes up to three pages. */
+  private static final int FIELDS_MAX = 256;
+
+  private static final int FIELD_UNITS_MAX = 30_000;
+
+  private final CommandView view;
   private final Overlay entries;
   private final Heads heads;
 
-  Maintenance(Overlay entries, Heads heads) {
+  Maintenance(CommandView view, Overlay entries, Heads heads) {
+    this.view = view;
     this.entries = entries;
     this.heads = heads;
   }
@@ -40,6 +49,26 @@ public final class Maintenance {
   public @Nullable EntryHeader expireScanned(Key stored, long atMillis) {
     EntryHeader header = entries.peek(stored);
     return header == null || header.isVisibleAt(atMillis) ? header : expireAt(stored, atMillis);
+  }
+
+  /** Removes some expired fields of these hashes, with bounded work. */
+  public void expireFields(List<Key> hashes) {
+    for (Key stored : hashes) {
+      int database = heads.databaseOf(stored);
+      if (database < 0 || view.workUnits() > FIELD_UNITS_MAX) {
+        continue;
+      }
+      view.setContext(view.context().withDatabase(database));
+      int savepoint = view.savepoint();
+      try {
+        HashValue.reclaim(view, heads.clientKey(stored), FIELDS_MAX);
+      } catch (RefusedException damaged) {
+        // Commands on the hash report it. The other hashes must still expire.
+        view.rollBackTo(savepoint);
+      } finally {
+        view.release(savepoint);
+      }
+    }
   }
 
   public boolean hasDeadlines() {

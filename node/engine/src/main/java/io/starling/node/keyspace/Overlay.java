@@ -11,6 +11,7 @@ import io.starling.storage.keyspace.TransactionRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,18 @@ final class Overlay {
       touched = new ArrayList<>(touched);
     }
     touched.add(key);
+  }
+
+  /** Shows each head that was touched or changed, some of them twice. */
+  void forEachUsedHead(@Nullable Key except, Consumer<Key> visitor) {
+    Consumer<Key> ifHead =
+        key -> {
+          if (StoredKeys.isHead(key) && !Objects.equals(key, except)) {
+            visitor.accept(key);
+          }
+        };
+    touched.forEach(ifHead);
+    own.forEach((key, change) -> ifHead.accept(key));
   }
 
   List<Key> touched() {

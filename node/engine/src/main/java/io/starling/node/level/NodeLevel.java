@@ -11,8 +11,7 @@ import java.util.function.IntConsumer;
  */
 public final class NodeLevel {
   /** The text of the ERR reply to a command that needs a higher level. */
-  public static final String REFUSAL =
-      "this command needs feature level 2: upgrade every node, then run `starling upgrade finalize`";
+  public static final String REFUSAL = refusal("this command", FeatureLevel.DATA_TYPES);
 
   private final IntConsumer store;
   private final List<Runnable> listeners = new ArrayList<>();
@@ -31,6 +30,14 @@ public final class NodeLevel {
   /** The level of a node without a data directory. */
   public static NodeLevel inMemory(int level) {
     return new NodeLevel(level, raised -> {});
+  }
+
+  /** Like {@link #REFUSAL}, for any feature and level. */
+  public static String refusal(String feature, int level) {
+    return feature
+        + " needs feature level "
+        + level
+        + ": upgrade every node, then run `starling upgrade finalize`";
   }
 
   public int current() {

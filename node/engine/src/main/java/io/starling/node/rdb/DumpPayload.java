@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
  * The frame of DUMP and FUNCTION DUMP: a body, the RDB version and a CRC-64, both little-endian.
  */
 public final class DumpPayload {
-  /** What is written: the RDB version of Redis 7.0. */
+  /** The RDB version of Redis 7.0. */
   public static final int VERSION = 10;
+
+  /** That of Redis 7.4. */
+  private static final int FIELD_EXPIRY_VERSION = 12;
 
   /** Valkey numbers its versions from here on. */
   private static final int VALKEY_VERSION = 80;
@@ -24,9 +27,18 @@ public final class DumpPayload {
 
   private DumpPayload() {}
 
+  /** The oldest version that can hold the data. */
+  public static int version(boolean fieldsExpire) {
+    return fieldsExpire ? FIELD_EXPIRY_VERSION : VERSION;
+  }
+
   public static byte[] write(Consumer<RdbOutput> body) {
+    return write(VERSION, body);
+  }
+
+  public static byte[] write(int version, Consumer<RdbOutput> body) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    writeFrame(body, bytes);
+    writeFrame(version, body, bytes);
     return sign(bytes.toByteArray(), units -> {});
   }
 
@@ -38,19 +50,19 @@ public final class DumpPayload {
    * @param work see {@link RdbInput#RdbInput}
    */
   public static byte[] writeLarge(
-      Consumer<RdbOutput> body, LongConsumer reserve, LongConsumer work) {
+      int version, Consumer<RdbOutput> body, LongConsumer reserve, LongConsumer work) {
     ArraySink measured = new ArraySink(null);
-    writeFrame(body, measured);
+    writeFrame(version, body, measured);
     reserve.accept(measured.length);
     byte[] payload = new byte[Math.toIntExact(measured.length)];
-    writeFrame(body, new ArraySink(payload));
+    writeFrame(version, body, new ArraySink(payload));
     return sign(payload, work);
   }
 
-  private static void writeFrame(Consumer<RdbOutput> body, OutputStream target) {
+  private static void writeFrame(int version, Consumer<RdbOutput> body, OutputStream target) {
     RdbOutput out = new RdbOutput(target);
     body.accept(out);
-    out.littleEndian(VERSION, Short.BYTES);
+    out.littleEndian(version, Short.BYTES);
     out.littleEndian(0, Long.BYTES);
   }
 

@@ -40,6 +40,8 @@ public final class PartCodec {
       case StringRange it -> to.tag('r').number(it.offset()).string(it.bytes());
       case Element it -> to.tag('e').string(it.bytes());
       case Scored it -> to.tag('z').string(it.member()).number(Double.doubleToLongBits(it.score()));
+      case HashField it when it.expires() ->
+          to.tag('x').string(it.name()).string(it.value()).number(it.expireAtMillis());
       case HashField it -> to.tag('h').string(it.name()).string(it.value());
       case FieldValue it ->
           to.tag('v').number(it.nameHash()).string(it.nameDigest()).string(it.value());
@@ -73,6 +75,7 @@ public final class PartCodec {
       case 'e' -> new Element(in.string());
       case 'z' -> ValueReader.scored(in.string(), Double.longBitsToDouble(in.number()));
       case 'h' -> new HashField(in.string(), in.string());
+      case 'x' -> new HashField(in.string(), in.string(), in.number());
       case 'v' -> new FieldValue((int) in.number(), in.string(), in.string());
       case 'n' -> new StreamNode();
       case 'i' -> new StreamItem(id(in), fields(in));

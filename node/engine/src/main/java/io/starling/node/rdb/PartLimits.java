@@ -33,6 +33,7 @@ final class PartLimits {
           limit("the string", start.size(), PartCodec.STRING_BYTES_MAX, refusals);
       case Element member when type == ValueType.SET ->
           hashed("an element", member.bytes(), refusals);
+
       case HashField field -> hashed("a field", field.name(), refusals);
       // These two are stored twice.
       case Scored scored ->

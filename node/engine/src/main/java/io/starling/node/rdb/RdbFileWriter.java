@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.util.Locale;
 import java.util.zip.CheckedOutputStream;
 
-/** Writes an RDB file of Redis 7.0, without buffering. */
+/** Writes an RDB file, without buffering. */
 public final class RdbFileWriter {
   private static final int FUNCTION = 0xF5;
   private static final int AUX = 0xFA;
@@ -14,11 +14,18 @@ public final class RdbFileWriter {
   private final CheckedOutputStream checked;
   private final RdbOutput out;
 
-  /** Writes the header. */
+  /** Writes the header of Redis 7.0. */
   public RdbFileWriter(OutputStream file) {
+    this(file, /* fieldsExpire= */ false);
+  }
+
+  /** Writes the header of the oldest version that can hold the data. */
+  public RdbFileWriter(OutputStream file, boolean fieldsExpire) {
     checked = new CheckedOutputStream(file, new Crc64());
     out = new RdbOutput(checked);
-    out.bytes(String.format(Locale.ROOT, "REDIS%04d", DumpPayload.VERSION).getBytes(US_ASCII));
+    out.bytes(
+        String.format(Locale.ROOT, "REDIS%04d", DumpPayload.version(fieldsExpire))
+            .getBytes(US_ASCII));
   }
 
   /** A field that readers skip unless they know its name. */

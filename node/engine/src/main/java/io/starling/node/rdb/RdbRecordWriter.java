@@ -1,5 +1,6 @@
 package io.starling.node.rdb;
 
+import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.ValueType;
 import java.io.OutputStream;
@@ -20,6 +21,17 @@ public final class RdbRecordWriter {
 
   /** Begins a key, and returns the writer of its value. */
   public ValueWriter key(int database, byte[] key, ValueType type, long expireAtMillis) {
+    begin(database, key, ValueWriter.typeCode(type), expireAtMillis);
+    return new ValueWriter(out);
+  }
+
+  /** The same for a stored head. */
+  public ValueWriter key(int database, byte[] key, Entry head) {
+    begin(database, key, ValueWriter.typeCode(head.header()), head.header().expireAtMillis());
+    return new ValueWriter(out, head);
+  }
+
+  private void begin(int database, byte[] key, int typeCode, long expireAtMillis) {
     if (database != selected) {
       selected = database;
       out.unsignedByte(SELECT_DATABASE);
@@ -29,8 +41,7 @@ public final class RdbRecordWriter {
       out.unsignedByte(EXPIRE_AT_MILLIS);
       out.littleEndian(expireAtMillis, Long.BYTES);
     }
-    out.unsignedByte(ValueWriter.typeCode(type));
+    out.unsignedByte(typeCode);
     out.string(key);
-    return new ValueWriter(out);
   }
 }

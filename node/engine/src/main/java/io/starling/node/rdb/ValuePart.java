@@ -1,5 +1,6 @@
 package io.starling.node.rdb;
 
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.ValueType;
 import java.util.List;
 
@@ -62,7 +63,24 @@ public sealed interface ValuePart {
 
   record Scored(byte[] member, double score) implements ValuePart {}
 
-  record HashField(byte[] name, byte[] value) implements ValuePart {}
+  /** A field of a hash. Its deadline is positive, or {@link EntryHeader#NEVER}. */
+  record HashField(byte[] name, byte[] value, long expireAtMillis) implements ValuePart {
+    /** The latest deadline that Redis' format holds, in the year 10889. */
+    public static final long DEADLINE_MAX = (1L << 48) - 1;
+
+    public HashField {
+      RdbException.require(expireAtMillis >= 0, "the deadline of a field is negative");
+      expireAtMillis = Math.min(expireAtMillis, DEADLINE_MAX);
+    }
+
+    public HashField(byte[] name, byte[] value) {
+      this(name, value, EntryHeader.NEVER);
+    }
+
+    public boolean expires() {
+      return expireAtMillis != EntryHeader.NEVER;
+    }
+  }
 
   /**
    * The value of a field that an earlier {@link HashField} left empty, because the two together

@@ -6,9 +6,9 @@ import io.starling.node.rdb.ValuePart.Scored;
 import io.starling.node.rdb.ValuePart.Start;
 import io.starling.node.rdb.ValuePart.StringRange;
 import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.ValueType;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -24,8 +24,6 @@ public final class ValueReader {
   private static final int SCORE_NAN = 253;
 
   private static final String BAD_SCORE = "a score is not a number";
-
-  private static final byte[] NO_DEADLINE = {'0'};
 
   private final RdbInput in;
   private final Consumer<ValuePart> visitor;
@@ -80,38 +78,38 @@ public final class ValueReader {
     }
   }
 
-  /**
-   * A hash keeps such an encoding after its last deadline is removed, and is then an ordinary one.
-   */
   private void expiringHash(int code) {
-    if (code >= TypeCodes.EXPIRING_TABLE_2) {
-      in.skip(Long.BYTES); // The earliest deadline.
-    }
+    long firstMillis = code >= TypeCodes.EXPIRING_TABLE_2 ? in.littleEndian(Long.BYTES) : 1;
     if (code == TypeCodes.EXPIRING_TABLE_1 || code == TypeCodes.EXPIRING_TABLE_2) {
-      counted(ValueType.HASH, this::expiringField);
+      counted(ValueType.HASH, () -> in.isOfValkey() ? fieldOfValkey() : fieldOfRedis(firstMillis));
       return;
     }
     Elements triples = PackedElements.listpack(in);
     visitor.accept(new Start(ValueType.HASH, ValuePart.UNCOUNTED));
     triples.forEach(
-        name -> {
-          HashField field = new HashField(name, triples.next());
-          refuseIf(!Arrays.equals(triples.next(), NO_DEADLINE));
-          visitor.accept(field);
-        });
+        name -> visitor.accept(new HashField(name, triples.next(), parseDeadline(triples.next()))));
   }
 
-  /** Redis puts the deadline before a field, with 0 for none. Valkey puts it after, with -1. */
-  private HashField expiringField() {
-    refuseIf(!in.isOfValkey() && in.number() != 0);
-    HashField field = new HashField(in.string(), in.string());
-    refuseIf(in.isOfValkey() && in.littleEndian(Long.BYTES) != -1);
-    return field;
+  /** The deadline comes first: 0 for none, and 1 for the earliest of the hash. */
+  private HashField fieldOfRedis(long firstMillis) {
+    long offset = in.number();
+    return new HashField(
+        in.string(), in.string(), offset == 0 ? EntryHeader.NEVER : firstMillis + offset - 1);
   }
 
-  private void refuseIf(boolean fieldExpires) {
-    if (fieldExpires) {
-      in.refuse(RdbException.unsupported("a hash with field expiry"));
+  /** The deadline comes last, with -1 for none. */
+  private HashField fieldOfValkey() {
+    byte[] name = in.string();
+    byte[] value = in.string();
+    long deadline = in.littleEndian(Long.BYTES);
+    return new HashField(name, value, deadline == -1 ? EntryHeader.NEVER : Math.max(1, deadline));
+  }
+
+  private static long parseDeadline(byte[] text) {
+    try {
+      return Long.parseLong(new String(text, StandardCharsets.US_ASCII));
+    } catch (NumberFormatException malformed) {
+      throw RdbException.damaged("the deadline of a field is not a number");
     }
   }
 

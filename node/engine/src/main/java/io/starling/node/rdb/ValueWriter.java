@@ -12,21 +12,45 @@ import io.starling.node.rdb.ValuePart.StreamItem;
 import io.starling.node.rdb.ValuePart.StreamNode;
 import io.starling.node.rdb.ValuePart.StreamState;
 import io.starling.node.rdb.ValuePart.StringRange;
+import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.ValueType;
 import java.util.function.Consumer;
 
 /**
- * Writes the parts of one value as Redis 7.0 reads them. It holds nothing but the current node of a
- * stream.
+ * Writes the parts of one value as Redis 7.0 reads them, or Redis 7.4 if it is a hash with field
+ * expiry. It holds nothing but the current node of a stream.
  */
 public final class ValueWriter implements Consumer<ValuePart> {
   private final RdbOutput out;
   private final StreamWriter stream;
 
+  /** The earliest deadline of a hash field. */
+  private final long firstMillis;
+
   /** The caller first writes the {@link #typeCode} and, in a file, the key. */
   public ValueWriter(RdbOutput out) {
+    this(out, EntryHeader.NEVER);
+  }
+
+  /** For the value of a head. */
+  public ValueWriter(RdbOutput out, Entry head) {
+    this(
+        out,
+        head.header().hasExpiringFields()
+            ? FieldDeadlines.of(head.value()).firstMillis()
+            : EntryHeader.NEVER);
+  }
+
+  private ValueWriter(RdbOutput out, long firstMillis) {
+    this.firstMillis = Math.min(firstMillis, HashField.DEADLINE_MAX);
     this.out = out;
     this.stream = new StreamWriter(out);
+  }
+
+  public static int typeCode(EntryHeader head) {
+    return head.hasExpiringFields() ? TypeCodes.EXPIRING_TABLE_2 : typeCode(head.type());
   }
 
   public static int typeCode(ValueType type) {
@@ -44,7 +68,12 @@ public final class ValueWriter implements Consumer<ValuePart> {
   @Override
   public void accept(ValuePart part) {
     switch (part) {
-      case Start start -> out.count(start.size());
+      case Start start -> {
+        if (firstMillis != EntryHeader.NEVER) {
+          out.littleEndian(firstMillis, Long.BYTES);
+        }
+        out.count(start.size());
+      }
       case StringRange range -> out.bytes(range.bytes());
       case Element element -> out.string(element.bytes());
       case Scored scored -> {
@@ -52,6 +81,9 @@ public final class ValueWriter implements Consumer<ValuePart> {
         out.littleEndian(Double.doubleToLongBits(scored.score()), Long.BYTES);
       }
       case HashField field -> {
+        if (firstMillis != EntryHeader.NEVER) {
+          out.number(field.expires() ? field.expireAtMillis() - firstMillis + 1 : 0);
+        }
         out.string(field.name());
         out.string(field.value());
       }

@@ -164,7 +164,7 @@ public final class FakeSegment implements SegmentView {
   @Override
   public KeyStatistics keyStatistics() {
     return new KeyStatistics(
-        entries().size(), expiryTimes().count(), Math.round(expiryTimes().average().orElse(0)));
+        entries().size(), expiryTimes().count(), Math.round(expiryTimes().average().orElse(0)), 0);
   }
 
   private SortedMap<Key, Entry> entries() {

@@ -55,6 +55,10 @@ public final class ClusterSnapshot implements AutoCloseable {
     return parts.stream().mapToLong(PartReceipt::keys).sum();
   }
 
+  public boolean hasExpiringFields() {
+    return parts.stream().anyMatch(PartReceipt::fieldsExpire);
+  }
+
   public int segmentCount() {
     return parts.size();
   }

@@ -5,7 +5,6 @@ import io.starling.node.command.dump.StoredValues;
 import io.starling.node.command.paged.PageExtent;
 import io.starling.node.rdb.RdbRecordWriter;
 import io.starling.storage.entry.Entry;
-import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Write.KeyedEntry;
 import io.starling.storage.keyspace.StoredKeys;
@@ -102,16 +101,13 @@ final class PartEncoder {
   }
 
   private void write(KeyedEntry head, FetchedPages pages) {
-    EntryHeader header = head.entry().header();
+
     StoredValues.visit(
         head.entry(),
         pages,
         memory::makeRoom,
         out.key(
-            part.databaseOf(head.key()),
-            StoredKeys.clientKeyOf(head.key()).bytes(),
-            header.type(),
-            header.expireAtMillis()));
+            part.databaseOf(head.key()), StoredKeys.clientKeyOf(head.key()).bytes(), head.entry()));
   }
 
   @FunctionalInterface

@@ -119,7 +119,11 @@ public final class Snapshots {
     source.renew(nanos.getAsLong());
     sources.put(id, source);
     return new PartReceipt(
-            network.self(), source.begin(cut, loop), cut.copy().keyCount(), cut.wallMillis())
+            network.self(),
+            source.begin(cut, loop),
+            cut.copy().keyCount(),
+            cut.wallMillis(),
+            cut.copy().census().hasExpiringFields())
         .toReply();
   }
 

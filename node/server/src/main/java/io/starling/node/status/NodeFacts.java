@@ -119,7 +119,8 @@ public final class NodeFacts implements ServerFacts {
         sum(KeyspaceCounters::hits),
         sum(KeyspaceCounters::misses),
         sum(KeyspaceCounters::expired),
-        sum(KeyspaceCounters::evicted));
+        sum(KeyspaceCounters::evicted),
+        sum(KeyspaceCounters::expiredFields));
   }
 
   private long sum(Function<KeyspaceCounters, LoopCounter> counter) {

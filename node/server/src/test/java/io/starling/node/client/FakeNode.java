@@ -217,7 +217,7 @@ final class FakeNode implements SegmentRouter, ClusterView, ServerFacts {
 
   @Override
   public KeyEvents keyEvents() {
-    return new KeyEvents(0, 0, 3, 4);
+    return new KeyEvents(0, 0, 3, 4, 0);
   }
 
   @Override

@@ -40,7 +40,8 @@ final class ValueDigest {
           // Adding 0.0 drops the sign of zero, as some of Redis' encodings do.
           case ValuePart.Scored scored ->
               hash(Double.doubleToLongBits(scored.score() + 0.0), scored.member());
-          case ValuePart.HashField field -> hash(0, field.name(), field.value());
+          case ValuePart.HashField field ->
+              hash(field.expireAtMillis(), field.name(), field.value());
           case ValuePart.StreamItem item ->
               hash(hash(0, bytes(item.id())), item.fields().toArray(byte[][]::new));
           case ValuePart.StreamState state ->

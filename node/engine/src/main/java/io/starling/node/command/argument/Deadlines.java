@@ -54,6 +54,26 @@ public final class Deadlines {
     }
   }
 
+  /** The deadline of a hash field. A time of zero gives one that has passed. */
+  public static long ofField(Form form, byte[] time, long nowMillis, String command) {
+    long amount = Integers.parse(time);
+    if (amount < 0) {
+      throw invalid(command);
+    }
+    return Math.max(1, of(form, amount, nowMillis, command));
+  }
+
+  /** A deadline as a client would give it. */
+  public static long in(Form form, long deadline, long nowMillis) {
+    long millis = form.relative ? deadline - nowMillis : deadline;
+    return form.unitMillis == 1 ? millis : seconds(millis);
+  }
+
+  /** Rounded half up, without overflow. */
+  public static long seconds(long millis) {
+    return millis / 1000 + (millis % 1000 >= 500 ? 1 : 0);
+  }
+
   private static RefusedException invalid(String command) {
     return new RefusedException("invalid expire time in '" + command + "' command");
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What may follow the value in SET and the key in GETEX, in any order. */
+/** The options of SET, GETEX and their forms for several keys or fields, in any order. */
 public final class ValueOptions {
   /** One option; its name is the word that a client sends. */
   public enum Option {
@@ -19,23 +19,36 @@ public final class ValueOptions {
     EX,
     PX,
     EXAT,
-    PXAT
+    PXAT,
+    IFEQ,
+    FNX,
+    FXX
   }
 
   public static final Set<Option> OF_SET =
-      Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(Option.PERSIST)));
+      Collections.unmodifiableSet(
+          EnumSet.complementOf(EnumSet.of(Option.PERSIST, Option.FNX, Option.FXX)));
+  public static final Set<Option> OF_MSETEX =
+      Collections.unmodifiableSet(
+          EnumSet.complementOf(
+              EnumSet.of(Option.PERSIST, Option.GET, Option.IFEQ, Option.FNX, Option.FXX)));
+  public static final Set<Option> OF_HSETEX =
+      Collections.unmodifiableSet(
+          EnumSet.complementOf(EnumSet.of(Option.PERSIST, Option.GET, Option.IFEQ)));
   public static final Set<Option> OF_GETEX =
       Collections.unmodifiableSet(
           EnumSet.of(Option.PERSIST, Option.EX, Option.PX, Option.EXAT, Option.PXAT));
 
   private static final int FIRST_OF_SET = 3;
-  private static final Set<Option> CONDITIONS = EnumSet.of(Option.NX, Option.XX);
+  private static final Set<Option> CONDITIONS = EnumSet.of(Option.NX, Option.XX, Option.IFEQ);
+  private static final Set<Option> FIELD_CONDITIONS = EnumSet.of(Option.FNX, Option.FXX);
   private static final Set<Option> LIFETIMES =
       EnumSet.of(Option.KEEPTTL, Option.PERSIST, Option.EX, Option.PX, Option.EXAT, Option.PXAT);
 
   private final Set<Option> given = EnumSet.noneOf(Option.class);
   private Deadlines.@Nullable Form form;
   private byte @Nullable [] time;
+  private byte @Nullable [] expected;
 
   private ValueOptions() {}
 
@@ -49,6 +62,8 @@ public final class ValueOptions {
       if (form != null) {
         i++;
         options.expire(form, i < arguments.size() ? arguments.get(i) : null);
+      } else if (option == Option.IFEQ) {
+        options.expected = new ArgumentReader(arguments, ++i).next();
       }
     }
     return options;
@@ -75,8 +90,22 @@ public final class ValueOptions {
         : Deadlines.positive(form, time, nowMillis, command);
   }
 
+  /** Like {@link #deadline}, for hash fields. */
+  public long fieldDeadline(long nowMillis, String command) {
+    return form == null || time == null
+        ? EntryHeader.NEVER
+        : Deadlines.ofField(form, time, nowMillis, command);
+  }
+
+  /** The value of IFEQ; null without that option. */
+  public byte @Nullable [] expected() {
+    return expected;
+  }
+
   private void add(Option option) {
-    if (contradicts(option, CONDITIONS) || contradicts(option, LIFETIMES)) {
+    if (contradicts(option, FIELD_CONDITIONS)
+        || contradicts(option, CONDITIONS)
+        || contradicts(option, LIFETIMES)) {
       throw syntaxError();
     }
     given.add(option);
@@ -111,7 +140,7 @@ public final class ValueOptions {
       case PX -> Deadlines.Form.PX;
       case EXAT -> Deadlines.Form.EXAT;
       case PXAT -> Deadlines.Form.PXAT;
-      case NX, XX, GET, KEEPTTL, PERSIST -> null;
+      case NX, XX, GET, KEEPTTL, PERSIST, IFEQ, FNX, FXX -> null;
     };
   }
 

@@ -75,14 +75,15 @@ public final class DumpCommands {
     Consumer<ValuePart> charge = part -> view.charge(1 + part.weight() / BYTES_PER_UNIT);
     Consumer<RdbOutput> body =
         out -> {
-          out.unsignedByte(ValueWriter.typeCode(head.header().type()));
-          StoredValues.visit(view, key, head, charge.andThen(new ValueWriter(out)));
+          out.unsignedByte(ValueWriter.typeCode(head.header()));
+          StoredValues.visit(view, key, head, charge.andThen(new ValueWriter(out, head)));
         };
+    int version = DumpPayload.version(head.header().hasExpiringFields());
     if (view.isLarge()) {
       return new Reply.Bulk(
-          DumpPayload.writeLarge(body, length -> reserve(view, length), view::charge));
+          DumpPayload.writeLarge(version, body, length -> reserve(view, length), view::charge));
     }
-    byte[] payload = DumpPayload.write(body);
+    byte[] payload = DumpPayload.write(version, body);
     view.checkReply(payload.length);
     return new Reply.Bulk(payload);
   }

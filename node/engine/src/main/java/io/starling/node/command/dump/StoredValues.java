@@ -3,6 +3,7 @@ package io.starling.node.command.dump;
 import io.starling.node.command.Pages;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.RankRange;
+import io.starling.node.command.hash.DeadlineIndex;
 import io.starling.node.command.list.ListValue;
 import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.Dictionary;
@@ -87,9 +88,13 @@ public final class StoredValues {
 
   private static void dictionary(ValueType type, Dictionary items, Consumer<ValuePart> visitor) {
     visitor.accept(new Start(type, items.size()));
+    DeadlineIndex deadlines = new DeadlineIndex(items.value());
     for (Cursor item = items.at(0); item.isValid(); item.next()) {
       byte[] name = items.keyAt(item);
-      visitor.accept(type == ValueType.SET ? new Element(name) : new HashField(name, item.value()));
+      visitor.accept(
+          type == ValueType.SET
+              ? new Element(name)
+              : new HashField(name, item.value(), deadlines.get(name)));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.bulk.MemberTable;
+import io.starling.node.command.hash.DeadlineIndex;
 import io.starling.node.command.list.ListValue;
 import io.starling.node.command.paged.Dictionary;
 import io.starling.node.command.paged.DictionaryBatch;
@@ -94,7 +95,7 @@ public final class ValueLoader implements Consumer<ValuePart> {
       case Start start -> start(start);
       case StringRange range -> write(range);
       case Element element -> add(element.bytes());
-      case HashField field -> put(ValueType.HASH, field.name(), field.value());
+      case HashField field -> add(field);
       case ValuePart.FieldValue later -> fill(later);
       case Scored scored -> add(scored);
       case StreamNode node -> stream();
@@ -113,7 +114,7 @@ public final class ValueLoader implements Consumer<ValuePart> {
    *
    * @param expireAtMillis {@link EntryHeader#NEVER} for all but the last piece, or the key may
    *     expire in between
-   * @return whether the key exists
+   * @return whether the value has content. The key is gone all the same if its fields have expired
    */
   public boolean save(long expireAtMillis) {
     finishBatch();
@@ -122,6 +123,9 @@ public final class ValueLoader implements Consumer<ValuePart> {
       members = null;
     }
     if (collection != null) {
+      if (type == ValueType.HASH) {
+        new DeadlineIndex(collection).summarize(collection.size());
+      }
       collection.save();
     } else if (stream != null) {
       stream.save();
@@ -133,7 +137,7 @@ public final class ValueLoader implements Consumer<ValuePart> {
       view.update(
           key, Objects.requireNonNull(view.get(key)).value(), expireAtMillis, header.valueFlags());
     }
-    return header != null;
+    return header != null || collection != null;
   }
 
   private void start(Start start) {
@@ -211,6 +215,13 @@ public final class ValueLoader implements Consumer<ValuePart> {
     names.removeIf(name -> !Arrays.equals(DigestUtils.sha256(name), later.nameDigest()));
     RdbException.require(names.size() == 1, "a value has no field");
     hash.put(names.getFirst(), later.value());
+  }
+
+  private void add(HashField field) {
+    put(ValueType.HASH, field.name(), field.value());
+    if (field.expires()) {
+      new DeadlineIndex(collection(ValueType.HASH)).set(field.name(), field.expireAtMillis());
+    }
   }
 
   private void add(Scored scored) {

@@ -3,9 +3,10 @@ package io.starling.node.command.element;
 import io.starling.node.command.Glob;
 import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
-import io.starling.node.command.argument.Ascii;
+import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.Dictionary;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.reply.Reply;
@@ -16,10 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** HSCAN, SSCAN and ZSCAN: {@code key cursor [MATCH pattern] [COUNT count]}. */
+/** HSCAN, SSCAN and ZSCAN: {@code key cursor [MATCH pattern] [COUNT count] [NOVALUES|NOSCORES]}. */
 public final class ElementScan {
   private static final int COUNT_DEFAULT = 10;
   private static final int COUNT_MAX = 10_000;
@@ -29,16 +29,21 @@ public final class ElementScan {
   private long count = COUNT_DEFAULT;
   private @Nullable Predicate<byte[]> pattern;
   private long bytes;
+  private boolean withValues;
 
   /** Reads the options. As in Redis, that comes after the cursor and the key are checked. */
-  public ElementScan(SegmentView view, List<byte[]> arguments) {
+  public ElementScan(SegmentView view, List<byte[]> arguments, ValueType type) {
     found = new ReplyList(view);
-    for (int i = 3; i < arguments.size(); i += 2) {
-      boolean hasValue = i + 1 < arguments.size();
-      if (hasValue && Ascii.spells(arguments.get(i), "count")) {
-        count = Math.min(COUNT_MAX, Integers.parse(arguments.get(i + 1)));
-      } else if (hasValue && Ascii.spells(arguments.get(i), "match")) {
-        pattern = Glob.chargedTo(view, arguments.get(i + 1));
+    withValues = type != ValueType.SET;
+    for (ArgumentReader options = new ArgumentReader(arguments, 3); options.hasNext(); ) {
+      if (options.take("count", 1)) {
+        count = Math.min(COUNT_MAX, Integers.parse(options.next()));
+      } else if (options.take("match", 1)) {
+        pattern = Glob.chargedTo(view, options.next());
+      } else if (options.take("novalues")) {
+        omitValues(type == ValueType.HASH, "NOVALUES option can only be used in HSCAN");
+      } else if (options.take("noscores")) {
+        omitValues(type == ValueType.ZSET, "NOSCORES option can only be used in ZSCAN");
       } else {
         throw RefusedException.syntaxError();
       }
@@ -48,21 +53,19 @@ public final class ElementScan {
     }
   }
 
-  /**
-   * The whole command on a {@link Dictionary}.
-   *
-   * @param shown turns a stored value into what follows its key in the reply; null for keys only
-   */
-  public static Reply scan(
-      SegmentView view,
-      List<byte[]> arguments,
-      ValueType type,
-      @Nullable UnaryOperator<byte[]> shown) {
+  private void omitValues(boolean allowed, String refusal) {
+    if (!allowed) {
+      throw new RefusedException(refusal);
+    }
+    withValues = false;
+  }
+
+  public static Reply sscan(SegmentView view, List<byte[]> arguments) {
     long from = cursor(arguments);
-    Dictionary dictionary = new Dictionary(PagedValue.read(view, Key.of(arguments.get(1)), type));
-    return dictionary.size() == 0
+    Dictionary set = new Dictionary(PagedValue.read(view, Key.of(arguments.get(1)), ValueType.SET));
+    return set.size() == 0
         ? empty()
-        : new ElementScan(view, arguments).step(dictionary, from, shown);
+        : new ElementScan(view, arguments, ValueType.SET).step(set, from, item -> true);
   }
 
   public static long cursor(List<byte[]> arguments) {
@@ -84,15 +87,17 @@ public final class ElementScan {
     return Reply.array(Reply.Bulk.of("0"), Reply.EMPTY_ARRAY);
   }
 
-  /** One step from a cursor; see {@link #scan}. */
-  private Reply step(Dictionary dictionary, long from, @Nullable UnaryOperator<byte[]> shown) {
+  /** One step from a cursor. */
+  public Reply step(Dictionary dictionary, long from, Predicate<Cursor> visible) {
     return reply(
         dictionary.scan(
             from,
             item -> {
               byte[] key = dictionary.keyAt(item);
 
-              offer(key, shown == null ? null : () -> shown.apply(item.value()));
+              if (visible.test(item)) {
+                offer(key, item::value);
+              }
               return continuesAfter(key.length + item.valueLength());
             }));
   }
@@ -104,10 +109,10 @@ public final class ElementScan {
   }
 
   /** Adds an element to the reply if it matches. */
-  public void offer(byte[] key, @Nullable Supplier<byte[]> value) {
+  public void offer(byte[] key, Supplier<byte[]> value) {
     if (pattern == null || pattern.test(key)) {
       found.add(key);
-      if (value != null) {
+      if (withValues) {
         found.add(value.get());
       }
     }

@@ -9,6 +9,7 @@ import static io.starling.node.command.spec.KeyUsage.INSERT;
 import static io.starling.node.command.spec.KeyUsage.INSPECT;
 import static io.starling.node.command.spec.KeyUsage.READ;
 import static io.starling.node.command.spec.KeyUsage.READ_AND_UPDATE;
+import static io.starling.node.command.spec.KeyUsage.TAKE;
 import static io.starling.node.command.spec.KeyUsage.TRIM;
 import static io.starling.node.command.spec.KeyUsage.UPDATE;
 import static io.starling.node.command.spec.Keys.key;
@@ -24,6 +25,8 @@ import static io.starling.node.command.spec.Tip.OUTPUT_VARIES;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
+import io.starling.node.command.Row;
+import io.starling.node.command.argument.Deadlines.Form;
 import java.util.List;
 
 /** The rows of the command table for hashes. */
@@ -77,7 +80,41 @@ public final class HashCommands {
               .reply(COUNT_ARGUMENT, OUTPUT_VARIES),
           row("hscan", -3, READ_SLOW, key(READ), HashReads::hscan)
               .since("2.8.0", "Iterates over the fields with a cursor.")
-              .reply(COUNT_OR_ONE, OUTPUT_VARIES));
+              .reply(COUNT_OR_ONE, OUTPUT_VARIES),
+          setting("hexpire", Form.EX, "Makes fields expire after some seconds."),
+          setting("hpexpire", Form.PX, "Makes fields expire after some milliseconds."),
+          setting("hexpireat", Form.EXAT, "Makes fields expire at a Unix time in seconds."),
+          setting("hpexpireat", Form.PXAT, "Makes fields expire at a Unix time in milliseconds."),
+          telling("httl", Form.EX, "Returns the seconds that fields have left.")
+              .reply(SMALL, OUTPUT_VARIES),
+          telling("hpttl", Form.PX, "Returns the milliseconds that fields have left.")
+              .reply(SMALL, OUTPUT_VARIES),
+          telling("hexpiretime", Form.EXAT, "Returns the deadlines of fields in seconds.")
+              .reply(SMALL, NO_TIPS),
+          telling("hpexpiretime", Form.PXAT, "Returns the deadlines of fields in milliseconds.")
+              .reply(SMALL, NO_TIPS),
+          row("hpersist", -5, EDIT_FAST, key(UPDATE), FieldExpiry::hpersist)
+              .since("7.4.0", "Removes the deadlines of fields.")
+              .reply(SMALL, NO_TIPS),
+          row("hgetex", -5, EDIT_FAST, key(READ_AND_UPDATE), FieldExpiry::hgetex)
+              .since("8.0.0", "Returns the values of fields and changes their deadlines.")
+              .reply(ELEMENT_PER_ARGUMENT, NO_TIPS),
+          row("hsetex", -6, GROW_FAST, key(UPDATE), FieldExpiry::hsetex)
+              .since("8.0.0", "Sets fields with a deadline.")
+              .reply(SMALL, NO_TIPS),
+          row("hgetdel", -5, EDIT_FAST, key(TAKE), HashWrites::hgetdel)
+              .since("8.0.0", "Returns the values of fields and deletes them.")
+              .reply(ELEMENT_PER_ARGUMENT, NO_TIPS));
 
   private HashCommands() {}
+
+  private static Row setting(String name, Form form, String summary) {
+    return row(name, -6, EDIT_FAST, key(UPDATE), FieldExpiry.setting(form, name))
+        .since("7.4.0", summary)
+        .reply(SMALL, NO_TIPS);
+  }
+
+  private static Row.WithoutReply telling(String name, Form form, String summary) {
+    return row(name, -5, READ_FAST, key(READ), FieldExpiry.telling(form)).since("7.4.0", summary);
+  }
 }

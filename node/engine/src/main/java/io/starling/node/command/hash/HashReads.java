@@ -1,17 +1,16 @@
 package io.starling.node.command.hash;
 
+import static io.starling.node.command.hash.HashValue.read;
+
 import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.element.ElementScan;
 import io.starling.node.command.element.RandomRanks;
 import io.starling.node.command.paged.Cursor;
-import io.starling.node.command.paged.Dictionary;
-import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.reply.Reply;
-import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.IntFunction;
 
 /** Commands that read a hash. */
 final class HashReads {
@@ -22,7 +21,7 @@ final class HashReads {
   }
 
   static Reply hmget(SegmentView view, List<byte[]> arguments) {
-    Dictionary hash = read(view, arguments);
+    HashValue hash = read(view, arguments);
     ReplyList values = new ReplyList(view);
     arguments.subList(2, arguments.size()).forEach(field -> values.add(hash.get(field)));
     return values.toArray();
@@ -42,45 +41,49 @@ final class HashReads {
   }
 
   static Reply hkeys(SegmentView view, List<byte[]> arguments) {
-    Dictionary hash = read(view, arguments);
+    HashValue hash = read(view, arguments);
     ReplyList fields = new ReplyList(view, hash.size());
-    hash.forEachKey(fields::add);
+    hash.forEach(field -> fields.add(hash.fields().keyAt(field)));
     return fields.toArray();
   }
 
   static Reply hvals(SegmentView view, List<byte[]> arguments) {
-    Dictionary hash = read(view, arguments);
+    HashValue hash = read(view, arguments);
     ReplyList values = new ReplyList(view, hash.size());
-    for (Cursor field = hash.at(0); field.isValid(); field.next()) {
-      values.add(field.value());
-    }
+    hash.forEach(field -> values.add(field.value()));
     return values.toArray();
   }
 
   static Reply hgetall(SegmentView view, List<byte[]> arguments) {
-    Dictionary hash = read(view, arguments);
+    HashValue hash = read(view, arguments);
     ReplyList pairs = new ReplyList(view, 2L * hash.size());
-    for (Cursor field = hash.at(0); field.isValid(); field.next()) {
-      pairs.add(hash.keyAt(field));
-      pairs.add(field.value());
-    }
+    hash.forEach(
+        field -> {
+          pairs.add(hash.fields().keyAt(field));
+          pairs.add(field.value());
+        });
     return pairs.toMap();
   }
 
   static Reply hrandfield(SegmentView view, List<byte[]> arguments) {
     if (arguments.size() == 2) {
-      return Reply.bulkOrNil(read(view, arguments).randomKey(view.random()));
+      HashValue hash = read(view, arguments);
+      return hash.size() == 0
+          ? Reply.NIL
+          : new Reply.Bulk(
+              hash.fields().keyAt(hash.byRank().apply(view.random().nextInt(hash.size()))));
     }
     RandomRanks ranks = RandomRanks.parse(arguments, "withvalues");
-    Dictionary hash = read(view, arguments);
+    HashValue hash = read(view, arguments);
     ReplyList items = new ReplyList(view);
+    IntFunction<Cursor> fields = hash.byRank();
     ranks.forEach(
         view,
         hash.size(),
         /* mayAscend= */ true,
         rank -> {
-          Cursor field = hash.at(rank);
-          items.add(hash.keyAt(field));
+          Cursor field = fields.apply(rank);
+          items.add(hash.fields().keyAt(field));
           if (ranks.withValues()) {
             items.add(field.value());
           }
@@ -89,10 +92,10 @@ final class HashReads {
   }
 
   static Reply hscan(SegmentView view, List<byte[]> arguments) {
-    return ElementScan.scan(view, arguments, ValueType.HASH, UnaryOperator.identity());
-  }
-
-  private static Dictionary read(SegmentView view, List<byte[]> arguments) {
-    return new Dictionary(PagedValue.read(view, Key.of(arguments.get(1)), ValueType.HASH));
+    long from = ElementScan.cursor(arguments);
+    HashValue hash = read(view, arguments);
+    return hash.size() == 0
+        ? ElementScan.empty()
+        : new ElementScan(view, arguments, ValueType.HASH).step(hash.fields(), from, hash::isLive);
   }
 }

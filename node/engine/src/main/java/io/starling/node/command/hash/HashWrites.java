@@ -1,19 +1,13 @@
 package io.starling.node.command.hash;
 
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.EventClass;
+import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.ExtendedFloat;
 import io.starling.node.command.argument.FloatText;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
-import io.starling.node.command.paged.Dictionary;
-import io.starling.node.command.paged.DictionaryBatch;
-import io.starling.node.command.paged.PagedValue;
-import io.starling.node.command.paged.TreeBatch;
 import io.starling.node.command.reply.Reply;
-import io.starling.storage.entry.Key;
-import io.starling.storage.entry.ValueType;
 import java.util.List;
 
 /** Commands that change a hash. */
@@ -33,26 +27,15 @@ final class HashWrites {
     if (arguments.size() % 2 != 0) {
       throw new RefusedException(CommandErrors.wrongArgumentCountText(command));
     }
-    Dictionary hash = open(view, arguments);
+    HashValue hash = HashValue.write(view, arguments);
     int before = hash.size();
-    if (arguments.size() < 2 * TreeBatch.WORTHWHILE) {
-      for (int i = 2; i < arguments.size(); i += 2) {
-        hash.put(arguments.get(i), arguments.get(i + 1));
-      }
-    } else {
-      view.expectWork(TreeBatch.CHANGE_UNITS * arguments.size() / 2);
-      DictionaryBatch batch = new DictionaryBatch(hash);
-      for (int i = 2; i < arguments.size(); i += 2) {
-        batch.put(arguments.get(i), arguments.get(i + 1));
-      }
-      batch.finish();
-    }
-    hash.value().saveOrDelete(EventClass.HASH, "hset");
+    hash.putAll(arguments, 2);
+    hash.save("hset");
     return hash.size() - before;
   }
 
   static Reply hsetnx(SegmentView view, List<byte[]> arguments) {
-    Dictionary hash = open(view, arguments);
+    HashValue hash = HashValue.write(view, arguments);
     boolean absent = !hash.contains(arguments.get(2));
     if (absent) {
       store(hash, arguments.get(2), arguments.get(3), "hset");
@@ -61,17 +44,32 @@ final class HashWrites {
   }
 
   static Reply hdel(SegmentView view, List<byte[]> arguments) {
-    Dictionary hash = open(view, arguments);
+    HashValue hash = HashValue.write(view, arguments);
     int removed = hash.removeAll(arguments.subList(2, arguments.size()));
     if (removed > 0) {
-      hash.value().saveOrDelete(EventClass.HASH, "hdel");
+      hash.save("hdel");
     }
     return Reply.number(removed);
   }
 
+  static Reply hgetdel(SegmentView view, List<byte[]> arguments) {
+    List<byte[]> fields = FieldArguments.fieldsOf(arguments);
+    HashValue hash = HashValue.write(view, arguments);
+    ReplyList values = new ReplyList(view);
+    int removed = 0;
+    for (byte[] field : fields) {
+      values.add(hash.get(field));
+      removed += hash.removeAll(List.of(field));
+    }
+    if (removed > 0) {
+      hash.save("hdel");
+    }
+    return values.toArray();
+  }
+
   static Reply hincrby(SegmentView view, List<byte[]> arguments) {
     long sum = Integers.parse(arguments.get(3));
-    Dictionary hash = open(view, arguments);
+    HashValue hash = HashValue.write(view, arguments);
     byte[] old = hash.get(arguments.get(2));
     if (old != null) {
       try {
@@ -93,7 +91,7 @@ final class HashWrites {
     if (sum.isInfinite()) {
       throw new RefusedException("value is NaN or Infinity");
     }
-    Dictionary hash = open(view, arguments);
+    HashValue hash = HashValue.write(view, arguments);
     byte[] old = hash.get(arguments.get(2));
     if (old != null) {
       try {
@@ -110,12 +108,8 @@ final class HashWrites {
     return new Reply.Bulk(text);
   }
 
-  private static void store(Dictionary hash, byte[] field, byte[] value, String event) {
+  private static void store(HashValue hash, byte[] field, byte[] value, String event) {
     hash.put(field, value);
-    hash.value().saveOrDelete(EventClass.HASH, event);
-  }
-
-  private static Dictionary open(SegmentView view, List<byte[]> arguments) {
-    return new Dictionary(PagedValue.openOrEmpty(view, Key.of(arguments.get(1)), ValueType.HASH));
+    hash.save(event);
   }
 }

@@ -4,6 +4,7 @@ import io.starling.node.command.EventClass;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Deadlines;
 import io.starling.node.command.argument.Deadlines.Form;
+import io.starling.node.command.argument.ExpiryConditions;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
@@ -49,7 +50,7 @@ final class Expiry {
     long deadline = Deadlines.of(form, amount, view.nowMillis(), command);
     Key key = Key.of(arguments.get(1));
     EntryHeader header = view.header(key);
-    if (header == null || !conditions.allow(header, deadline)) {
+    if (header == null || !conditions.allow(header.expireAtMillis(), deadline)) {
       return Reply.number(0);
     }
     if (deadline <= view.nowMillis()) {

@@ -1,6 +1,7 @@
 package io.starling.node.command.keyspace;
 
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.argument.Deadlines;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -15,7 +16,7 @@ final class Lifetimes {
   private Lifetimes() {}
 
   static Reply ttl(SegmentView view, List<byte[]> arguments) {
-    return tell(view, arguments, deadline -> seconds(deadline - view.nowMillis()));
+    return tell(view, arguments, deadline -> Deadlines.seconds(deadline - view.nowMillis()));
   }
 
   static Reply pttl(SegmentView view, List<byte[]> arguments) {
@@ -23,7 +24,7 @@ final class Lifetimes {
   }
 
   static Reply expiretime(SegmentView view, List<byte[]> arguments) {
-    return tell(view, arguments, Lifetimes::seconds);
+    return tell(view, arguments, Deadlines::seconds);
   }
 
   static Reply pexpiretime(SegmentView view, List<byte[]> arguments) {
@@ -39,10 +40,5 @@ final class Lifetimes {
     return header.expires()
         ? Reply.number(ofDeadline.applyAsLong(header.expireAtMillis()))
         : NO_DEADLINE;
-  }
-
-  /** Rounded half up, without overflow. */
-  private static long seconds(long millis) {
-    return millis / 1000 + (millis % 1000 >= 500 ? 1 : 0);
   }
 }

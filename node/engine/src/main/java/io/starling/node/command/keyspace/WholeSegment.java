@@ -71,18 +71,26 @@ final class WholeSegment {
 
   /**
    * {@code segment.stats}: keys, keys with an expiry, and their mean time to live in milliseconds,
-   * for each database from 0 to the last one that has keys.
+   * for each database from 0 to the last one that has keys. If hashes have expiring fields, an
+   * array of their number in each database follows.
    */
   static Reply stats(SegmentView view, List<byte[]> arguments) {
     int databases = view.featureLevel() < FeatureLevel.DATA_TYPES ? 1 : ClientContext.DATABASES;
     List<Reply> figures = new ArrayList<>();
+    List<Reply> hashes = new ArrayList<>();
+    boolean fieldsExpire = false;
     int end = 0;
     for (int database = 0; database < databases; database++) {
       SegmentView.KeyStatistics counted = Databases.within(view, database, view::keyStatistics);
       figures.add(Reply.number(counted.keys()));
       figures.add(Reply.number(counted.expiring()));
       figures.add(Reply.number(Math.max(0, counted.meanExpireAtMillis() - view.nowMillis())));
+      hashes.add(Reply.number(counted.withExpiringFields()));
+      fieldsExpire |= counted.withExpiringFields() > 0;
       end = database == 0 || counted.keys() > 0 ? figures.size() : end;
+    }
+    if (fieldsExpire) {
+      figures.add(end++, new Reply.Array(hashes));
     }
     return new Reply.Array(figures.subList(0, end));
   }

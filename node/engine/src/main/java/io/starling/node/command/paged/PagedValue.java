@@ -6,6 +6,7 @@ import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import java.nio.ByteBuffer;
@@ -33,6 +34,7 @@ public final class PagedValue {
   private long[] numbers = new long[0];
   private long expireAtMillis = EntryHeader.NEVER;
   private boolean replaces;
+  private @Nullable FieldDeadlines fieldDeadlines;
 
   private PagedValue(SegmentView view, Key key, ValueType type) {
     this.view = view;
@@ -72,6 +74,10 @@ public final class PagedValue {
     PagedValue value = new PagedValue(view, key, head.header().type());
     value.expireAtMillis = head.header().expireAtMillis();
     ByteBuffer in = afterEncoding(head.value());
+    if (head.header().hasExpiringFields()) {
+      value.fieldDeadlines = FieldDeadlines.of(head.value());
+      in.limit(in.limit() - FieldDeadlines.BYTES);
+    }
     if (head.header().isPaged()) {
       value.file.readState(in);
     }
@@ -161,6 +167,15 @@ public final class PagedValue {
     expireAtMillis = deadline;
   }
 
+  /** Null unless it is a hash with a field that has a deadline. */
+  public @Nullable FieldDeadlines fieldDeadlines() {
+    return fieldDeadlines;
+  }
+
+  public void setFieldDeadlines(@Nullable FieldDeadlines deadlines) {
+    fieldDeadlines = deadlines;
+  }
+
   /** Writes the changed pages and the head. */
   public void save() {
     Limits.check(key, 0);
@@ -170,7 +185,12 @@ public final class PagedValue {
     }
     file.flush();
     view.update(
-        key, head(), expireAtMillis, type.flags() | (file.exists() ? EntryHeader.PAGED : 0));
+        key,
+        head(),
+        expireAtMillis,
+        type.flags()
+            | (file.exists() ? EntryHeader.PAGED : 0)
+            | (fieldDeadlines == null ? 0 : EntryHeader.EXPIRING_FIELDS));
   }
 
   /**
@@ -221,7 +241,7 @@ public final class PagedValue {
     while (stored > 0 && trees.get(stored - 1).size() == 0) {
       stored--;
     }
-    int length = start.position();
+    int length = start.position() + (fieldDeadlines == null ? 0 : FieldDeadlines.BYTES);
     for (int i = 0; i < stored; i++) {
       Tree tree = trees.get(i);
       length += Varints.length(tree.root().length()) + tree.root().length();
@@ -231,6 +251,9 @@ public final class PagedValue {
       Tree tree = trees.get(i);
       Varints.put(head, tree.root().length());
       head.put(tree.root().bytes());
+    }
+    if (fieldDeadlines != null) {
+      fieldDeadlines.write(head);
     }
     return head.array();
   }

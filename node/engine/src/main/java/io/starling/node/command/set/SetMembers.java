@@ -147,7 +147,7 @@ final class SetMembers {
   }
 
   static Reply sscan(SegmentView view, List<byte[]> arguments) {
-    return ElementScan.scan(view, arguments, ValueType.SET, null);
+    return ElementScan.sscan(view, arguments);
   }
 
   private static boolean hasCount(List<byte[]> arguments) {

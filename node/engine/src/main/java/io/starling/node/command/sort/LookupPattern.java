@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import io.starling.node.command.ForeignKey;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Limits;
-import io.starling.node.command.paged.Dictionary;
+import io.starling.node.command.hash.HashValue;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.string.StringValue;
 import io.starling.storage.entry.Entry;
@@ -62,7 +62,7 @@ final class LookupPattern {
       return null;
     }
     return hasField
-        ? new Dictionary(PagedValue.of(view, key, entry))
+        ? HashValue.of(PagedValue.of(view, key, entry))
             .get(Arrays.copyOfRange(pattern, keyEnd + ARROW.length(), pattern.length))
         : StringValue.bytesOf(view, key, entry);
   }

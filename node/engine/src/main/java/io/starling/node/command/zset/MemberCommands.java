@@ -7,6 +7,7 @@ import io.starling.node.command.element.ElementScan;
 import io.starling.node.command.element.RandomRanks;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.ValueType;
 import java.util.List;
 
 /** Commands that name members, draw them at random or scan them. */
@@ -78,7 +79,9 @@ final class MemberCommands {
   static Reply zscan(SegmentView view, List<byte[]> arguments) {
     long from = ElementScan.cursor(arguments);
     SortedSetValue set = read(view, arguments);
-    return set.size() == 0 ? ElementScan.empty() : set.scan(from, new ElementScan(view, arguments));
+    return set.size() == 0
+        ? ElementScan.empty()
+        : set.scan(from, new ElementScan(view, arguments, ValueType.ZSET));
   }
 
   private static SortedSetValue read(SegmentView view, List<byte[]> arguments) {

@@ -67,7 +67,7 @@ public record RdbExport(
             ? snapshots.take(RANDOM.nextLong(), transactions, () -> keepAlive(out))
             : null) {
       out.write(("$EOF:" + mark + "\r\n").getBytes(ISO_8859_1));
-      RdbFileWriter file = new RdbFileWriter(out);
+      RdbFileWriter file = new RdbFileWriter(out, snapshot != null && snapshot.hasExpiringFields());
       if (snapshot != null) {
         describe(snapshot, file);
       }

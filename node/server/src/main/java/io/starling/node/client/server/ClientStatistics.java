@@ -19,7 +19,7 @@ public final class ClientStatistics {
   private final LongAdder accepted = new LongAdder();
   private final LongAdder rejected = new LongAdder();
   private volatile Counts atReset = Counts.NONE;
-  private volatile KeyEvents keyEventsAtReset = new KeyEvents(0, 0, 0, 0);
+  private volatile KeyEvents keyEventsAtReset = new KeyEvents(0, 0, 0, 0, 0);
 
   public ClientStatistics(NodeMetrics metrics, ServerFacts facts, CommandStatistics commands) {
     this.commands = commands;
@@ -120,7 +120,8 @@ public final class ClientStatistics {
         segments.hits() + commands.hits(),
         segments.misses() + commands.misses(),
         segments.expired(),
-        segments.evicted());
+        segments.evicted(),
+        segments.expiredFields());
   }
 
   private Counts sinceStart() {

@@ -7,8 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The keys of one database in some segments, and the mean time to live of those that expire. */
-public record DatabaseCounts(long keys, long expiring, double meanTtlMillis) {
-  static final DatabaseCounts NONE = new DatabaseCounts(0, 0, 0);
+public record DatabaseCounts(
+    long keys, long expiring, double meanTtlMillis, long withExpiringFields) {
+  static final DatabaseCounts NONE = new DatabaseCounts(0, 0, 0, 0);
 
   private static final int FIGURES = 3;
 
@@ -20,7 +21,10 @@ public record DatabaseCounts(long keys, long expiring, double meanTtlMillis) {
           new DatabaseCounts(
               number(figures.get(i)),
               number(figures.get(i + 1)),
-              (double) number(figures.get(i + 2))));
+              (double) number(figures.get(i + 2)),
+              figures.getLast() instanceof Reply.Array(List<Reply> hashes)
+                  ? number(hashes.get(i / FIGURES))
+                  : 0));
     }
     return databases;
   }
@@ -39,7 +43,8 @@ public record DatabaseCounts(long keys, long expiring, double meanTtlMillis) {
         new DatabaseCounts(
             Math.max(0, largest.keys + local.count() - sum.keys),
             Math.max(0, largest.expiring + local.expiring() - sum.expiring),
-            largest.meanTtlMillis));
+            largest.meanTtlMillis,
+            largest.withExpiringFields));
     return databases;
   }
 
@@ -55,7 +60,11 @@ public record DatabaseCounts(long keys, long expiring, double meanTtlMillis) {
           (meanTtlMillis * expiring + other.meanTtlMillis * other.expiring)
               / (expiring + other.expiring);
     }
-    return new DatabaseCounts(keys + other.keys, expiring + other.expiring, mean);
+    return new DatabaseCounts(
+        keys + other.keys,
+        expiring + other.expiring,
+        mean,
+        withExpiringFields + other.withExpiringFields);
   }
 
   private boolean hasMean() {

@@ -184,6 +184,8 @@ public final class InfoReport {
         "total_net_output_bytes:" + counts.outputBytes(),
         "rejected_connections:" + counts.rejected(),
         "expired_keys:" + keys.expired(),
+        "expired_subkeys:" + keys.expiredFields(),
+        "expired_fields:" + keys.expiredFields(),
         "evicted_keys:" + keys.evicted(),
         "keyspace_hits:" + keys.hits(),
         "keyspace_misses:" + keys.misses(),
@@ -198,11 +200,15 @@ public final class InfoReport {
         lines.add(
             String.format(
                 Locale.ROOT,
-                "db%d:keys=%d,expires=%d,avg_ttl=%.0f",
+                "db%d:keys=%d,expires=%d,avg_ttl=%.0f%s",
                 database,
                 counts.keys(),
                 counts.expiring(),
-                counts.meanTtlMillis()));
+                counts.meanTtlMillis(),
+                // Older exporters drop a line with a fourth field.
+                counts.withExpiringFields() == 0
+                    ? ""
+                    : ",keys_with_volatile_items=" + counts.withExpiringFields()));
       }
     }
     return lines;

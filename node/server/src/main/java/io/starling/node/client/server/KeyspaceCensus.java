@@ -219,7 +219,7 @@ public final class KeyspaceCensus {
         answers[segment] = new Answer(DatabaseCounts.parse(items));
         answered.set(segment);
       } else if (reply instanceof Reply.Number(long keys)) {
-        answers[segment] = new Answer(List.of(new DatabaseCounts(keys, 0, 0)));
+        answers[segment] = new Answer(List.of(new DatabaseCounts(keys, 0, 0, 0)));
         answered.set(segment);
       }
       if (!scheduled) {

@@ -62,13 +62,14 @@ public interface ServerFacts {
   record KeyCounts(long count, long expiring) {}
 
   /** Numbers of key lookups and of keys that were removed without a command. */
-  record KeyEvents(long hits, long misses, long expired, long evicted) {
+  record KeyEvents(long hits, long misses, long expired, long evicted, long expiredFields) {
     KeyEvents minus(KeyEvents earlier) {
       return new KeyEvents(
           hits - earlier.hits,
           misses - earlier.misses,
           expired - earlier.expired,
-          evicted - earlier.evicted);
+          evicted - earlier.evicted,
+          expiredFields - earlier.expiredFields);
     }
   }
 

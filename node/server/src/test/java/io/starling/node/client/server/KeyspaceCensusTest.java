@@ -54,7 +54,7 @@ class KeyspaceCensusTest {
       pass(250);
     }
     assertEquals(
-        List.of(new KeyspaceCensus.Totals(List.of(new DatabaseCounts(4, 0, 0)), 12)), results);
+        List.of(new KeyspaceCensus.Totals(List.of(new DatabaseCounts(4, 0, 0, 0)), 12)), results);
   }
 
   @Test
@@ -69,7 +69,7 @@ class KeyspaceCensusTest {
     assertEquals(2 * 16_384, requests);
     assertEquals(
         Collections.nCopies(
-            50, new KeyspaceCensus.Totals(List.of(new DatabaseCounts(16_384, 0, 0)), 0)),
+            50, new KeyspaceCensus.Totals(List.of(new DatabaseCounts(16_384, 0, 0, 0)), 0)),
         results);
   }
 
@@ -86,7 +86,7 @@ class KeyspaceCensusTest {
     }
     assertEquals(
         Collections.nCopies(
-            2, new KeyspaceCensus.Totals(List.of(new DatabaseCounts(10_000, 0, 0)), 6_384)),
+            2, new KeyspaceCensus.Totals(List.of(new DatabaseCounts(10_000, 0, 0, 0)), 6_384)),
         results);
     assertEquals(128, unanswered.size());
   }

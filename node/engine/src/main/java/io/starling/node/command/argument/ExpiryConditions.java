@@ -1,8 +1,6 @@
-package io.starling.node.command.keyspace;
+package io.starling.node.command.argument;
 
 import io.starling.node.command.CommandErrors;
-import io.starling.node.command.argument.Ascii;
-import io.starling.node.command.argument.RefusedException;
 import io.starling.storage.entry.EntryHeader;
 import java.util.List;
 
@@ -15,12 +13,12 @@ import java.util.List;
  * @param gt only to a later one
  * @param lt only to an earlier one
  */
-record ExpiryConditions(boolean nx, boolean xx, boolean gt, boolean lt) {
+public record ExpiryConditions(boolean nx, boolean xx, boolean gt, boolean lt) {
   private static final ExpiryConditions NONE = new ExpiryConditions(false, false, false, false);
   private static final int ECHOED_BYTES_MAX = 1024;
 
   /** Reads the conditions from the argument at index {@code from} on. */
-  static ExpiryConditions parse(List<byte[]> arguments, int from) {
+  public static ExpiryConditions parse(List<byte[]> arguments, int from) {
     ExpiryConditions conditions = NONE;
     for (byte[] word : arguments.subList(from, arguments.size())) {
       conditions = conditions.and(word);
@@ -30,10 +28,10 @@ record ExpiryConditions(boolean nx, boolean xx, boolean gt, boolean lt) {
   }
 
   /** Whether the deadline may be changed to this one. */
-  boolean allow(EntryHeader header, long deadline) {
-    boolean expires = header.expires();
-    boolean later = expires && deadline > header.expireAtMillis();
-    boolean earlier = !expires || deadline < header.expireAtMillis();
+  public boolean allow(long current, long deadline) {
+    boolean expires = current != EntryHeader.NEVER;
+    boolean later = expires && deadline > current;
+    boolean earlier = !expires || deadline < current;
     return !(nx && expires) && !(xx && !expires) && !(gt && !later) && !(lt && !earlier);
   }
 
