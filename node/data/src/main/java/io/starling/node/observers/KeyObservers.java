@@ -1,24 +1,35 @@
 package io.starling.node.observers;
 
+import io.starling.node.command.PrimaryState;
+import io.starling.node.command.observe.ChangeFeed;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.observe.WakeChain;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.keyspace.CommandView;
+import io.starling.storage.entry.Key;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The watches and blocked clients of one primary, for one epoch. */
+/** The watches, blocked clients and change feed of one primary, for one epoch. */
 public final class KeyObservers {
   private final ObservedSegment segment;
   private final WatchTable watches;
   private final WaitQueues waits;
+  private final ChangeFeed feed;
 
   /**
-   * Until a table is handed out both are empty, and looking at them would only cost cache misses.
+   * Until a table is handed out all are empty, and looking at them would only cost cache misses.
    */
   private boolean inUse;
 
-  public KeyObservers(ObservedSegment segment, long epoch) {
+  /** See {@link PrimaryState#markReported}. */
+  private boolean reported;
+
+  public KeyObservers(ObservedSegment segment, int number, long epoch) {
+    this.feed = new ChangeFeed(number, epoch, segment::nanos, segment::sendNotice);
     this.segment = segment;
     this.watches = new WatchTable(epoch, segment::nanos);
     this.waits =
@@ -39,6 +50,48 @@ public final class KeyObservers {
     return waits;
   }
 
+  public ChangeFeed feed() {
+    inUse = true;
+    return feed;
+  }
+
+  /** Whether changes must be published in the {@link #feed}. */
+  public boolean isTracked() {
+    return inUse && feed.hasSubscribers();
+  }
+
+  public void markReported() {
+    reported = true;
+  }
+
+  /** A request is about to be evaluated. */
+  public void beforeCommand() {
+    reported = false;
+  }
+
+  /** Expiry or eviction has made changes, by itself or during a read. */
+  public void removed(CommandView view) {
+    if (hasAny() && view.expiredFields() > 0) {
+      view.forEachChangedKey(
+          (database, key, removed) -> {
+            if (!removed) {
+              watches.changed(new DatabaseKey(database, key));
+            }
+          });
+    }
+    if (isTracked()) {
+      publishChanges(view, 0);
+    }
+  }
+
+  private void publishChanges(CommandView view, long tracker) {
+    List<Key> keys = new ArrayList<>();
+    view.forEachChangedKey((database, key, removed) -> keys.add(key));
+    if (!keys.isEmpty()) {
+      feed.publish(ChangeNotice.Kind.CHANGED, tracker, keys);
+    }
+  }
+
   /** Whether any key is watched or waited for. */
   public boolean hasAny() {
     return inUse && !(watches.isEmpty() && waits.isEmpty());
@@ -46,6 +99,11 @@ public final class KeyObservers {
 
   /** A write command has made changes, which are about to be queued or applied. */
   public void beforeWrite(CommandView view) {
+    if (isTracked() && !reported) {
+      // A connection does not know of the expiry that its command has caused.
+      publishChanges(
+          view, view.expiredKeys() + view.expiredFields() > 0 ? 0 : view.context().tracker());
+    }
     if (hasAny()) {
       view.forEachChangedKey(
           (database, key, removed) -> {
@@ -70,6 +128,7 @@ public final class KeyObservers {
     if (replaced != 0) {
       watches.replaced(replaced, key -> segment.mayHold(key, header -> true));
       waits.replaced(replaced);
+      feed.publish(ChangeNotice.Kind.FLUSHED, view.context().tracker(), List.of());
     }
     return waits.settle();
   }
@@ -88,5 +147,6 @@ public final class KeyObservers {
   /** The epoch is over. */
   public void end() {
     waits().end();
+    feed.interrupt();
   }
 }

@@ -1,8 +1,10 @@
 package io.starling.node.observers;
 
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.id.NodeId;
 import java.util.function.Predicate;
 
 /** What {@link KeyObservers} needs from the primary of its segment. */
@@ -21,4 +23,6 @@ public interface ObservedSegment {
 
   /** Tells a blocked client, on whichever node, to try its command again. */
   void wakeClient(WaiterId client);
+
+  void sendNotice(NodeId to, ChangeNotice notice);
 }

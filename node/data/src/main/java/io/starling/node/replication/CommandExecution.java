@@ -131,6 +131,7 @@ final class CommandExecution {
             context.now().wallMillis(),
             mayWrite ? () -> true : mayReadRemoveExpired(request));
     view.leadAs(services);
+    observers.beforeCommand();
     LockWait wait = locks.attach(view, request, receiver);
     Reply reply = damage.tryRead(SegmentRequest::evaluate, request, view);
     if (reply == null) {
@@ -176,6 +177,8 @@ final class CommandExecution {
       waiter.expect(); // Holds the reply until the observers have seen the command.
       if (wrote) {
         observers.beforeWrite(view);
+      } else if (changed) {
+        observers.removed(view);
       }
       if (view.hasChanges()) {
         Outcome outcome = write(view, request, waiter);

@@ -95,6 +95,7 @@ final class Leader implements Role, FollowerMessages.Listener {
             context.settings().cleanup(),
             context.nanos());
     this.execution = new CommandExecution(state, context, followers, pending, stream, locks);
+    stream.reportRemovalsTo(execution.observers()::removed);
     this.shortcuts =
         new ShortcutExecution(
             state,

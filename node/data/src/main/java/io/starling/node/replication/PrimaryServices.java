@@ -3,6 +3,8 @@ package io.starling.node.replication;
 import io.starling.node.command.KeyActivity;
 import io.starling.node.command.PrimaryState;
 import io.starling.node.command.SegmentCut;
+import io.starling.node.command.observe.ChangeFeed;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.observe.WaiterId;
@@ -13,6 +15,7 @@ import io.starling.node.observers.ObservedSegment;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.keyspace.StoredKeys;
 import java.util.List;
 import java.util.function.Predicate;
@@ -38,7 +41,7 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
     this.queue = queue;
     this.locks = locks;
     this.space = space;
-    this.observers = new KeyObservers(this, replica.configuration().epoch());
+    this.observers = new KeyObservers(this, replica.segment(), replica.configuration().epoch());
   }
 
   KeyObservers observers() {
@@ -124,5 +127,20 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
   @Override
   public void wakeClient(WaiterId client) {
     context.output().commandServices().wake(client);
+  }
+
+  @Override
+  public ChangeFeed feed() {
+    return observers.feed();
+  }
+
+  @Override
+  public void markReported() {
+    observers.markReported();
+  }
+
+  @Override
+  public void sendNotice(NodeId to, ChangeNotice notice) {
+    context.output().commandServices().sendNotice(to, notice);
   }
 }

@@ -5,6 +5,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.PackedArguments;
 import io.starling.node.command.Shortcut;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.eviction.Eviction;
 import io.starling.node.load.DemandMeter;
@@ -15,15 +16,17 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.transaction.participant.RecentChanges;
+import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
+import java.util.List;
 import java.util.Objects;
 
 /**
  * Executes requests on a serving primary by the {@link Shortcut}s of their commands. It declines
- * whenever {@link CommandExecution} might wait, refuse, or tell somebody of a change. Both write
- * through the same {@link WriteStream}.
+ * whenever {@link CommandExecution} might wait, refuse, or tell a watch or a blocked client of a
+ * change. Both write through the same {@link WriteStream}.
  */
 final class ShortcutExecution {
   private final ReplicaState replica;
@@ -117,6 +120,14 @@ final class ShortcutExecution {
             || (key.isReplaceable() && !pending.queue().mayHavePagedValueOf(key.stored()));
     if (!replaceable || eviction.isLargeWrite(key.changedBytes())) {
       return ShortcutOutcome.DECLINED;
+    }
+    if (observers.isTracked()) {
+      observers
+          .feed()
+          .publish(
+              ChangeNotice.Kind.CHANGED,
+              run.origin().context().tracker(),
+              List.of(Key.of(arguments.get(RequestRun.KEY))));
     }
     if (atOnce) {
       run.setReply(index, Objects.requireNonNullElse(stream.commit(key), reply));

@@ -23,6 +23,7 @@ import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ final class WriteStream implements RemovalWriter {
   private final WriteQueue queue;
   private final WriteDelivery delivery;
   private final Runnable sendNextGroup = this::sendNextGroup;
+  private Consumer<CommandView> removalListener = view -> {};
   private long nextSequence = 1;
   private boolean sendScheduled;
   private boolean lingering;
@@ -73,6 +75,11 @@ final class WriteStream implements RemovalWriter {
     this.pending = pending;
     this.queue = pending.queue();
     this.delivery = new WriteDelivery(replica, context, followers, pending);
+  }
+
+  /** The observers are created after this stream. */
+  void reportRemovalsTo(Consumer<CommandView> listener) {
+    removalListener = listener;
   }
 
   WriteDelivery delivery() {
@@ -268,6 +275,7 @@ final class WriteStream implements RemovalWriter {
       return false;
     }
     context.keyspace().expiredFields().add(view.expiredFields());
+    removalListener.accept(view);
     Announcements.afterCommit(view, pending, null);
     return true;
   }

@@ -10,8 +10,10 @@ import io.starling.storage.keyspace.DatabaseMap;
  * @param layoutVersion of the layout by which the request was routed
  * @param roams whether a request that needs another segment's key is {@link Outgrown}, and so runs
  *     again in its place as a transaction
+ * @param tracker names a connection with CLIENT TRACKING in the whole cluster; 0 for any other
  */
-public record ClientContext(int database, String user, int layoutVersion, boolean roams) {
+public record ClientContext(
+    int database, String user, int layoutVersion, boolean roams, long tracker) {
   public static final int DATABASES = DatabaseMap.DATABASES;
   public static final ClientContext DEFAULT = new ClientContext(0, "default");
 
@@ -22,22 +24,26 @@ public record ClientContext(int database, String user, int layoutVersion, boolea
   }
 
   public ClientContext(int database, String user) {
-    this(database, user, 0, /* roams= */ false);
+    this(database, user, 0, /* roams= */ false, /* tracker= */ 0);
   }
 
   public ClientContext routedBy(int version) {
-    return new ClientContext(database, user, version, roams);
+    return new ClientContext(database, user, version, roams, tracker);
   }
 
   public ClientContext roaming() {
-    return new ClientContext(database, user, layoutVersion, /* roams= */ true);
+    return new ClientContext(database, user, layoutVersion, /* roams= */ true, tracker);
   }
 
   public ClientContext withDatabase(int selected) {
-    return new ClientContext(selected, user, layoutVersion, roams);
+    return new ClientContext(selected, user, layoutVersion, roams, tracker);
   }
 
   public ClientContext withUser(String name) {
-    return new ClientContext(database, name, layoutVersion, roams);
+    return new ClientContext(database, name, layoutVersion, roams, tracker);
+  }
+
+  public ClientContext trackedAs(long id) {
+    return new ClientContext(database, user, layoutVersion, roams, id);
   }
 }

@@ -2,9 +2,12 @@ package io.starling.node.command;
 
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.Programs;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.Reply;
+import io.starling.storage.entry.Key;
 import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -25,6 +28,12 @@ public interface CommandServices {
 
   /** Tells a blocked client's node to try again. The message may be lost. */
   default void wake(WaiterId waiter) {}
+
+  /** Sends a notice ahead of this loop's later replies to that node. It may be lost. */
+  default void sendNotice(NodeId to, ChangeNotice notice) {}
+
+  /** A script of one of this node's connections has read keys that its transaction has locked. */
+  default void trackReads(long tracker, List<Key> keys) {}
 
   /** Whether a live import keeps {@link SegmentView#nowMillis} in the past. */
   default boolean isClockHeld() {

@@ -1,6 +1,7 @@
 package io.starling.node.command;
 
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.observe.ChangeFeed;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.observe.WatchTable;
@@ -14,6 +15,13 @@ public interface PrimaryState {
   WatchTable watches();
 
   WaitQueues waits();
+
+  default ChangeFeed feed() {
+    throw new RefusedException("this segment cannot report its changes");
+  }
+
+  /** The running request applies changes that the {@link #feed} has reported before. */
+  default void markReported() {}
 
   /** The error that a command which needs memory would get now; null if it may run. */
   @Nullable Reply memoryRefusal();

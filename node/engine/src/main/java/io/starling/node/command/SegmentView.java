@@ -112,6 +112,11 @@ public interface SegmentView {
     return true;
   }
 
+  /** A script of a connection with a {@link ClientContext#tracker} reads these keys. */
+  default void trackReads(List<Key> keys) {
+    services().trackReads(context().tracker(), keys);
+  }
+
   default void countExpiredFields(int count) {}
 
   Pages pages();

@@ -12,6 +12,7 @@ import io.starling.node.command.Pages;
 import io.starling.node.command.PrimaryState;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.SegmentView.ScanStep;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
@@ -222,6 +223,14 @@ public final class CommandView implements SegmentView {
   @Override
   public void countExpiredFields(int count) {
     heads.countExpiredFields(count);
+  }
+
+  @Override
+  public void trackReads(List<Key> keys) {
+    sawWhole |= primary == null;
+    if (primary != null) {
+      primary.feed().publish(ChangeNotice.Kind.READ, context.tracker(), keys);
+    }
   }
 
   public int expiredFields() {

@@ -9,6 +9,7 @@ import static io.starling.node.client.connection.ConnectionCommand.answering;
 
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
+import io.starling.node.client.connection.ReadTracking;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.client.reply.ReplyMode;
@@ -146,21 +147,24 @@ final class ClientCommands {
         + Subscriber.clientFields(connection)
         + " multi=%d qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=%d obl=0 oll=%d omem=0 tot-mem=0"
             .formatted(session.queuedCount(), session.queuedBytes(), connection.waitingCount())
-        + " events=r cmd=%s user=%s redir=-1 resp=%d lib-name=%s lib-ver=%s\n"
+        + " events=r cmd=%s user=%s redir=%d resp=%d lib-name=%s lib-ver=%s\n"
             .formatted(
                 session.lastCommandName(),
                 session.context().user(),
+                session.trackingRedirect(),
                 session.version().number(),
                 session.libraryName(),
                 session.libraryVersion());
   }
 
   private static String flags(Connection connection) {
+    ReadTracking tracking = connection.session().tracking();
     String flags =
         (connection.isMonitor() ? "O" : "")
             + (Subscriber.of(connection) != null ? "P" : "")
             + (connection.session().transaction() != null ? "x" : "")
-            + (connection.session().isBlocked() ? "b" : "");
+            + (connection.session().isBlocked() ? "b" : "")
+            + (tracking == null ? "" : tracking.flags());
     return flags.isEmpty() ? "N" : flags;
   }
 

@@ -7,6 +7,7 @@ import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.connection.QueuedDispatch;
+import io.starling.node.client.connection.ReadTracking;
 import io.starling.node.client.connection.RequestSizes;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.keys.KeyRouting;
@@ -242,6 +243,7 @@ final class CommandDispatch {
         && (connection.moreFollows() || connection.handle().waitingCount() > 0)) {
       session.notePipelining();
     }
+    track(session, command, arguments, /* queued= */ false);
     ConnectionCommand evaluator = evaluatorsById[command.id()];
     if (evaluator != null) {
       evaluator.run(connection.handle(), arguments, reply);
@@ -259,6 +261,14 @@ final class CommandDispatch {
       }
       case ExecutionScope.ByConnection byConnection ->
           reply.receive(CommandErrors.unknownCommand(arguments));
+    }
+  }
+
+  private static void track(
+      Session session, Command command, List<byte[]> arguments, boolean queued) {
+    ReadTracking tracking = session.tracking();
+    if (tracking != null) {
+      tracking.beforeCommand(command, arguments, queued);
     }
   }
 
@@ -329,6 +339,7 @@ final class CommandDispatch {
     public void started(Command command, List<byte[]> arguments) {
       connection.activity().evaluates(command);
       connection.activity().publish(command, arguments, null);
+      track(connection.session(), command, arguments, /* queued= */ true);
       if (command.scope() instanceof ExecutionScope.BySegment) {
         connection.session().noteKeyCommand(command, arguments);
       }

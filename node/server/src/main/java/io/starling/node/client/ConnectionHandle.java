@@ -179,7 +179,10 @@ record ConnectionHandle(
 
   @Override
   public List<Connection> all() {
-    return port.directory().all().stream().map(ClientConnection::handle).toList();
+    return port.directory().all().stream()
+        .filter(other -> !other.isKilled())
+        .map(ClientConnection::handle)
+        .toList();
   }
 
   @Override
@@ -217,5 +220,15 @@ record ConnectionHandle(
   public void stream(byte[] bytes, Consumer<Boolean> sent) {
     connection.end();
     replies.stream(bytes, sent);
+  }
+
+  @Override
+  public long requestCount() {
+    return replies.requestCount();
+  }
+
+  @Override
+  public boolean isEnding() {
+    return connection.isEnding();
   }
 }

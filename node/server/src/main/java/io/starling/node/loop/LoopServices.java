@@ -7,12 +7,14 @@ import io.starling.node.command.Outgrown;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.SegmentCut;
 import io.starling.node.command.engine.Programs;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.forwarding.AdmissionQueue;
 import io.starling.node.load.EvaluationTimer;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -26,6 +28,7 @@ final class LoopServices extends NodeCommandServices {
 
   private final Executor loop;
   private final NodeClock clock;
+  private final OutgoingNotices notices;
   private final Runnable beforeOutput;
   private final ScriptStatistics scriptStatistics;
   private final Executor scriptLog;
@@ -41,8 +44,10 @@ final class LoopServices extends NodeCommandServices {
       Executor loop,
       RequestDeadline deadline,
       NodeClock clock,
-      Runnable beforeOutput) {
+      Runnable beforeOutput,
+      OutgoingNotices notices) {
     super(node);
+    this.notices = notices;
     this.beforeOutput = beforeOutput;
     this.clock = clock;
     this.deadline = deadline;
@@ -59,6 +64,11 @@ final class LoopServices extends NodeCommandServices {
   @Override
   public void wake(WaiterId waiter) {
     node.wakeUps().send(waiter);
+  }
+
+  @Override
+  public void sendNotice(NodeId to, ChangeNotice notice) {
+    notices.add(to, notice);
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.starling.node.command.CommandServices;
 import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.EventClass;
 import io.starling.node.command.LargeLimits;
+import io.starling.storage.entry.Key;
 import io.starling.storage.id.KnownLayout;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -57,5 +58,10 @@ abstract class NodeCommandServices implements CommandServices {
   @Override
   public final long subscriberEstimate(byte[] channel, boolean sharded, LongConsumer work) {
     return node.publisher().localReceivers(channel, sharded, work);
+  }
+
+  @Override
+  public final void trackReads(long tracker, List<Key> keys) {
+    node.tracking().readByScript(tracker, keys);
   }
 }

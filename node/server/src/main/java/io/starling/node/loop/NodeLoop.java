@@ -96,15 +96,24 @@ public final class NodeLoop {
     LoopBuffers buffers = context.disk().attach(place, eventLoop, context.clock().monotonicNanos());
     this.buffer = buffers.stores();
     this.journal = buffers.journal();
+    OutgoingNotices notices = new OutgoingNotices(place.self(), context, eventLoop);
     this.peers =
-        new PeerSender(context.transport(), eventLoop, context.services().level(), journal::flush);
+        new PeerSender(
+            context.transport(),
+            eventLoop,
+            context.services().level(),
+            () -> {
+              journal.flush();
+              notices.flush();
+            });
     RequestDeadline deadline =
         new RequestDeadline(
             context.replicas().lease().length(),
             context.clock()::monotonicNanos,
             this::isReplicated);
     LoopServices services =
-        new LoopServices(context.services(), eventLoop, deadline, context.clock(), journal::flush);
+        new LoopServices(
+            context.services(), eventLoop, deadline, context.clock(), journal::flush, notices);
     this.output =
         new LoopOutput(
             eventLoop,

@@ -9,6 +9,7 @@ import io.starling.node.level.NodeLevel;
 import io.starling.node.pubsub.EffectPublisher;
 import io.starling.node.script.Scripting;
 import io.starling.node.snapshot.Snapshots;
+import io.starling.node.tracking.NoticeReceiver;
 import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.id.KnownLayout;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ public record NodeServices(
     KnownLayout layouts,
     Scripting scripting,
     WakeUps wakeUps,
+    NoticeReceiver tracking,
     Snapshots snapshots,
     EffectPublisher publisher,
     Function<Executor, ScriptStatistics> scriptStatistics,

@@ -17,6 +17,7 @@ import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.pubsub.PubSubService;
 import io.starling.node.client.script.ScriptExtension;
 import io.starling.node.client.server.Parameter;
+import io.starling.node.client.tracking.TrackingService;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.loop.NodeLoops;
@@ -34,6 +35,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** Wires the two Redis ports: the extensions of a connection, and the parameters of CONFIG. */
 final class ClientServer {
@@ -41,6 +43,7 @@ final class ClientServer {
   private final NodeServices services;
 
   private final PubSubService pubSub;
+  private final TrackingService tracking;
   private final MemoryBudget memory;
   private final NodeFacts facts;
   private final ClientSettings settings;
@@ -61,10 +64,16 @@ final class ClientServer {
         new PubSubService(
             data.broker(), services.catalog(), disk.level(), parts.settings().keyspaceEvents());
     data.broker().start(disk.nodeId(), parts.membership());
+    this.tracking = new TrackingService(data.tracker(), disk.level(), random);
     this.memory = new MemoryBudget(Runtime.getRuntime().maxMemory(), services.memory());
     this.facts =
         new NodeFacts(
-            disk.nodeId(), control.picture(), parts.quota(), loops, services, pubSub::info);
+            disk.nodeId(),
+            control.picture(),
+            parts.quota(),
+            loops,
+            services,
+            () -> Stream.concat(pubSub.info().stream(), tracking.info().stream()).toList());
     this.settings =
         new ClientSettings(
             parts.settings(),
@@ -152,6 +161,7 @@ final class ClientServer {
     all.add(new LoadHistoryExtension(history::restore));
     all.addAll(pubSub.extensions());
     all.add(sentinel.extension());
+    all.add(tracking);
     all.add(importHold);
     return all;
   }
@@ -160,6 +170,7 @@ final class ClientServer {
     List<Parameter> all = new ArrayList<>(EncodingParameters.of(services.encodings()));
 
     all.add(pubSub.parameter());
+    all.add(tracking.parameter());
     all.add(Parameter.fixed("segment-layout", () -> services.layouts().get().toText()));
     all.addAll(MoveParameters.of(control.loop().throttle()));
     all.add(importHold.parameter(services.level()));
@@ -169,6 +180,7 @@ final class ClientServer {
   void registerGauges(ClusterPicture picture) {
     NodeMetrics metrics = parts.metrics();
     pubSub.register(metrics);
+    tracking.register(metrics);
     NodeGauges.register(metrics, picture, facts);
     TransactionGauges.register(metrics, parts.loops(), services.memory());
     metrics.gauge(

@@ -7,6 +7,7 @@ import io.starling.node.acl.AccessControl;
 import io.starling.node.acl.Passwords;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.stats.CommandStatistics;
+import io.starling.node.client.tracking.Tracker;
 import io.starling.node.command.LargeLimits;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.disk.DataDisk;
@@ -50,6 +51,7 @@ final class DataPlane {
   private final KnownConfigurations configurations;
   private final ReplicatedCatalog catalog;
   private final Broker broker;
+  private final Tracker tracker;
   private final SnapshotService snapshots;
   private final AtomicReference<LargeLimits> largeLimits;
   private final NodeServices services;
@@ -81,7 +83,10 @@ final class DataPlane {
             WireSettings.disk(settings).reserveBytes(),
             memory);
     this.largeLimits = new AtomicReference<>(settings.largeRequests().limits());
-    this.services = newServices(settings, layout, random, memory);
+    KnownLayout layouts = new KnownLayout(layout);
+    this.tracker =
+        new Tracker(disk.nodeId(), layouts, () -> loops().router(), eventLoops.iterator().next());
+    this.services = newServices(settings, layouts, random, memory);
     LoopContext context =
         new LoopContext(
             clock,
@@ -98,16 +103,17 @@ final class DataPlane {
   }
 
   private NodeServices newServices(
-      NodeSettings settings, SegmentLayout layout, SecureRandom random, RequestMemory memory) {
+      NodeSettings settings, KnownLayout layouts, SecureRandom random, RequestMemory memory) {
     Passwords configured =
         Passwords.ofSetting(settings.security().password(), settings.security().legacyPassword());
     return new NodeServices(
         disk.level(),
         catalog,
         AccessControl.following(catalog, configured, InstantSource.system(), random::nextLong),
-        new KnownLayout(layout),
+        layouts,
         ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
         new WakeUps(disk.nodeId(), transport),
+        tracker,
         snapshots.snapshots(),
         broker,
         commands::ofScripts,
@@ -143,6 +149,7 @@ final class DataPlane {
     }
     loops.all().forEach(loop -> TurningLoops.inTurn(loop, loop::start));
     loops.listenTo(transport);
+    tracker.listenTo(transport);
   }
 
   /** Stops the loops, and then the catalog that they use. */
@@ -165,6 +172,10 @@ final class DataPlane {
 
   ReplicatedCatalog catalog() {
     return catalog;
+  }
+
+  Tracker tracker() {
+    return tracker;
   }
 
   Broker broker() {

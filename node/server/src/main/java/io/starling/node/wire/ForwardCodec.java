@@ -58,7 +58,8 @@ public final class ForwardCodec {
             .setResumes(forward.resumes())
             .setDatabase(request.context().database())
             .setLayoutVersion(request.context().layoutVersion())
-            .setRoams(request.context().roams());
+            .setRoams(request.context().roams())
+            .setTracker(request.context().tracker());
     if (!request.context().user().equals(ClientContext.DEFAULT.user())) {
       proto.setUser(request.context().user());
     }
@@ -143,7 +144,8 @@ public final class ForwardCodec {
                 proto.getDatabase(),
                 proto.hasUser() ? proto.getUser() : ClientContext.DEFAULT.user(),
                 proto.getLayoutVersion(),
-                proto.getRoams()));
+                proto.getRoams(),
+                proto.getTracker()));
   }
 
   private static DetourProto toProto(FollowerRead followerRead) {

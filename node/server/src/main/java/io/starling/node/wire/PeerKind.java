@@ -56,5 +56,8 @@ public final class PeerKind {
   /** Small replication and forwarding messages of one loop turn, from feature level 2. */
   public static final int BUNDLE = MessageKind.FIRST_FREE + 20;
 
+  /** Change notices for client-side caches, from feature level 3. */
+  public static final int CHANGE_NOTICES = MessageKind.FIRST_FREE + 21;
+
   private PeerKind() {}
 }

@@ -132,6 +132,7 @@ final class JournalledLoops implements AutoCloseable {
             new KnownLayout(LAYOUT),
             /* scripting= */ null,
             /* wakeUps= */ null,
+            /* tracking= */ null,
             /* snapshots= */ null,
             new Publisher(),
             loop -> ScriptStatistics.NONE,

@@ -104,11 +104,18 @@ final class SpanningView implements SegmentView {
             Reply.failure(ErrorCode.OOM, "too many replicas have reached 'maxmemory'"));
       }
       SortedMap<Integer, Supplier<Changes>> changes = new TreeMap<>();
-      heads.changedSegments().forEach(segment -> changes.put(segment, export.apply(segment)));
+      heads
+          .changedSegments()
+          .forEach(segment -> changes.put(segment, withTracker(export.apply(segment))));
       return new Evaluated(reply, changes, effects);
     } catch (LimitExceededException exceeded) {
       return Evaluated.of(Reply.failure(exceeded.code(), String.valueOf(exceeded.getMessage())));
     }
+  }
+
+  private Supplier<Changes> withTracker(Supplier<Changes> changes) {
+    long tracker = context.tracker();
+    return tracker == 0 ? changes : () -> changes.get().toBuilder().setTracker(tracker).build();
   }
 
   SpanningHeads heads() {

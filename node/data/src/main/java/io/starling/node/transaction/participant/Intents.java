@@ -1,6 +1,8 @@
 package io.starling.node.transaction.participant;
 
 import com.google.protobuf.ByteString;
+import io.starling.node.command.observe.ChangeFeed;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.paged.PageExtent;
 import io.starling.node.keyspace.Change;
 import io.starling.node.keyspace.CommandView;
@@ -15,6 +17,7 @@ import io.starling.node.transaction.proto.TransactionProto.Page;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.keyspace.TransactionId;
 import io.starling.storage.keyspace.TransactionRecord;
@@ -40,6 +43,23 @@ final class Intents {
       entries.putSystem(
           intent.keyOfPart(from / PART_BYTES),
           Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + PART_BYTES)));
+    }
+  }
+
+  /**
+   * Invalidates caches before the client gets its reply. That is not too early: reads wait for the
+   * intent.
+   */
+  static void report(ChangeFeed feed, Changes changes) {
+    if (feed.hasSubscribers() && changes.getKeysCount() > 0) {
+      feed.publish(
+          ChangeNotice.Kind.CHANGED,
+          changes.getTracker(),
+          changes.getKeysList().stream()
+              .map(KeyChange::getName)
+              .filter(name -> name.getDatabase() != DatabaseMap.STAGING_DATABASE)
+              .map(name -> Steps.decode(name).key())
+              .toList());
     }
   }
 
@@ -93,6 +113,7 @@ final class Intents {
 
   /** Applies all changes, or the next part of their log. Returns whether none is left. */
   static boolean apply(CommandView view, TransactionId id, Changes changes) {
+    view.setContext(view.context().trackedAs(changes.getTracker()));
     Staging staging = new Staging(view, id);
     applyPart(view, staging, changes.hasLog() ? staging.takePart() : changes);
     return !changes.hasLog() || !staging.hasLog();

@@ -252,6 +252,7 @@ public final class Participant {
     LayoutLock layout = grant.layout();
     if (layout != null) {
       layout.install(view);
+      view.primary().feed().interrupt();
     }
   }
 
@@ -353,6 +354,7 @@ public final class Participant {
                 .build()
             : changes;
     Intents.store(view.storedEntries(), intent, stored);
+    Intents.report(view.primary().feed(), changes);
     grant.prepared(intent, changes);
   }
 
@@ -392,6 +394,9 @@ public final class Participant {
       return StepStatus.PENDING.reply();
     } else {
       installLayout(view, grant);
+      if (!grant.hasLog()) {
+        view.primary().markReported();
+      }
     }
     Intents.remove(view.storedEntries(), intent);
     return Reply.OK;

@@ -211,6 +211,12 @@ public final class KeyspaceCommands {
               .acl(KEYSPACE, DANGEROUS)
               .onClusterPort(arguments -> "SWAPDB is not allowed in cluster mode"));
 
+  /**
+   * {@code segment.track NODE} subscribes to changes. It answers the epoch, the number of the
+   * latest notice and the version of the layout.
+   */
+  public static final String SEGMENT_TRACK = "segment.track";
+
   public static final List<Command> ROWS =
       Stream.of(ON_KEYS, ON_SIZES, SEARCHES, ON_DATABASES).flatMap(List::stream).toList();
 
@@ -228,6 +234,7 @@ public final class KeyspaceCommands {
           internal(SEGMENT_COUNT, 1, READ_FAST, WholeSegment::count).traits(LEVEL_ONE),
           internal(SEGMENT_STATS, 1, READ_FAST, WholeSegment::stats)
               .traits(LEVEL_ONE, UNMETERED, STATISTICS),
+          internal(SEGMENT_TRACK, 2, READ_FAST, WholeSegment::track).traits(UNMETERED),
           internal(Misrouted.QUERY, 2, READ_FAST, WholeSegment::layout).traits(UNMETERED),
           internal(Misrouted.DROP_FOREIGN, 3, EDIT_SLOW, WholeSegment::dropForeign)
               .traits(BOUNDED_BY_SIZE),

@@ -1,15 +1,19 @@
 package io.starling.node.command.keyspace;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.SegmentView.ScanStep;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.observe.ChangeFeed;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.HashSlot;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -63,6 +67,21 @@ final class WholeSegment {
             (key, type) -> latest.segmentOfKey(key.bytes()) != segment);
     step.keys().forEach(view::delete);
     return Reply.number(step.nextCursor());
+  }
+
+  /** See {@link KeyspaceCommands#SEGMENT_TRACK}. */
+  static Reply track(SegmentView view, List<byte[]> arguments) {
+    ChangeFeed feed = view.primary().feed();
+    NodeId node;
+    try {
+      node = NodeId.parse(new String(arguments.get(1), US_ASCII));
+    } catch (IllegalArgumentException malformed) {
+      throw RefusedException.syntaxError();
+    }
+    return Reply.array(
+        Reply.number(feed.epoch()),
+        Reply.number(feed.subscribe(node)),
+        Reply.number(view.layout().version()));
   }
 
   static Reply count(SegmentView view, List<byte[]> arguments) {

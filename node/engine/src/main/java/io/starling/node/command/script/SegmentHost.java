@@ -15,6 +15,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.stream.StreamCommands;
 import io.starling.storage.entry.Entry;
+import io.starling.storage.entry.Key;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,9 @@ final class SegmentHost implements ScriptHost {
     }
     if (command.is(CommandFlag.WRITE)) {
       memoryRefusal = null;
+    }
+    if (view.context().tracker() != 0 && command.is(CommandFlag.READONLY)) {
+      view.trackReads(command.keys().keysOf(arguments).stream().map(Key::of).toList());
     }
     statistics.started();
     Reply reply = nested.evaluate(view, command, arguments);

@@ -41,6 +41,9 @@ public enum Trait {
   IRREGULAR_REPLIES,
   /** A RESP2 connection may send it while it has subscriptions. */
   ALLOWED_WHILE_SUBSCRIBED,
+  /** An earlier CLIENT CACHING applies to the command after it. */
+  KEEPS_CACHING_MARK,
+
   /** Its first argument is a script, which later commands may name by its digest. */
   CARRIES_SCRIPT_SOURCE,
   /** Its first argument is the digest of a script. */

@@ -107,6 +107,23 @@ final class ConnectionRows {
       local("client|no-touch", 3, ANY_TIME.and(NOSCRIPT))
           .since("7.2.0", "Accepted but has no effect.")
           .noTips(),
+      local("client|tracking", -3, ANY_TIME.and(NOSCRIPT))
+          .since("6.0.0", "Turns invalidations for a client-side cache on or off.")
+          .noTips()
+          .syntax("ON|OFF [REDIRECT <id>] [BCAST|OPTIN|OPTOUT] [PREFIX <prefix> ...] [NOLOOP]"),
+      local("client|caching", 3, ANY_TIME.and(NOSCRIPT))
+          .since("6.0.0", "Says whether the next command is tracked.")
+          .noTips()
+          .syntax("YES|NO")
+          .traits(Trait.KEEPS_CACHING_MARK),
+      local("client|getredir", 2, ANY_TIME.and(NOSCRIPT))
+          .since("6.0.0", "Returns the connection that gets the invalidations.")
+          .noTips()
+          .traits(Trait.KEEPS_CACHING_MARK),
+      local("client|trackinginfo", 2, ANY_TIME.and(NOSCRIPT))
+          .since("6.2.0", "Describes the connection's tracking.")
+          .noTips()
+          .traits(Trait.KEEPS_CACHING_MARK),
       local("client|levels", -2, ANY_TIME.and(NOSCRIPT))
           .since("7.0.0", "Gets or sets the write and read consistency levels.")
           .noTips(),

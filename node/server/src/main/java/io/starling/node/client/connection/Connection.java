@@ -79,6 +79,12 @@ public interface Connection {
    */
   void stream(byte[] bytes, Consumer<Boolean> sent);
 
+  /** How many requests it has taken, with the one being dispatched. */
+  long requestCount();
+
+  /** Whether it is closed, or will be after its last reply. */
+  boolean isEnding();
+
   void setReplyMode(ReplyMode mode);
 
   /** Returns to the state of a new connection. */

@@ -49,6 +49,7 @@ public final class Session implements Caller {
 
   private boolean readsFromMembers;
   private @Nullable CommandQueue transaction;
+  private @Nullable ReadTracking tracking;
   private boolean blocked;
   private boolean asking;
   private boolean pipelines;
@@ -134,7 +135,27 @@ public final class Session implements Caller {
 
   @Override
   public Levels levels() {
-    return levels;
+    // A stale value could arrive after its invalidation.
+    return tracking == null || levels.read() == ReadLevel.PRIMARY
+        ? levels
+        : new Levels(levels.write(), ReadLevel.PRIMARY);
+  }
+
+  /** Null without CLIENT TRACKING. */
+  public @Nullable ReadTracking tracking() {
+    return tracking;
+  }
+
+  /** See {@link ClientContext#tracker} for the id. */
+  public void track(@Nullable ReadTracking changed, long id) {
+    tracking = changed;
+    context = context.trackedAs(id);
+  }
+
+  /** As CLIENT GETREDIR answers. */
+  public long trackingRedirect() {
+    ReadTracking current = tracking;
+    return current == null ? -1 : current.redirect();
   }
 
   @Override
@@ -158,7 +179,7 @@ public final class Session implements Caller {
 
   @Override
   public long orderOf(Command command) {
-    boolean mayBeStale = levels.read() == ReadLevel.ONE && command.is(CommandFlag.READONLY);
+    boolean mayBeStale = levels().read() == ReadLevel.ONE && command.is(CommandFlag.READONLY);
     return mayBeStale ? SegmentRequest.UNORDERED : connection;
   }
 
@@ -237,9 +258,16 @@ public final class Session implements Caller {
     }
   }
 
-  /** Whether its commands are simply run: it is in no transaction, and has not sent ASKING. */
+  /**
+   * Whether its commands are simply run: it is in no transaction, has not sent ASKING, and tracks
+   * no reads.
+   */
   public boolean isPlain() {
-    return authenticated && transaction == null && !refusing && !asking;
+    return authenticated
+        && transaction == null
+        && !refusing
+        && !asking
+        && (tracking == null || tracking.ignoresCommands());
   }
 
   public void ask() {

@@ -129,6 +129,10 @@ public final class ReplyStream {
     return nextSequence++;
   }
 
+  public long requestCount() {
+    return nextSequence;
+  }
+
   ReplyReservations reservations() {
     return reservations;
   }

@@ -31,8 +31,11 @@ public final class BundleFormat {
 
   static final int ROAMS = 2;
 
+  /** The tracker follows, before any database and user. */
+  static final int NAMES_TRACKER = 4;
+
   /** The bits from here on are the version of the layout. */
-  static final int VERSION_SHIFT = 2;
+  static final int VERSION_SHIFT = 3;
 
   private BundleFormat() {}
 }

@@ -116,11 +116,15 @@ public final class BundleReader {
   private ClientContext context(long number) throws IOException {
     int version = (int) (number >>> BundleFormat.VERSION_SHIFT);
     boolean roams = (number & BundleFormat.ROAMS) != 0;
+    long tracker = (number & BundleFormat.NAMES_TRACKER) != 0 ? in.readFixed64() : 0;
     if ((number & BundleFormat.NAMES_DATABASE) != 0) {
-      return new ClientContext(in.readUInt32(), in.readStringRequireUtf8(), version, roams);
+      return new ClientContext(
+          in.readUInt32(), in.readStringRequireUtf8(), version, roams, tracker);
     }
-    if (unnamed.layoutVersion() != version || unnamed.roams() != roams) {
-      unnamed = new ClientContext(0, unnamed.user(), version, roams);
+    if (unnamed.layoutVersion() != version
+        || unnamed.roams() != roams
+        || unnamed.tracker() != tracker) {
+      unnamed = new ClientContext(0, unnamed.user(), version, roams, tracker);
     }
     return unnamed;
   }

@@ -138,7 +138,11 @@ public final class BundleWriter {
     out.writeUInt64NoTag(
         ((long) context.layoutVersion() << BundleFormat.VERSION_SHIFT)
             | (context.roams() ? BundleFormat.ROAMS : 0)
+            | (context.tracker() != 0 ? BundleFormat.NAMES_TRACKER : 0)
             | (named ? BundleFormat.NAMES_DATABASE : 0));
+    if (context.tracker() != 0) {
+      out.writeFixed64NoTag(context.tracker());
+    }
     if (named) {
       out.writeUInt32NoTag(context.database());
       out.writeStringNoTag(context.user());

@@ -1,0 +1,133 @@
+package io.starling.node.tracking;
+
+import io.starling.node.command.observe.ChangeNotice;
+import io.starling.storage.id.SegmentLayout;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+
+/**
+ * Keeps a node subscribed to the change feeds of all segments. Notices make invalidation fast, and
+ * renewals make it certain: each is a linearizable read of the feed's position. Whatever cannot be
+ * accounted for invalidates the segment.
+ */
+public final class FeedSubscriptions {
+  public static final Duration TICK = Duration.ofMillis(100);
+  public static final Duration RENEWAL = Duration.ofSeconds(1);
+
+  /** A segment that has answered no renewal of this age is invalidated, again and again. */
+  public static final Duration SILENCE_MAX = Duration.ofSeconds(3);
+
+  private static final int RENEWALS_PER_TICK_MAX = 2_048;
+
+  private static final class Feed {
+    private long epoch = -1;
+    private long sequence;
+    private boolean renewing;
+    private long askedNanos;
+    private long renewAtNanos;
+    private long distrustAtNanos;
+  }
+
+  private final TrackingTable table;
+  private final IntConsumer renew;
+  private final List<Feed> feeds = new ArrayList<>();
+  private long gaps;
+
+  /**
+   * @param renew sends a renewal to a segment. Later, either {@link #renewed} or {@link #failed}
+   *     must follow
+   */
+  public FeedSubscriptions(TrackingTable table, IntConsumer renew) {
+    this.table = table;
+    this.renew = renew;
+  }
+
+  /** Whether every segment has been heard since {@link #suspend}. */
+  public boolean isEstablished() {
+    return !feeds.isEmpty() && feeds.stream().allMatch(feed -> feed.epoch >= 0);
+  }
+
+  /** How often a segment was invalidated because its notices may have been missed. */
+  public long gaps() {
+    return gaps;
+  }
+
+  /** Ticks stop, since no client is left. */
+  public void suspend() {
+    feeds.forEach(feed -> feed.epoch = -1);
+  }
+
+  public void tick(SegmentLayout layout, long nowNanos) {
+    table.tick(layout);
+    while (feeds.size() < layout.segmentCount()) {
+      Feed added = new Feed();
+      added.renewAtNanos = nowNanos;
+      added.distrustAtNanos = nowNanos;
+      feeds.add(added);
+    }
+    int left = RENEWALS_PER_TICK_MAX;
+    for (int segment = 0; segment < feeds.size(); segment++) {
+      Feed feed = feeds.get(segment);
+      if (nowNanos - feed.distrustAtNanos >= 0) {
+        feed.distrustAtNanos = nowNanos + RENEWAL.toNanos();
+        invalidate(segment);
+      }
+      if (!feed.renewing && nowNanos - feed.renewAtNanos >= 0 && left-- > 0) {
+        ask(segment, nowNanos);
+      }
+    }
+  }
+
+  private void ask(int segment, long nowNanos) {
+    Feed feed = feeds.get(segment);
+    feed.renewing = true;
+    feed.askedNanos = nowNanos;
+    feed.renewAtNanos = nowNanos + RENEWAL.toNanos();
+    renew.accept(segment);
+  }
+
+  public void renewed(int segment, long epoch, long sequence) {
+    Feed feed = feeds.get(segment);
+    feed.renewing = false;
+    feed.distrustAtNanos = feed.askedNanos + SILENCE_MAX.toNanos();
+    skipTo(segment, epoch, sequence);
+  }
+
+  public void failed(int segment) {
+    feeds.get(segment).renewing = false;
+  }
+
+  public void receive(ChangeNotice notice, long nowNanos) {
+    int segment = notice.segment();
+    if (segment >= feeds.size()) {
+      return;
+    }
+    Feed feed = feeds.get(segment);
+    skipTo(segment, notice.epoch(), notice.sequence() - 1);
+    feed.sequence = Math.max(feed.sequence, notice.sequence());
+    table.apply(notice);
+    if (notice.kind() == ChangeNotice.Kind.INTERRUPTED) {
+      feed.renewAtNanos = nowNanos;
+      if (!feed.renewing) {
+        ask(segment, nowNanos);
+      }
+    }
+  }
+
+  /** Reads that begin after this see all changes up to the position. */
+  private void skipTo(int segment, long epoch, long sequence) {
+    Feed feed = feeds.get(segment);
+    if (epoch != feed.epoch || sequence > feed.sequence) {
+      invalidate(segment);
+      feed.epoch = epoch;
+      feed.sequence = sequence;
+    }
+  }
+
+  private void invalidate(int segment) {
+    gaps += feeds.get(segment).epoch < 0 ? 0 : 1;
+    table.invalidateSegment(segment);
+  }
+}

@@ -1,0 +1,93 @@
+package io.starling.node.tracking;
+
+import io.starling.storage.entry.Key;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+
+/**
+ * Places the invalidations of one connection among its replies. An invalidation can overtake the
+ * reply to a read of the old value, which the client would then keep. So it is repeated after the
+ * reads of its keys that are in flight.
+ *
+ * <p>Requests are numbered from 1, and answered in order.
+ */
+public final class InvalidationOrder {
+  private static final int SLOTS = 128;
+
+  /** More than this is replaced by the invalidation of all keys. */
+  private static final long HELD_BYTES_MAX = 1 << 20;
+
+  private record Held(Invalidation invalidation, long afterRequest) {}
+
+  private final Consumer<Invalidation> output;
+  private final long[] lastReadByHash = new long[SLOTS];
+  private final Queue<Held> held = new ArrayDeque<>();
+  private long heldBytes;
+  private long lastRead;
+  private long lastScript;
+
+  public InvalidationOrder(Consumer<Invalidation> output) {
+    this.output = output;
+  }
+
+  public void noteRead(List<Key> keys, long request) {
+    keys.forEach(key -> lastReadByHash[slotOf(key)] = request);
+    lastRead = request;
+  }
+
+  /** A script may read any key. */
+  public void noteScript(long request) {
+    lastScript = request;
+    lastRead = request;
+  }
+
+  /** As in Redis, a client that waits for its own write gets the reply first. */
+  public void offer(Invalidation invalidation, long requests, long answered) {
+    if (invalidation.own() && requests == answered + 1) {
+      hold(invalidation, requests);
+      return;
+    }
+    output.accept(invalidation);
+    long last = invalidation.keys().isEmpty() ? lastRead : lastScript;
+    for (Key key : invalidation.keys()) {
+      last = Math.max(last, lastReadByHash[slotOf(key)]);
+    }
+    if (last > answered) {
+      hold(invalidation, last);
+    }
+  }
+
+  private void hold(Invalidation invalidation, long afterRequest) {
+    heldBytes += invalidation.bytes();
+    held.add(new Held(invalidation, afterRequest));
+    if (heldBytes > HELD_BYTES_MAX) {
+      held.clear();
+      heldBytes = 0;
+      hold(Invalidation.ALL, Math.max(lastRead, afterRequest));
+    }
+  }
+
+  /** The replies up to this request have been written. */
+  public void answered(long request) {
+    while (!held.isEmpty() && held.element().afterRequest() <= request) {
+      Invalidation next = held.remove().invalidation();
+      heldBytes -= next.bytes();
+      output.accept(next);
+    }
+  }
+
+  public boolean isHolding() {
+    return !held.isEmpty();
+  }
+
+  /** Sends copies of all that is held, because a reply takes long. */
+  public void sendEarly() {
+    held.forEach(each -> output.accept(each.invalidation()));
+  }
+
+  private static int slotOf(Key key) {
+    return Math.floorMod(key.placementHash(), SLOTS);
+  }
+}
