@@ -15,7 +15,15 @@ public enum EvictionPolicy {
   ALLKEYS_LFU,
 
   /** Of the keys with a deadline, the one that expires first. */
-  VOLATILE_TTL;
+  VOLATILE_TTL,
+  /** Any key. */
+  ALLKEYS_RANDOM,
+  /** Like {@link #ALLKEYS_LRU}, among the keys with a deadline. */
+  VOLATILE_LRU,
+  /** Like {@link #ALLKEYS_LFU}, among the keys with a deadline. */
+  VOLATILE_LFU,
+  /** Any key with a deadline. */
+  VOLATILE_RANDOM;
 
   /** The policy of this name, in lower case with hyphens, if there is one. */
   public static Optional<EvictionPolicy> named(String name) {
@@ -29,7 +37,20 @@ public enum EvictionPolicy {
 
   /** Whether the choice depends on how keys are used, so that uses are worth noting. */
   public boolean watchesUse() {
-    return this == ALLKEYS_LRU || this == ALLKEYS_LFU;
+    return this == ALLKEYS_LRU
+        || this == ALLKEYS_LFU
+        || this == VOLATILE_LRU
+        || this == VOLATILE_LFU;
+  }
+
+  /** Whether keys without a deadline are evicted too. */
+  public boolean takesAnyKey() {
+    return this == ALLKEYS_LRU || this == ALLKEYS_LFU || this == ALLKEYS_RANDOM;
+  }
+
+  /** Whether keys are evicted, but only those with a deadline. */
+  public boolean needsDeadline() {
+    return this != NOEVICTION && !takesAnyKey();
   }
 
   @Override

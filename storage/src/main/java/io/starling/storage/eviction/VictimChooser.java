@@ -25,15 +25,24 @@ public final class VictimChooser {
    */
   public static Optional<Key> choose(
       EvictionPolicy policy, List<Candidate> candidates, AccessSketch use, long nowMillis) {
+    List<Candidate> allowed =
+        policy.needsDeadline()
+            ? candidates.stream().filter(candidate -> candidate.header().expires()).toList()
+            : candidates;
     return switch (policy) {
       case NOEVICTION -> Optional.empty();
-      case ALLKEYS_LRU -> first(candidates, byIdleTime(use, nowMillis));
-      case ALLKEYS_LFU ->
-          first(candidates, byFrequency(use, nowMillis).thenComparing(byIdleTime(use, nowMillis)));
+      case ALLKEYS_LRU, VOLATILE_LRU -> first(allowed, byIdleTime(use, nowMillis));
+      case ALLKEYS_LFU, VOLATILE_LFU ->
+          first(allowed, byFrequency(use, nowMillis).thenComparing(byIdleTime(use, nowMillis)));
       case VOLATILE_TTL ->
           first(
-              candidates.stream().filter(candidate -> candidate.header().expires()).toList(),
-              Comparator.comparingLong(candidate -> candidate.header().expireAtMillis()));
+              allowed, Comparator.comparingLong(candidate -> candidate.header().expireAtMillis()));
+      // Each odd factor puts the hashes in another order.
+      case ALLKEYS_RANDOM, VOLATILE_RANDOM ->
+          first(
+              allowed,
+              Comparator.comparingLong(
+                  candidate -> candidate.key().placementHash() * (2 * nowMillis + 1)));
     };
   }
 

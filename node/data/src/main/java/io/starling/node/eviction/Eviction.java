@@ -100,11 +100,11 @@ public final class Eviction {
 
   /** Notes which keys a command used, and how much it wrote. */
   public void used(CommandView view, long nowNanos) {
+    if (use.isWatching() && view.context().touches()) {
+      use.used(view, nowNanos);
+    }
     if (!evicts()) {
       return;
-    }
-    if (use.isWatching()) {
-      use.used(view, nowNanos);
     }
     long bytes = view.changedBytes();
     written(bytes);
@@ -117,11 +117,16 @@ public final class Eviction {
    * The same, under a policy that evicts, for a command that used one key and made no {@linkplain
    * #isLargeWrite large write}.
    */
-  public void used(long keyHash, long writtenBytes, long nowNanos) {
-    if (use.isWatching()) {
+  public void used(long keyHash, long writtenBytes, boolean touches, long nowNanos) {
+    if (use.isWatching() && touches) {
       use.used(keyHash, nowNanos);
     }
-    written(writtenBytes);
+    written(evicts() ? writtenBytes : 0);
+  }
+
+  /** Whether {@link #used} does anything. */
+  public boolean observesUse() {
+    return evicts() || use.isWatching();
   }
 
   private void written(long bytes) {
@@ -137,9 +142,9 @@ public final class Eviction {
     return limit > 0 && bytes >= limit / LARGE_WRITE_DIVISOR && evicts();
   }
 
-  /** The accesses to a stored key; null unless the policy tracks them. */
-  public @Nullable KeyActivity activityOf(Key stored, long nowNanos) {
-    return use.isWatching() ? use.activityOf(stored, nowNanos) : null;
+  /** The accesses to a key. If the policy does not track them, that begins now. */
+  public KeyActivity activityOf(Key stored, long nowNanos) {
+    return use.activityOf(stored, nowNanos);
   }
 
   /** Evicts for a command that may need memory, and tells whether it must wait for more. */
@@ -263,7 +268,7 @@ public final class Eviction {
   private boolean canMakeRoom() {
     return evicts()
         && !stalled
-        && (quota.policy().watchesUse()
+        && (quota.policy().takesAnyKey()
             || quota.nodeEvictableKeys() > 0
             || quota.nodeGarbageBytes() > 0);
   }

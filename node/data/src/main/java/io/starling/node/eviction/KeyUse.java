@@ -17,12 +17,13 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks accesses to the keys of a loop's primaries, if the policy needs them. The sketch has a
- * single cell until then.
+ * Tracks accesses to the keys of a loop's primaries, if the policy needs them or a client has
+ * asked. The sketch has a single cell until then.
  */
 final class KeyUse {
   private static final int CELLS_MIN = 1 << 10;
   private static final int CELLS_MAX = 1 << 20;
+  private static final int CELLS_IF_ASKED = 1 << 18;
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private static final long PROTECTION_NANOS = 500_000_000;
@@ -32,7 +33,8 @@ final class KeyUse {
   private long protectedBytes;
   private long protectedAtNanos;
   private AccessSketch sketch = new AccessSketch(1, 0);
-  private boolean watching;
+  private boolean forPolicy;
+  private boolean asked;
 
   KeyUse(RandomGenerator random) {
     this.random = random;
@@ -40,16 +42,17 @@ final class KeyUse {
 
   /** Starts or stops tracking, as the policy requires. */
   void watch(EvictionPolicy policy, long entriesExpected, long nowNanos) {
-    if (policy.watchesUse() == watching) {
+    if (policy.watchesUse() == forPolicy) {
       return;
     }
-    watching = policy.watchesUse();
-    long cells = watching ? Math.clamp(entriesExpected, CELLS_MIN, CELLS_MAX) : 1;
+    forPolicy = policy.watchesUse();
+    asked = false;
+    long cells = forPolicy ? Math.clamp(entriesExpected, CELLS_MIN, CELLS_MAX) : 1;
     sketch = new AccessSketch(Math.toIntExact(Long.highestOneBit(cells)), millis(nowNanos));
   }
 
   boolean isWatching() {
-    return watching;
+    return forPolicy || asked;
   }
 
   /** A command on one key counts once, however often it has looked at the key or changed it. */
@@ -70,6 +73,10 @@ final class KeyUse {
   }
 
   KeyActivity activityOf(Key key, long nowNanos) {
+    if (!isWatching()) {
+      asked = true;
+      sketch = new AccessSketch(CELLS_IF_ASKED, millis(nowNanos));
+    }
     long hash = key.placementHash();
     return new KeyActivity(
         sketch.idleMillis(hash, millis(nowNanos)), sketch.frequency(hash, millis(nowNanos)));
@@ -78,7 +85,7 @@ final class KeyUse {
   /** Whether a key may have been used since the given time. */
   boolean isUsedSince(Key key, long thenNanos, long nowNanos) {
     long sinceMillis = millis(nowNanos) - millis(thenNanos);
-    return watching && sketch.idleMillis(key.placementHash(), millis(nowNanos)) < sinceMillis;
+    return forPolicy && sketch.idleMillis(key.placementHash(), millis(nowNanos)) < sinceMillis;
   }
 
   /**

@@ -45,7 +45,7 @@ final class VictimPool {
     if (copy == null) {
       return 0;
     }
-    return policy == EvictionPolicy.VOLATILE_TTL ? copy.expiringCount() : copy.keyCount();
+    return policy.needsDeadline() ? copy.expiringCount() : copy.keyCount();
   }
 
   /** Draws a segment, weighted by its evictable keys. At least one must have some. */
@@ -134,7 +134,7 @@ final class VictimPool {
     void addSlice(EvictableSegment segment) {
       RemovalWriter writer = segment.writer();
       SegmentCopy copy = writer.copy();
-      boolean onlyExpiring = policy == EvictionPolicy.VOLATILE_TTL;
+      boolean onlyExpiring = policy.needsDeadline();
       int rank = random.nextInt(ScanOrder.LEAF_COUNT);
       if (onlyExpiring) {
         rank = Math.max(0, copy.nextExpiredRank(rank, Long.MAX_VALUE - 1));

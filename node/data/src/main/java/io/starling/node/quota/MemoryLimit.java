@@ -22,10 +22,10 @@ public record MemoryLimit(long bytes, EvictionPolicy policy) {
 
   /**
    * Whether room is made when the limit is reached, whatever the keys: so the memory of a cache is
-   * always full. With {@code volatile-ttl} writes are refused once all is gone that has a deadline.
+   * always full. With a volatile policy writes are refused once all is gone that has a deadline.
    */
   public boolean evicts() {
-    return bytes > 0 && policy.watchesUse();
+    return bytes > 0 && policy.takesAnyKey();
   }
 
   /** Whether writes that need memory are refused when the limit is reached. */

@@ -84,7 +84,7 @@ final class ShortcutExecution {
       if (key.isChanged()) {
         return write(run, index, arguments, reply, deferral);
       }
-      count(key, arguments, reply, mayWrite);
+      count(run, key, arguments, reply, mayWrite);
       run.setReply(index, reply);
       return ShortcutOutcome.ANSWERED;
     } catch (DamagedEntryException | StoreFailedException reportedByTheEvaluation) {
@@ -134,17 +134,22 @@ final class ShortcutExecution {
     } else {
       stream.queue(key, new Waiter(reply, /* wrote= */ true, deferral.receiverOf(index)));
     }
-    count(key, arguments, reply, /* mayWrite= */ true);
+    count(run, key, arguments, reply, /* mayWrite= */ true);
     return atOnce ? ShortcutOutcome.ANSWERED : ShortcutOutcome.DEFERRED;
   }
 
-  private void count(ShortcutKey key, PackedArguments arguments, Reply reply, boolean mayWrite) {
+  private void count(
+      RequestRun run, ShortcutKey key, PackedArguments arguments, Reply reply, boolean mayWrite) {
     demand.served(arguments, reply, mayWrite);
     if (mayWrite) {
       demand.written(key.changedBytes(), /* entries= */ 1);
     }
-    if (eviction.evicts()) {
-      eviction.used(key.stored().keyHash, key.changedBytes(), context.nanos());
+    if (eviction.observesUse()) {
+      eviction.used(
+          key.stored().keyHash,
+          key.changedBytes(),
+          run.origin().context().touches(),
+          context.nanos());
     }
   }
 }

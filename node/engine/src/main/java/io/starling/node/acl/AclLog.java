@@ -24,12 +24,14 @@ public final class AclLog {
   public record Attempt(Denial.Reason reason, String context, String object, String user) {}
 
   /** The time and the client are those of the latest attempt. */
-  public record Item(Attempt attempt, long count, long atMillis, String client) {}
+  public record Item(
+      Attempt attempt, long count, long atMillis, String client, long id, long createdMillis) {}
 
   private final InstantSource clock;
   private final ArrayDeque<Item> items = new ArrayDeque<>();
   private final EnumMap<Denial.Reason, Long> totals = new EnumMap<>(Denial.Reason.class);
   private int capacity = 128;
+  private long nextId;
 
   AclLog(InstantSource clock) {
     this.clock = clock;
@@ -49,7 +51,14 @@ public final class AclLog {
                     item.attempt().equals(attempt) && now - item.atMillis() <= GROUPED_MILLIS_MAX)
             .findFirst();
     same.ifPresent(items::remove);
-    items.addFirst(new Item(attempt, same.map(Item::count).orElse(0L) + 1, now, shortened(client)));
+    items.addFirst(
+        new Item(
+            attempt,
+            same.map(Item::count).orElse(0L) + 1,
+            now,
+            shortened(client),
+            same.map(Item::id).orElseGet(() -> nextId++),
+            same.map(Item::createdMillis).orElse(now)));
     totals.merge(denial.reason(), 1L, Long::sum);
     while (items.size() > capacity) {
       items.removeLast();

@@ -14,16 +14,16 @@ final class CommandNames {
   private static final List<String> ABSENT =
       List.of(
           """
-      bgrewriteaof bgsave debug dump failover lastsave lolwut migrate module pfdebug pfselftest
-      replicaof restore restore-asking save shutdown slaveof
-      client|caching client|getredir client|pause client|reply client|tracking
-      client|trackinginfo client|unpause client|help config|help config|rewrite script|debug
+      bgrewriteaof debug dump failover lolwut migrate pfdebug pfselftest
+      replicaof restore restore-asking shutdown slaveof
+      client|pause client|reply
+      client|unpause config|rewrite script|debug
       cluster|addslots cluster|addslotsrange cluster|bumpepoch cluster|count-failure-reports
       cluster|delslots cluster|delslotsrange cluster|failover cluster|flushslots cluster|forget
-      cluster|help cluster|links cluster|meet cluster|replicas cluster|replicate cluster|reset
+      cluster|links cluster|meet cluster|replicas cluster|replicate cluster|reset
       cluster|saveconfig cluster|set-config-epoch cluster|setslot cluster|slaves
-      memory|doctor memory|help memory|malloc-stats memory|purge memory|stats
-      module|help module|list module|load module|loadex module|unload
+      memory|doctor memory|malloc-stats memory|purge
+      module|load module|loadex module|unload
       """
               .strip()
               .split("\\s+", -1));

@@ -60,7 +60,7 @@ public record Command(
    * What COMMAND and HELP tell clients.
    *
    * @param since the version of Redis that brought the command
-   * @param syntax the arguments of a subcommand, for HELP; may be empty
+   * @param syntax see {@link Row#syntax}; empty without arguments
    */
   public record Description(
       CommandGroup group, String since, String summary, String syntax, List<Tip> tips) {}

@@ -35,6 +35,16 @@ public interface CommandServices {
   /** A script of one of this node's connections has read keys that its transaction has locked. */
   default void trackReads(long tracker, List<Key> keys) {}
 
+  /** Whether this command is among the {@link NodeQueries}. */
+  default boolean hasQuery(Command command) {
+    return false;
+  }
+
+  /** Answers such a command. It may wait for other nodes, so only a worker can. */
+  default Reply query(Command command, List<byte[]> arguments) {
+    throw Outgrown.exception();
+  }
+
   /** Whether a live import keeps {@link SegmentView#nowMillis} in the past. */
   default boolean isClockHeld() {
     return false;

@@ -11,6 +11,8 @@ public enum EncodingParameter {
   ZSET_MAX_LISTPACK_ENTRIES(128),
   ZSET_MAX_LISTPACK_VALUE(64),
   SET_MAX_INTSET_ENTRIES(512),
+  SET_MAX_LISTPACK_ENTRIES(128),
+  SET_MAX_LISTPACK_VALUE(64),
   LIST_MAX_LISTPACK_SIZE(-2),
   LIST_COMPRESS_DEPTH(0),
   STREAM_NODE_MAX_ENTRIES(100),
@@ -30,6 +32,8 @@ public enum EncodingParameter {
   /** Its name in CONFIG, and the one that it had before Redis 7. */
   public List<String> names() {
     String name = name().toLowerCase(Locale.ROOT).replace('_', '-');
-    return Stream.of(name, name.replace("listpack", "ziplist")).distinct().toList();
+    return Stream.of(name, name.startsWith("set-") ? name : name.replace("listpack", "ziplist"))
+        .distinct()
+        .toList();
   }
 }

@@ -41,7 +41,7 @@ public interface PrimaryState {
     return 0;
   }
 
-  /** The accesses to a stored key; null unless the eviction policy tracks them. */
+  /** The accesses to a stored key; null if they cannot be tracked. */
   default @Nullable KeyActivity activityOf(Key stored) {
     return null;
   }

@@ -190,7 +190,11 @@ public final class Row {
     return this;
   }
 
-  /** The arguments of a subcommand. Required if it has any, and its container has HELP. */
+  /**
+   * The arguments, for COMMAND DOCS and HELP: keywords, {@code <name>} or {@code <name:type>} with
+   * the type {@code key}, {@code int} or {@code float}, {@code [optional]}, {@code (one|other)},
+   * and {@code ...} after what may repeat.
+   */
   public Row syntax(String arguments) {
     syntax = arguments;
     return this;

@@ -1,6 +1,5 @@
 package io.starling.node.keyspace;
 
-import io.starling.antientropy.copy.KeyTally;
 import io.starling.node.command.Allowance;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
@@ -126,10 +125,7 @@ public final class CommandView implements SegmentView {
 
   @Override
   public void set(Key key, byte[] value, long expireAtMillis) {
-    Key stored = accessed(key);
-    heads.beforeWrite(stored);
-    EntryHeader old = entries.mayHavePagedValues() ? entries.header(stored) : null;
-    heads.replace(stored, old, new Change(value, expireAtMillis, 0));
+    heads.overwrite(accessed(key), new Change(value, expireAtMillis, 0));
   }
 
   @Override
@@ -174,20 +170,16 @@ public final class CommandView implements SegmentView {
   public void swapDatabases(int first, int second) {
     heads.requireSpaces();
     guard.checkAllKeys();
-    if (first != second && tally(first).keys() + tally(second).keys() > 0) {
-      entries.putDatabases(entries.databases().swap(first, second));
+    dependOnAllWrites();
+    if (heads.swap(first, second)) {
       replacedDatabases |= (1 << first) | (1 << second);
     }
   }
 
   @Override
   public KeyStatistics keyStatistics() {
-    return KeyStatistics.of(tally(context.database()));
-  }
-
-  private KeyTally tally(int database) {
     dependOnAllWrites();
-    return heads.tally(database);
+    return KeyStatistics.of(heads.tally(context.database()));
   }
 
   @Override
@@ -404,8 +396,7 @@ public final class CommandView implements SegmentView {
 
   /** The header that a client would see, without any charge, event or removal. */
   public @Nullable EntryHeader peek(int database, Key key) {
-    EntryHeader header = entries.peek(storedKey(database, key));
-    return header != null && header.isVisibleAt(nowMillis()) ? header : null;
+    return heads.peek(storedKey(database, key));
   }
 
   /** Shows the keys that were written or removed one by one; see {@link #replacedDatabases}. */

@@ -134,6 +134,15 @@ final class Heads {
     }
   }
 
+  /** Returns false if that changes nothing. */
+  boolean swap(int first, int second) {
+    boolean changes = first != second && tally(first).keys() + tally(second).keys() > 0;
+    if (changes) {
+      entries.putDatabases(entries.databases().swap(first, second));
+    }
+    return changes;
+  }
+
   private void retire(int database) {
     entries.putDatabases(
         entries.databases().flush(database, entries.copy().census().highestSpace()));
@@ -226,6 +235,17 @@ final class Heads {
         && header(stored) == null) {
       announce(EventClass.NEW_KEY, "new", stored);
     }
+  }
+
+  @Nullable EntryHeader peek(Key stored) {
+    EntryHeader header = entries.peek(stored);
+    return header != null && header.isVisibleAt(wallMillis) ? header : null;
+  }
+
+  /** Looks the old head up only if it may have pages. */
+  void overwrite(Key stored, Change change) {
+    beforeWrite(stored);
+    replace(stored, entries.mayHavePagedValues() ? entries.header(stored) : null, change);
   }
 
   /**

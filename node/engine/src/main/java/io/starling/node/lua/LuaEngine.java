@@ -69,15 +69,30 @@ public final class LuaEngine implements ScriptEngine {
                       + Strings.excerpt(in.string(2))
                       + "'");
         });
+    Table server = redis.table().freeze();
+    Table os = machine.table(0).freeze();
+    os.function("clock", in -> LuaValue.valueOf(settings.processorNanos().getAsLong() / 1e9));
     globals =
-        machine.table(0).setmetatable(strict).freeze().define("redis", redis.table().freeze());
+        machine
+            .table(0)
+            .setmetatable(strict)
+            .freeze()
+            .define("redis", server)
+            .define("server", server)
+            .define("os", os);
     libraries = new StandardLibraries(machine, globals, () -> redis.host().randomSeed());
     // With room for these, the first script costs the same as later ones.
     globals.define(KEYS, LuaValue.FALSE).define(ARGV, LuaValue.FALSE);
     forgetArguments();
     Table loading = redis.basics(() -> !reloading).setmetatable(strict).freeze();
     loading.function("register_function", this::register);
-    loadingGlobals = machine.table(0).setmetatable(strict).freeze().define("redis", loading);
+    loadingGlobals =
+        machine
+            .table(0)
+            .setmetatable(strict)
+            .freeze()
+            .define("redis", loading)
+            .define("server", loading);
   }
 
   @Override

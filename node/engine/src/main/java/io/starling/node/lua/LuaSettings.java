@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  *
  * @param redisVersion for redis.REDIS_VERSION
  * @param bytesMax what one run in an event loop may allocate
- * @param processorNanos the CPU time of the calling thread, read only while a long source is
+ * @param processorNanos the CPU time of the calling thread, for os.clock and while a long source is
  *     compiled
  */
 public record LuaSettings(

@@ -6,6 +6,7 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Who on this node has subscribed to what. */
 public final class Subscriptions {
@@ -37,6 +39,7 @@ public final class Subscriptions {
   private final Map<SubscriptionKind, Map<Key, Set<Listener>>> listeners =
       new EnumMap<>(SubscriptionKind.class);
   private final Map<Key, Glob> globs = new LinkedHashMap<>();
+  private byte @Nullable [] reservedChannel;
   private long bytes;
   private long delivered;
   private long matchSteps;
@@ -88,9 +91,17 @@ public final class Subscriptions {
 
   /** Passes a publication to its subscribers, and returns their number. */
   int deliver(Publication publication) {
-    if (isEmpty()) {
-      return 0;
-    }
+    return isEmpty() || Arrays.equals(publication.channel(), reservedChannel)
+        ? 0
+        : pushToAll(publication);
+  }
+
+  /** From now on, this channel carries only what is {@linkplain #announce announced}. */
+  public void reserve(byte[] channel) {
+    reservedChannel = channel;
+  }
+
+  private int pushToAll(Publication publication) {
     long before = delivered;
     push(kindOf(publication.sharded()), Key.of(publication.channel()), publication);
     if (!publication.sharded()) {
@@ -107,7 +118,7 @@ public final class Subscriptions {
    */
   public void announce(Publication publication, boolean toPatterns) {
     if (toPatterns) {
-      deliver(publication);
+      pushToAll(publication);
     } else {
       push(SubscriptionKind.CHANNEL, Key.of(publication.channel()), publication);
     }

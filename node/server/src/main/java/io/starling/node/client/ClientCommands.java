@@ -13,12 +13,15 @@ import io.starling.node.client.connection.ReadTracking;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.client.reply.ReplyMode;
+import io.starling.node.client.transaction.Transactions;
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.Ordering;
+import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,7 +39,7 @@ final class ClientCommands {
 
   private ClientCommands() {}
 
-  static Map<String, ConnectionCommand> all() {
+  static Map<String, ConnectionCommand> all(NodeLevel level) {
     return Map.ofEntries(
         Map.entry("client|id", answering((connection, arguments) -> Reply.number(connection.id()))),
         Map.entry("client|getname", answering(ClientCommands::getName)),
@@ -47,7 +50,9 @@ final class ClientCommands {
         Map.entry("client|list", answering(ClientCommands::list)),
         Map.entry("client|kill", answering(ClientCommands::kill)),
         Map.entry("client|no-evict", answering(ClientCommands::accept)),
-        Map.entry("client|no-touch", answering(ClientCommands::accept)),
+        Map.entry(
+            "client|no-touch",
+            answering((connection, arguments) -> noTouch(level, connection, arguments))),
         Map.entry("client|reply", answering(ClientCommands::replyMode)),
         Map.entry("client|levels", answering(ClientCommands::levels)),
         Map.entry("client|ordering", answering(ClientCommands::ordering)));
@@ -90,6 +95,16 @@ final class ClientCommands {
   private static Reply accept(Connection connection, List<byte[]> arguments) {
     String wanted = word(arguments.get(FIRST));
     return wanted.equals("on") || wanted.equals("off") ? Reply.OK : SYNTAX_ERROR;
+  }
+
+  /** Below feature level 3 no forward can carry the flag. */
+  private static Reply noTouch(NodeLevel level, Connection connection, List<byte[]> arguments) {
+    Reply reply = accept(connection, arguments);
+    Session session = connection.session();
+    if (reply.equals(Reply.OK) && level.current() >= FeatureLevel.ELASTIC) {
+      session.setContext(session.context().touching(word(arguments.get(FIRST)).equals("off")));
+    }
+    return reply;
   }
 
   private static Reply replyMode(Connection connection, List<byte[]> arguments) {
@@ -145,8 +160,12 @@ final class ClientCommands {
                 flags(connection),
                 session.context().database())
         + Subscriber.clientFields(connection)
-        + " multi=%d qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=%d obl=0 oll=%d omem=0 tot-mem=0"
-            .formatted(session.queuedCount(), session.queuedBytes(), connection.waitingCount())
+        + " multi=%d watch=%d qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=%d obl=0 oll=%d omem=0 tot-mem=0"
+            .formatted(
+                session.queuedCount(),
+                Transactions.watchedKeys(connection),
+                session.queuedBytes(),
+                connection.waitingCount())
         + " events=r cmd=%s user=%s redir=%d resp=%d lib-name=%s lib-ver=%s\n"
             .formatted(
                 session.lastCommandName(),
@@ -164,7 +183,8 @@ final class ClientCommands {
             + (Subscriber.of(connection) != null ? "P" : "")
             + (connection.session().transaction() != null ? "x" : "")
             + (connection.session().isBlocked() ? "b" : "")
-            + (tracking == null ? "" : tracking.flags());
+            + (tracking == null ? "" : tracking.flags())
+            + (connection.session().context().touches() ? "" : "T");
     return flags.isEmpty() ? "N" : flags;
   }
 

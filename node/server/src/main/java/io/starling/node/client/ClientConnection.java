@@ -3,7 +3,6 @@ package io.starling.node.client;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.starling.node.client.connection.Connection;
-import io.starling.node.client.connection.ReadTracking;
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.limits.ErrorThrottle;
@@ -72,7 +71,6 @@ final class ClientConnection implements ReplyStream.Listener {
   private boolean inputEnded;
   private boolean ending;
   private boolean aborted;
-  private volatile boolean killed;
 
   ClientConnection(ClientPort port, ChannelHandlerContext context) {
 
@@ -119,7 +117,7 @@ final class ClientConnection implements ReplyStream.Listener {
       return;
     }
     input.add(packet);
-    deliverInvalidations();
+    session.deliverInvalidations();
     decode();
     regulateReading();
   }
@@ -329,15 +327,8 @@ final class ClientConnection implements ReplyStream.Listener {
     abort("unread replies exceed client-output-buffer-limit");
   }
 
-  private void deliverInvalidations() {
-    ReadTracking tracking = session.tracking();
-    if (tracking != null) {
-      tracking.deliver();
-    }
-  }
-
   private void send() {
-    deliverInvalidations();
+    session.deliverInvalidations();
     if (activity.pushMonitorOutput(replies)) {
       sendSoon();
     }
@@ -476,14 +467,9 @@ final class ClientConnection implements ReplyStream.Listener {
     return clock;
   }
 
-  /** Whether {@link #kill} was called. The socket closes a little later. */
-  boolean isKilled() {
-    return killed;
-  }
-
   /** Closes the connection without regard to replies. */
   void kill(String reason) {
-    killed = true;
+
     context.executor().execute(() -> abort(reason));
   }
 

@@ -31,6 +31,7 @@ import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.InfoReport;
 import io.starling.node.client.server.KeyspaceCensus;
 import io.starling.node.client.stats.CommandStatistics;
+import io.starling.node.command.NodeQueries;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
@@ -42,6 +43,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -70,6 +72,8 @@ public final class ClientPorts implements AutoCloseable {
   private final MemoryBudget memory;
   private final Map<EventLoop, ClientLoop> shared = new ConcurrentHashMap<>();
   private final ClientStatistics statistics;
+  private final InfoReport info;
+  private final Map<PortMode, ServerCommands> serverCommands = new EnumMap<>(PortMode.class);
   private final AcceptThrottle accepts;
   private final List<Channel> listening = new ArrayList<>();
   private final Future<?> timeoutWatch;
@@ -92,12 +96,12 @@ public final class ClientPorts implements AutoCloseable {
     this.memory = node.memory();
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
     this.statistics = new ClientStatistics(node.metrics(), node.facts(), commands);
-    InfoReport info = new InfoReport(node.facts(), statistics);
+    this.info = new InfoReport(node.facts(), statistics);
     ScanCoverage scans =
         new ScanCoverage(
             node.cluster(), node.router(), node.clusterPort().scanWindow(), System::nanoTime);
     for (PortMode mode : PortMode.values()) {
-      CommandDispatch dispatch = dispatch(mode, node, info, scans, random);
+      CommandDispatch dispatch = dispatch(mode, node, scans, random);
       ports.put(
           mode,
           new ClientPort(
@@ -124,7 +128,7 @@ public final class ClientPorts implements AutoCloseable {
   }
 
   private CommandDispatch dispatch(
-      PortMode mode, ServedNode node, InfoReport info, ScanCoverage scans, RandomGenerator random) {
+      PortMode mode, ServedNode node, ScanCoverage scans, RandomGenerator random) {
     ClusterView view = node.cluster();
     SpanningCommands spanning =
         new SpanningCommands(node.router(), node.across().runner(), node.level(), System::nanoTime);
@@ -137,7 +141,7 @@ public final class ClientPorts implements AutoCloseable {
         new WholeKeyspace(spanning, view.layouts(), keys, random, memory.largeRequests());
     Map<String, ConnectionCommand> commands = new HashMap<>();
     commands.putAll(new GreetingCommands(mode).all());
-    commands.putAll(ClientCommands.all());
+    commands.putAll(ClientCommands.all(node.level()));
     commands.putAll(new DiagnosticCommands(statistics.commands()).all());
     KeyspaceCensus census =
         new KeyspaceCensus(
@@ -147,7 +151,10 @@ public final class ClientPorts implements AutoCloseable {
             segment -> segment < view.layout().segmentCount() && keys.covers(segment),
             segment -> view.placement(segment).primary(),
             loops.next());
-    commands.putAll(new ServerCommands(mode, info, census, node, InstantSource.system()).all());
+    ServerCommands server = new ServerCommands(mode, info, census, node, InstantSource.system());
+    serverCommands.put(mode, server);
+    commands.putAll(server.all());
+    commands.putAll(new DurabilityCommands(keyspace, view, info.saves()).all());
     Map<String, ConnectionCommand> ofCluster =
         new HashMap<>(new ClusterCommands(view, keyspace, node.clusterPort()).all());
     if (mode == PortMode.PLAIN) {
@@ -198,10 +205,25 @@ public final class ClientPorts implements AutoCloseable {
 
   private void watchTimeouts() {
     memory.tick();
+    long unused = info.samplePeak();
     long now = System.nanoTime();
     for (ClientConnection connection : directory.all()) {
       connection.closeIfOverdue(now);
     }
+  }
+
+  /** Lets scripts call INFO and COMMAND, which answer as on the plain port. */
+  public void offerToScripts(NodeQueries queries, int plainPort) {
+    Supplier<ConnectionSettings> settings = port(PortMode.PLAIN).settings();
+    Objects.requireNonNull(serverCommands.get(PortMode.PLAIN))
+        .offerToScripts(
+            queries,
+            () ->
+                new InfoReport.AtPort(
+                    PortMode.PLAIN.redisName(),
+                    plainPort,
+                    settings.get().limits().maxclients(),
+                    settings.get().latency()));
   }
 
   /** What clients did so far. */

@@ -57,6 +57,9 @@ final class ClusterCommands {
             "cluster|myid",
             answering((connection, arguments) -> Reply.Bulk.of(ClusterNode.redisId(view.self())))),
         Map.entry(
+            "cluster|myshardid",
+            answering((connection, arguments) -> Reply.Bulk.of(ClusterNode.redisId(view.self())))),
+        Map.entry(
             "cluster|keyslot",
             answering((connection, arguments) -> Reply.number(HashSlot.of(arguments.get(2))))),
         Map.entry("cluster|countkeysinslot", this::countKeysInSlot),

@@ -327,10 +327,8 @@ final class CommandDispatch {
     @Override
     public List<byte[]> rewrite(Command command, List<byte[]> arguments) {
       List<byte[]> rewritten = arguments;
-      if (command.scope() instanceof ExecutionScope.BySegment) {
-        for (ConnectionExtension extension : extensions) {
-          rewritten = extension.rewriteQueued(connection.handle(), command, rewritten);
-        }
+      for (ConnectionExtension extension : extensions) {
+        rewritten = extension.rewriteQueued(connection.handle(), command, rewritten);
       }
       return rewritten;
     }

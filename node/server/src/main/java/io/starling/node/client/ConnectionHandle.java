@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 record ConnectionHandle(
     ClientConnection connection, ClientPort port, Channel channel, ReplyStream replies)
     implements Connection {
+  /** Takes a connection off the list at once. Its own loop closes it a little later. */
+  private static final AttributeKey<Boolean> KILLED = AttributeKey.valueOf("killed");
+
   @Override
   public Session session() {
     return connection.session();
@@ -180,13 +183,14 @@ record ConnectionHandle(
   @Override
   public List<Connection> all() {
     return port.directory().all().stream()
-        .filter(other -> !other.isKilled())
         .map(ClientConnection::handle)
+        .filter(other -> other.attribute(KILLED).get() == null)
         .toList();
   }
 
   @Override
   public void kill(String reason) {
+    channel.attr(KILLED).set(true);
     connection.kill(reason);
   }
 

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
+import io.starling.node.client.server.ArgumentDocs;
 import io.starling.node.client.stats.CommandCounters;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.client.stats.LatencySpikes;
@@ -30,7 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** SLOWLOG, LATENCY and MONITOR. */
+/** SLOWLOG, LATENCY, MONITOR, and the HELP of every container. */
 final class DiagnosticCommands {
   private static final int FIRST = 2;
   private static final int SLOWLOG_COUNT_DEFAULT = 10;
@@ -43,28 +44,26 @@ final class DiagnosticCommands {
   }
 
   Map<String, ConnectionCommand> all() {
+    Map<String, ConnectionCommand> all = new TreeMap<>(statisticsCommands());
+    CommandTable.all().stream()
+        .filter(Command::isContainer)
+        .map(container -> entry(container.name() + "|help", DiagnosticCommands::help))
+        .forEach(help -> all.put(help.getKey(), help.getValue()));
+    return all;
+  }
+
+  private Map<String, ConnectionCommand> statisticsCommands() {
     return Map.ofEntries(
         Map.entry("monitor", answering(DiagnosticCommands::monitor)),
         entry("slowlog|get", this::slowCommands),
         entry("slowlog|len", arguments -> Reply.number(statistics.slowLog().size())),
         entry("slowlog|reset", arguments -> clearSlowLog()),
-        entry("script|help", DiagnosticCommands::help),
-        entry("function|help", DiagnosticCommands::help),
-        entry("pubsub|help", DiagnosticCommands::help),
-        entry("sentinel|help", DiagnosticCommands::help),
-        entry("acl|help", DiagnosticCommands::help),
-        entry("command|help", DiagnosticCommands::help),
-        entry("slowlog|help", DiagnosticCommands::help),
         entry("latency|latest", arguments -> latest()),
         entry("latency|history", this::history),
         entry(
             "latency|reset",
             arguments -> Reply.number(statistics.spikes().reset(names(arguments)))),
         entry("latency|histogram", this::histograms),
-        entry("object|help", DiagnosticCommands::help),
-        entry("latency|help", DiagnosticCommands::help),
-        entry("xgroup|help", DiagnosticCommands::help),
-        entry("xinfo|help", DiagnosticCommands::help),
         Map.entry("latency|doctor", ConnectionCommand.inOrder(this::doctor)),
         Map.entry("latency|graph", ConnectionCommand.inOrder(this::graph)));
   }
@@ -183,7 +182,9 @@ final class DiagnosticCommands {
                 + " <subcommand> [<arg> ...]. Subcommands are:"));
     for (Command command : container.subcommands()) {
       String name = command.ownName().toUpperCase(Locale.ROOT);
-      lines.add(new Reply.Status((name + " " + command.description().syntax()).strip()));
+      lines.add(
+          new Reply.Status(
+              (name + " " + ArgumentDocs.withoutTypes(command.description().syntax())).strip()));
       lines.add(new Reply.Status("    " + command.description().summary()));
     }
     return new Reply.Array(lines);

@@ -64,4 +64,9 @@ abstract class NodeCommandServices implements CommandServices {
   public final void trackReads(long tracker, List<Key> keys) {
     node.tracking().readByScript(tracker, keys);
   }
+
+  @Override
+  public final boolean hasQuery(Command command) {
+    return node.queries().containsKey(command.name());
+  }
 }

@@ -4,6 +4,7 @@ import io.starling.node.acl.AccessControl;
 import io.starling.node.catalog.Catalog;
 import io.starling.node.command.EncodingParameter;
 import io.starling.node.command.LargeLimits;
+import io.starling.node.command.NodeQueries;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.pubsub.EffectPublisher;
@@ -21,6 +22,7 @@ import java.util.function.Supplier;
 /**
  * What the commands of all event loops share. Any thread.
  *
+ * @param queries by the name of their command
  * @param encodings the parameters that CONFIG SET has changed
  * @param limits those in force; CONFIG SET may change them
  * @param scratchDirectory where large requests keep their unlinked files
@@ -33,6 +35,7 @@ public record NodeServices(
     Scripting scripting,
     WakeUps wakeUps,
     NoticeReceiver tracking,
+    Map<String, NodeQueries.Query> queries,
     Snapshots snapshots,
     EffectPublisher publisher,
     Function<Executor, ScriptStatistics> scriptStatistics,

@@ -4,14 +4,22 @@ import io.starling.node.command.Command;
 import io.starling.node.command.Effect;
 import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.engine.Programs;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
 import io.starling.node.transaction.Worker;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** What the commands of one large request get on its worker. */
 final class WorkerServices extends NodeCommandServices {
+  /** Less than the request's locks last without a renewal. */
+  private static final long QUERY_MILLIS_MAX = 1_500;
+
   private final Worker worker;
   private final LoopServices loop;
   private final ScriptStatistics statistics;
@@ -56,5 +64,17 @@ final class WorkerServices extends NodeCommandServices {
   public void publish(List<Effect> effects, @Nullable Runnable delivered) {
     worker.inLoop(
         () -> loop.publish(effects, delivered == null ? null : () -> worker.execute(delivered)));
+  }
+
+  @Override
+  public Reply query(Command command, List<byte[]> arguments) {
+    CompletableFuture<Reply> reply = new CompletableFuture<>();
+    Objects.requireNonNull(node.queries().get(command.name())).ask(arguments, reply::complete);
+    return reply
+        .completeOnTimeout(
+            Reply.failure(ErrorCode.ERR, "other nodes did not answer in time"),
+            QUERY_MILLIS_MAX,
+            TimeUnit.MILLISECONDS)
+        .join();
   }
 }

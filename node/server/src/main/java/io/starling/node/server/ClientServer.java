@@ -17,6 +17,7 @@ import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.pubsub.PubSubService;
 import io.starling.node.client.script.ScriptExtension;
 import io.starling.node.client.server.Parameter;
+import io.starling.node.client.server.ServerFacts;
 import io.starling.node.client.tracking.TrackingService;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.disk.DataDisk;
@@ -67,13 +68,7 @@ final class ClientServer {
     this.tracking = new TrackingService(data.tracker(), disk.level(), random);
     this.memory = new MemoryBudget(Runtime.getRuntime().maxMemory(), services.memory());
     this.facts =
-        new NodeFacts(
-            disk.nodeId(),
-            control.picture(),
-            parts.quota(),
-            loops,
-            services,
-            () -> Stream.concat(pubSub.info().stream(), tracking.info().stream()).toList());
+        new NodeFacts(disk.nodeId(), control.picture(), parts.quota(), loops, services, this::info);
     this.settings =
         new ClientSettings(
             parts.settings(),
@@ -103,6 +98,17 @@ final class ClientServer {
             parts.eventLoops(),
             settings::connections,
             new SplittableRandom(random.nextLong()));
+    ports.offerToScripts(services.queries()::put, parts.settings().network().port());
+    pubSub.offerToScripts(services.queries()::put);
+  }
+
+  private List<ServerFacts.Section> info() {
+    return Stream.of(
+            pubSub.info(),
+            tracking.info(),
+            List.of(new ServerFacts.Section("Clients", blocked.info())))
+        .flatMap(List::stream)
+        .toList();
   }
 
   private BlockedClients startBlockedClients(long seed) {

@@ -114,6 +114,7 @@ final class DataPlane {
         ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
         new WakeUps(disk.nodeId(), transport),
         tracker,
+        new ConcurrentHashMap<>(),
         snapshots.snapshots(),
         broker,
         commands::ofScripts,

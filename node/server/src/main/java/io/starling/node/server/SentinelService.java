@@ -26,6 +26,8 @@ final class SentinelService {
   /** Leases that lapse for less than this, as in a garbage collection, send no client away. */
   private static final Duration LAPSE_MAX = Duration.ofMillis(500);
 
+  private static final byte[] CHANNEL = "+switch-master".getBytes(UTF_8);
+
   private final NodeParts parts;
   private final PlacementReconciler placement;
   private final ClusterView cluster;
@@ -44,7 +46,8 @@ final class SentinelService {
     this.cluster = cluster;
     this.broker = broker;
     this.directory = new ServiceDirectory(parts.settings().sentinelNames().names());
-    this.commands = new SentinelCommands(directory, cluster);
+    // A user who could publish a switch would get the passwords of other clients.
+    this.commands = new SentinelCommands(directory, cluster, () -> broker.reserve(CHANNEL));
   }
 
   ConnectionExtension extension() {
@@ -100,8 +103,7 @@ final class SentinelService {
       LOG.info("+switch-master {}", change.text());
     }
     broker.announce(
-        new Effect.Publication(
-            "+switch-master".getBytes(UTF_8), change.text().getBytes(UTF_8), /* sharded= */ false),
+        new Effect.Publication(CHANNEL, change.text().getBytes(UTF_8), /* sharded= */ false),
         /* toPatterns= */ commands.wasUsed());
   }
 }

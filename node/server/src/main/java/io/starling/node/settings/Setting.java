@@ -134,7 +134,8 @@ public enum Setting {
       Group.MEMORY,
       "POLICY",
       "noeviction",
-      "Eviction policy at maxmemory: noeviction, allkeys-lru, allkeys-lfu or volatile-ttl."),
+      "Eviction policy at maxmemory: noeviction, allkeys-lru, allkeys-lfu, allkeys-random,"
+          + " volatile-lru, volatile-lfu, volatile-random or volatile-ttl."),
   RESERVE(
       Group.MEMORY,
       "BYTES",

@@ -83,6 +83,11 @@ public final class NodeFacts implements ServerFacts {
   }
 
   @Override
+  public long usedBytes() {
+    return quota.usedBytes();
+  }
+
+  @Override
   public ProcessorUse processor() {
     return ProcessorTime.used();
   }

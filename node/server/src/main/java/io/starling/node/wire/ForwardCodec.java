@@ -59,7 +59,8 @@ public final class ForwardCodec {
             .setDatabase(request.context().database())
             .setLayoutVersion(request.context().layoutVersion())
             .setRoams(request.context().roams())
-            .setTracker(request.context().tracker());
+            .setTracker(request.context().tracker())
+            .setNoTouch(!request.context().touches());
     if (!request.context().user().equals(ClientContext.DEFAULT.user())) {
       proto.setUser(request.context().user());
     }
@@ -145,7 +146,8 @@ public final class ForwardCodec {
                 proto.hasUser() ? proto.getUser() : ClientContext.DEFAULT.user(),
                 proto.getLayoutVersion(),
                 proto.getRoams(),
-                proto.getTracker()));
+                proto.getTracker(),
+                !proto.getNoTouch()));
   }
 
   private static DetourProto toProto(FollowerRead followerRead) {

@@ -133,6 +133,7 @@ final class JournalledLoops implements AutoCloseable {
             /* scripting= */ null,
             /* wakeUps= */ null,
             /* tracking= */ null,
+            Map.of(),
             /* snapshots= */ null,
             new Publisher(),
             loop -> ScriptStatistics.NONE,

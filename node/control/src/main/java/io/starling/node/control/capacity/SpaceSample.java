@@ -35,7 +35,7 @@ public record SpaceSample(
   }
 
   /**
-   * With {@code volatile-ttl}, only keys without a deadline can cause refusals. Sizes are taken as
+   * With a volatile policy, only keys without a deadline can cause refusals. Sizes are taken as
    * equal.
    */
   double countedBytes(Copy copy) {

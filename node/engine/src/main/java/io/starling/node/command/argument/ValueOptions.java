@@ -75,6 +75,9 @@ public final class ValueOptions {
       if (Ascii.spells(arguments.get(i), "get")) {
         return true;
       }
+      if (Ascii.spells(arguments.get(i), "ifeq")) {
+        i++;
+      }
     }
     return false;
   }

@@ -73,7 +73,7 @@ public record BlockingCall(
     return !readsStreams();
   }
 
-  boolean readsAsGroup() {
+  public boolean readsAsGroup() {
     return command.blocking() == BlockingForm.GROUP_READ;
   }
 

@@ -45,12 +45,16 @@ public final class DumpCommands {
           row("dump", 2, READ_SLOW, key(READ), DumpCommands::dump)
               .since("2.6.0", "Returns a value as a payload for RESTORE.")
               .reply(ALL_ELEMENTS, OUTPUT_VARIES)
-              .acl(KEYSPACE),
+              .acl(KEYSPACE)
+              .syntax("<key>"),
           row("restore", -4, GROW_SLOW, key(OVERWRITE), DumpCommands::restore)
               .since("2.6.0", "Sets a key to the value in a payload of DUMP.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE, DANGEROUS)
-              .traits(LARGE_PAYLOAD));
+              .traits(LARGE_PAYLOAD)
+              .syntax(
+                  "<key> <ttl:int> <serialized-value> [REPLACE] [ABSTTL] [IDLETIME"
+                      + " <seconds:int>] [FREQ <frequency:int>]"));
 
   /** To copy bytes into the payload and checksum them. */
   private static final int BYTES_PER_UNIT = 24;

@@ -63,19 +63,22 @@ public final class LoadCommands {
                   refusingDamage(LoadCommands::loadKeys))
               .since("7.0.0", "Stores a batch of imported keys.")
               .reply(SMALL, NO_TIPS)
-              .acl(KEYSPACE, DANGEROUS),
+              .acl(KEYSPACE, DANGEROUS)
+              .syntax("(KEEP|REPLACE) (<key> <payload>) ..."),
           row("loadpiece", -7, ADDS, key(OVERWRITE), refusingDamage(LoadCommands::loadPiece))
               .since(
                   "7.0.0",
                   "Adds a piece to an imported value, which stays hidden until its last piece.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE, DANGEROUS)
-              .traits(LARGE_WRITE),
+              .traits(LARGE_WRITE)
+              .syntax("<key> <id> (KEEP|REPLACE) <position:int> (MORE|LAST) <payload> ..."),
           row("loadend", 3, flags(WRITE, NOSCRIPT, NO_MULTI), key(OVERWRITE), LoadCommands::loadEnd)
               .since("7.0.0", "Frees the hidden state of LOADPIECE.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE, DANGEROUS)
-              .traits(Trait.STAYS_AT_PRIMARY));
+              .traits(Trait.STAYS_AT_PRIMARY)
+              .syntax("<key> <id>"));
 
   private LoadCommands() {}
 

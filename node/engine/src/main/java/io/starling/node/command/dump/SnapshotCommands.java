@@ -41,17 +41,20 @@ public final class SnapshotCommands {
               .since("2.8.0", "Is refused: a cluster cannot feed a Redis replica.")
               .noTips()
               .aclFromFlags()
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<replicationid> <offset:int>"),
           connection("replconf", -1, flags(ADMIN, NOSCRIPT, LOADING, STALE, ALLOW_BUSY), NO_KEYS)
               .since("3.0.0", "Chooses what SYNC sends.")
               .noTips()
               .aclFromFlags()
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("[(<option> <value>) ...]"),
           connection("loadhistory", 3, STREAMING, NO_KEYS)
               .since("7.0.0", "Restores the announced events or a load history of a backup.")
               .noTips()
               .aclFromFlags()
-              .traits(LEVEL_ONE));
+              .traits(LEVEL_ONE)
+              .syntax("<subject> <payload>"));
 
   public static final List<Command> INTERNAL =
       CommandGroup.INTERNAL.of(internal(BEGIN, 2, READ_SLOW, SnapshotCommands::evaluate));

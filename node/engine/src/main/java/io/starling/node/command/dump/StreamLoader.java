@@ -58,7 +58,7 @@ final class StreamLoader {
   void addConsumer(GroupMember member) {
     ConsumerGroup group = group(member.group());
     RdbException.require(group.consumer(member.name()) == null, "a group has a consumer twice");
-    group.addConsumer(member.name(), member.seenAtMillis());
+    group.addConsumer(member.name(), member.seenAtMillis(), member.seenAtMillis());
   }
 
   void assign(Ownership owned) {

@@ -26,10 +26,12 @@ public final class HyperLogLogCommands {
       CommandGroup.HYPERLOGLOG.of(
           row("pfadd", -2, GROW_FAST, key(INSERT), HyperLogLogCommands::pfadd)
               .since("2.8.9", "Adds elements to a HyperLogLog.")
-              .reply(SMALL, NO_TIPS),
+              .reply(SMALL, NO_TIPS)
+              .syntax("<key> [<element> ...]"),
           row("pfcount", -2, READ_SLOW, allKeys(READ_AND_CACHE), HyperLogLogCommands::pfcount)
               .since("2.8.9", "Estimates the number of distinct elements.")
-              .reply(SMALL, NO_TIPS),
+              .reply(SMALL, NO_TIPS)
+              .syntax("<key> ..."),
           row(
                   "pfmerge",
                   -2,
@@ -37,7 +39,8 @@ public final class HyperLogLogCommands {
                   destinationAndSources(1, READ_AND_INSERT),
                   HyperLogLogCommands::pfmerge)
               .since("2.8.9", "Stores a union of HyperLogLogs.")
-              .reply(SMALL, NO_TIPS));
+              .reply(SMALL, NO_TIPS)
+              .syntax("<destkey:key> <sourcekey:key> ..."));
 
   private HyperLogLogCommands() {}
 

@@ -47,7 +47,7 @@ final class Inspection {
   private static KeyActivity tracked(@Nullable KeyActivity activity) {
     if (activity == null) {
       throw new RefusedException(
-          "accesses are tracked only by the primary, and only with an LRU or LFU maxmemory-policy");
+          "accesses are tracked only by the primary, outside transactions across segments");
     }
     return activity;
   }

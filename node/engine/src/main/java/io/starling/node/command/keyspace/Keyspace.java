@@ -62,4 +62,10 @@ final class Keyspace {
     EntryHeader header = view.header(Key.of(arguments.get(1)));
     return header == null ? NONE : new Reply.Status(header.type().redisName());
   }
+
+  /** It counts as an access even after CLIENT NO-TOUCH. */
+  static Reply touch(SegmentView view, List<byte[]> arguments) {
+    view.setContext(view.context().touching(true));
+    return exists(view, arguments);
+  }
 }

@@ -39,12 +39,14 @@ import static io.starling.node.command.spec.Trait.STATISTICS;
 import static io.starling.node.command.spec.Trait.UNMETERED;
 
 import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.ExecutionScope.Sweep;
 import io.starling.node.command.Misrouted;
 import io.starling.node.command.Row;
 import io.starling.node.command.spec.HitRule;
+import io.starling.node.command.spec.Tip;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -64,14 +66,16 @@ public final class KeyspaceCommands {
               .shortcut(Keyspace::delOne)
               .split(Split.SUM)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE)
+              .syntax("<key> ..."),
           row("unlink", -2, EDIT_FAST, allKeys(REMOVE), Keyspace::del)
               .since("4.0.0", "Deletes keys; same as DEL.")
               .reply(SMALL, NO_TIPS)
               .shortcut(Keyspace::delOne)
               .split(Split.SUM)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE)
+              .syntax("<key> ..."),
           row("exists", -2, READ_FAST, allKeys(INSPECT), Keyspace::exists)
               .since("1.0.0", "Counts the keys that exist.")
               .reply(SMALL, NO_TIPS)
@@ -79,87 +83,103 @@ public final class KeyspaceCommands {
               .split(Split.SUM)
               .acl(KEYSPACE)
               .hits(HitRule.COUNT)
-              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
-          row("touch", -2, READ_FAST, allKeys(INSPECT), Keyspace::exists)
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE)
+              .syntax("<key> ..."),
+          row("touch", -2, READ_FAST, allKeys(INSPECT), Keyspace::touch)
               .since("3.2.1", "Marks keys as accessed and counts those that exist.")
               .reply(SMALL, NO_TIPS)
               .split(Split.SUM)
               .acl(KEYSPACE)
               .hits(HitRule.COUNT)
-              .traits(LEVEL_ONE, BOUNDED_BY_SIZE),
+              .traits(LEVEL_ONE, BOUNDED_BY_SIZE)
+              .syntax("<key> ..."),
           row("type", 2, READ_FAST, key(INSPECT), Keyspace::type)
               .since("1.0.0", "Returns the type of a value.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
               .hits(HitRule.TYPE)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key>"),
           row("expire", -3, EDIT_FAST, key(UPDATE), Expiry::expire)
               .since("1.0.0", "Sets a key's time to live in seconds.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key> <seconds:int> [NX|XX|GT|LT]"),
           row("pexpire", -3, EDIT_FAST, key(UPDATE), Expiry::pexpire)
               .since("2.6.0", "Sets a key's time to live in milliseconds.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key> <milliseconds:int> [NX|XX|GT|LT]"),
           row("expireat", -3, EDIT_FAST, key(UPDATE), Expiry::expireat)
               .since("1.2.0", "Sets a key's expiry as Unix time in seconds.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key> <unix-time-seconds:int> [NX|XX|GT|LT]"),
           row("pexpireat", -3, EDIT_FAST, key(UPDATE), Expiry::pexpireat)
               .since("2.6.0", "Sets a key's expiry as Unix time in milliseconds.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key> <unix-time-milliseconds:int> [NX|XX|GT|LT]"),
           row("persist", 2, EDIT_FAST, key(UPDATE), Expiry::persist)
               .since("2.2.0", "Removes a key's expiry.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key>"),
           row("ttl", 2, READ_FAST, key(READ), Lifetimes::ttl)
               .since("1.0.0", "Returns the time to live in seconds.")
               .reply(SMALL, OUTPUT_VARIES)
               .acl(KEYSPACE)
               .hits(HitRule.TTL)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key>"),
           row("pttl", 2, READ_FAST, key(READ), Lifetimes::pttl)
               .since("2.6.0", "Returns the time to live in milliseconds.")
               .reply(SMALL, OUTPUT_VARIES)
               .acl(KEYSPACE)
               .hits(HitRule.TTL)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key>"),
           row("expiretime", 2, READ_FAST, key(READ), Lifetimes::expiretime)
               .since("7.0.0", "Returns the expiry as Unix time in seconds.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
               .hits(HitRule.TTL)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key>"),
           row("pexpiretime", 2, READ_FAST, key(READ), Lifetimes::pexpiretime)
               .since("7.0.0", "Returns the expiry as Unix time in milliseconds.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
               .hits(HitRule.TTL)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<key>"),
           row("rename", 3, EDIT_SLOW, twoKeys(TAKE, OVERWRITE), Transfers::rename)
               .since("1.0.0", "Gives a value another key.")
               .reply(SMALL, NO_TIPS)
-              .acl(KEYSPACE),
+              .acl(KEYSPACE)
+              .syntax("<key> <newkey:key>"),
           row("renamenx", 3, EDIT_FAST, twoKeys(TAKE, CREATE), Transfers::renamenx)
               .since("1.0.0", "Gives a value another key, unless that exists.")
               .reply(SMALL, NO_TIPS)
-              .acl(KEYSPACE),
+              .acl(KEYSPACE)
+              .syntax("<key> <newkey:key>"),
           row("move", 3, EDIT_FAST, key(READ_AND_UPDATE), Transfers::move)
               .since("1.0.0", "Moves a key to another database.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
-              .onClusterPort(arguments -> "MOVE is not allowed in cluster mode"),
+              .onClusterPort(arguments -> "MOVE is not allowed in cluster mode")
+              .syntax("<key> <db:int>"),
           row("copy", -3, GROW_SLOW, twoKeys(READ, OVERWRITE), Transfers::copy)
               .since("6.2.0", "Copies a value to another key or database.")
               .reply(SMALL, NO_TIPS)
               .acl(KEYSPACE)
-              .onClusterPort(Transfers::refusalInCluster),
+              .onClusterPort(Transfers::refusalInCluster)
+              .syntax("<source:key> <destination:key> [DB <destination-db:int>] [REPLACE]"),
           container("object", objectSubcommands())
               .since("2.2.3", "Commands that inspect a value.")
               .acl(KEYSPACE));
@@ -176,12 +196,14 @@ public final class KeyspaceCommands {
               .since("2.8.0", "Iterates over all keys with a cursor.")
               .tips(OUTPUT_VARIES, SPECIAL_REQUEST)
               .acl(KEYSPACE)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<cursor:int> [MATCH <pattern>] [COUNT <count:int>] [TYPE <type>]"),
           sweep("keys", 2, READ_SLOW, Sweep.KEYS, SingleSegment::keys)
               .since("1.0.0", "Returns all keys that match a pattern.")
               .tips(TO_ALL_SHARDS, ORDER_VARIES)
               .acl(KEYSPACE, DANGEROUS)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("<pattern>"),
           sweep("randomkey", 1, READ_SLOW, Sweep.RANDOM_KEY, SingleSegment::randomKey)
               .since("1.0.0", "Returns a random key.")
               .tips(TO_ALL_SHARDS, OUTPUT_VARIES)
@@ -199,17 +221,20 @@ public final class KeyspaceCommands {
               .since("1.0.0", "Deletes all keys.")
               .tips(TO_ALL_SHARDS, ALL_SUCCEEDED)
               .acl(KEYSPACE, DANGEROUS)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("[ASYNC|SYNC]"),
           sweep("flushdb", -1, EDIT_SLOW, Sweep.FLUSH_DATABASE, Databases::flushDatabase)
               .since("1.0.0", "Deletes the keys of the selected database.")
               .tips(TO_ALL_SHARDS, ALL_SUCCEEDED)
               .acl(KEYSPACE, DANGEROUS)
-              .traits(LEVEL_ONE),
+              .traits(LEVEL_ONE)
+              .syntax("[ASYNC|SYNC]"),
           sweep("swapdb", 3, EDIT_FAST, Sweep.SWAP_DATABASES, Databases::swap)
               .since("4.0.0", "Exchanges the keys of two databases.")
               .noTips()
               .acl(KEYSPACE, DANGEROUS)
-              .onClusterPort(arguments -> "SWAPDB is not allowed in cluster mode"));
+              .onClusterPort(arguments -> "SWAPDB is not allowed in cluster mode")
+              .syntax("<index1:int> <index2:int>"));
 
   /**
    * {@code segment.track NODE} subscribes to changes. It answers the epoch, the number of the
@@ -238,6 +263,7 @@ public final class KeyspaceCommands {
           internal(Misrouted.QUERY, 2, READ_FAST, WholeSegment::layout).traits(UNMETERED),
           internal(Misrouted.DROP_FOREIGN, 3, EDIT_SLOW, WholeSegment::dropForeign)
               .traits(BOUNDED_BY_SIZE),
+          internal("segment.sync", 1, EDIT_SLOW, WholeSegment::sync),
           internal("segment.swapdb", 3, EDIT_SLOW, Databases::swap),
           internal("segment.flush", 1, EDIT_SLOW, Databases::flushDatabase).traits(LEVEL_ONE),
           internal("segment.flushall", 1, EDIT_SLOW, Databases::flushAll).traits(LEVEL_ONE));
@@ -268,10 +294,15 @@ public final class KeyspaceCommands {
 
   private static Row[] memorySubcommands() {
     return new Row[] {
+      local("memory|stats", 2, CommandFlags.NO_FLAGS)
+          .since("4.0.0", "Returns this node's memory use.")
+          .tips(Tip.OUTPUT_VARIES, Tip.TO_ALL_SHARDS, Tip.SPECIAL_RESPONSE),
+      local("memory|help", 2, ANY_TIME).since("4.0.0", "Lists the subcommands.").noTips(),
       row("memory|usage", -3, READ_SLOW, keyAt(2, INSPECT), MemoryUsage::usage)
           .since("4.0.0", "Returns a key's size in bytes.")
           .reply(SMALL, NO_TIPS)
           .traits(LEVEL_ONE)
+          .syntax("<key> [SAMPLES <count:int>]")
     };
   }
 }

@@ -15,6 +15,7 @@ import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.keyspace.StoredKeys;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -82,6 +83,12 @@ final class WholeSegment {
         Reply.number(feed.epoch()),
         Reply.number(feed.subscribe(node)),
         Reply.number(view.layout().version()));
+  }
+
+  /** Answers once all earlier writes are on the disks of a majority. */
+  static Reply sync(SegmentView view, List<byte[]> arguments) {
+    view.setSystemEntry(StoredKeys.SYNC_MARK, new byte[0]);
+    return Reply.OK;
   }
 
   static Reply count(SegmentView view, List<byte[]> arguments) {

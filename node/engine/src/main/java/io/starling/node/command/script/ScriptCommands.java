@@ -36,6 +36,7 @@ import io.starling.node.command.CommandGroup;
 import io.starling.node.command.NestedEvaluator;
 import io.starling.node.command.Row;
 import io.starling.node.command.script.ScriptEvaluator.Lookup;
+import io.starling.node.command.spec.Trait;
 import java.util.List;
 
 /** The rows of EVAL, FCALL, SCRIPT and FUNCTION. */
@@ -78,7 +79,8 @@ public final class ScriptCommands {
       connection("script|load", 3, flags(NOSCRIPT, STALE), NO_KEYS)
           .since("2.6.0", "Stores a script on all nodes and returns its digest.")
           .tips(TO_ALL_NODES, ALL_SUCCEEDED)
-          .syntax("<source>"),
+          .syntax("<source>")
+          .traits(Trait.LOADS_SCRIPT),
       connection("script|exists", -3, flags(NOSCRIPT), NO_KEYS)
           .since("2.6.0", "Tells which digests this node knows.")
           .tips(TO_ALL_SHARDS, AND_OF_REPLIES)

@@ -1,7 +1,5 @@
 package io.starling.node.command.script;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.command.ExecutionScope;
@@ -13,9 +11,11 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.engine.ScriptHost;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.command.stream.StreamCommands;
+import io.starling.node.command.spec.Trait;
+import io.starling.node.command.spec.WriteKind;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +26,8 @@ final class SegmentHost implements ScriptHost {
 
   /** A refusal unwinds several frames, or goes to the ACL log. */
   private static final int FAILURE_UNITS = 60;
+
+  private static final int QUERY_UNITS = 100_000;
 
   private final SegmentView view;
   private final NestedEvaluator nested;
@@ -93,16 +95,37 @@ final class SegmentHost implements ScriptHost {
       view.trackReads(command.keys().keysOf(arguments).stream().map(Key::of).toList());
     }
     statistics.started();
-    Reply reply = nested.evaluate(view, command, arguments);
+    Reply reply =
+        command.scope() instanceof ExecutionScope.ByConnection && !nested.supports(command)
+            ? answerForNode(command, arguments)
+            : nested.evaluate(view, command, arguments);
     statistics.evaluated(command, reply instanceof Reply.Failure);
     return reply;
+  }
+
+  private Reply answerForNode(Command command, List<byte[]> arguments) {
+    if (command.has(Trait.COUNTS_COPIES)) {
+      // No copy has the script's writes yet. There is one count for each argument but the timeout.
+      return arguments.size() == 3
+          ? Reply.number(0)
+          : Reply.array(Reply.number(0), Reply.number(0));
+    }
+    Reply reply = view.services().query(command, arguments);
+    charge(QUERY_UNITS);
+    return reply;
+  }
+
+  private boolean isCallable(Command command) {
+    return nested.supports(command)
+        || command.has(Trait.COUNTS_COPIES)
+        || (view.featureLevel() >= FeatureLevel.ELASTIC && view.services().hasQuery(command));
   }
 
   private @Nullable String refusal(Command command, List<byte[]> arguments) {
     if (!command.accepts(arguments.size())) {
       return "Wrong number of args calling Redis command from script";
     }
-    if (command.is(CommandFlag.NOSCRIPT) || !nested.supports(command)) {
+    if (command.is(CommandFlag.NOSCRIPT) || !isCallable(command)) {
       return "This Redis command is not allowed from script";
     }
     try {
@@ -119,13 +142,11 @@ final class SegmentHost implements ScriptHost {
     if (denial != null) {
       return denial;
     }
-    if (!mayWrite && (command.is(CommandFlag.WRITE) || command.is(CommandFlag.PUBSUB))) {
+    if (!mayWrite
+        && (command.is(CommandFlag.WRITE) || command.writeKind() == WriteKind.PUBLICATION)) {
       return "Write commands are not allowed from read-only scripts.";
     }
-    return StreamCommands.hasBlockOption(command, arguments)
-        ? new String(arguments.getFirst(), ISO_8859_1)
-            + " command is not allowed with BLOCK option from scripts"
-        : null;
+    return null;
   }
 
   private void requireLocal(byte[] key) {

@@ -11,6 +11,7 @@ import io.starling.node.command.string.StringValue;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import io.starling.storage.id.HashSlot;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,16 @@ final class LookupPattern {
     this.star = text.indexOf('*');
     int arrow = text.indexOf(ARROW, star + 1);
     this.keyEnd = arrow >= 0 && arrow + ARROW.length() < pattern.length ? arrow : pattern.length;
+  }
+
+  /** Whether it names no keys, or has a hash tag of this slot before its star. */
+  boolean staysIn(int slot) {
+    if (!namesKeys()) {
+      return true;
+    }
+    String fixed = new String(pattern, 0, star, ISO_8859_1);
+    int open = fixed.indexOf('{');
+    return open >= 0 && fixed.indexOf('}', open) > open + 1 && HashSlot.of(pattern) == slot;
   }
 
   boolean namesKeys() {

@@ -17,6 +17,7 @@ import io.starling.node.command.spec.AclCategory;
 import io.starling.node.command.spec.KeySpec;
 import io.starling.node.command.spec.Keys;
 import io.starling.node.command.spec.WriteKind;
+import io.starling.storage.id.HashSlot;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +38,18 @@ public final class SortCommands {
               .reply(COUNT_OR_ALL, NO_TIPS)
               .acl(AclCategory.SET, AclCategory.SORTEDSET, AclCategory.LIST, DANGEROUS)
               .writeKind(WriteKind.PLAIN)
-              .onClusterPort(SortCommands::refusalInCluster),
+              .onClusterPort(SortCommands::refusalInCluster)
+              .syntax(
+                  "<key> [BY <pattern>] [LIMIT <offset:int> <count:int>] [(GET <pattern>)"
+                      + " ...] [ASC|DESC] [ALPHA] [STORE <destination:key>]"),
           row("sort_ro", -2, READ_SLOW, SOURCE, Sort::sortReadOnly)
               .since("7.0.0", "Sorts a list, set or sorted set.")
               .reply(COUNT_OR_ALL, NO_TIPS)
               .acl(AclCategory.SET, AclCategory.SORTEDSET, AclCategory.LIST, DANGEROUS)
-              .onClusterPort(SortCommands::refusalInCluster));
+              .onClusterPort(SortCommands::refusalInCluster)
+              .syntax(
+                  "<key> [BY <pattern>] [LIMIT <offset:int> <count:int>] [(GET <pattern>)"
+                      + " ...] [ASC|DESC] [ALPHA]"));
 
   private SortCommands() {}
 
@@ -55,7 +62,9 @@ public final class SortCommands {
   }
 
   private static @Nullable String refusalInCluster(List<byte[]> arguments) {
-    String option = patternOption(arguments);
+    String option =
+        SortOptions.parse(arguments, /* mayStore= */ true)
+            .optionBeyond(HashSlot.of(arguments.get(1)));
     return option == null ? null : option + " option of SORT denied in Cluster mode.";
   }
 

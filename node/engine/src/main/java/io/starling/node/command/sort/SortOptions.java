@@ -83,6 +83,14 @@ final class SortOptions {
     return patternOption;
   }
 
+  /** The option whose keys may be in another slot: BY, GET, or null. */
+  @Nullable String optionBeyond(int slot) {
+    if (by != null && !by.staysIn(slot)) {
+      return "BY";
+    }
+    return gets.stream().allMatch(get -> get.staysIn(slot)) ? null : "GET";
+  }
+
   boolean descending() {
     return descending;
   }

@@ -31,9 +31,9 @@ public record KeySpec(KeyUsage usage, Reply begin, Reply find) {
     return new KeySpec(usage, index(first), range(last < 0 ? last : last - first, step, 0));
   }
 
-  static KeySpec counted(int countIndex, KeyUsage usage) {
+  static KeySpec counted(int countIndex, int step, KeyUsage usage) {
     return new KeySpec(
-        usage, index(countIndex), typed("keynum", "keynumidx", 0, "firstkey", 1, "keystep", 1));
+        usage, index(countIndex), typed("keynum", "keynumidx", 0, "firstkey", 1, "keystep", step));
   }
 
   public Reply toReply() {

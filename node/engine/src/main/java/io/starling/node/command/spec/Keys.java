@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +83,21 @@ public record Keys(
   /** As many keys as the argument at {@code countIndex} says, right after it. */
   public static Keys countedKeys(int countIndex, KeyUsage usage) {
     return parsedKeys(
-        arguments -> counted(arguments, countIndex), KeySpec.counted(countIndex, usage));
+        arguments -> counted(arguments, countIndex), KeySpec.counted(countIndex, 1, usage));
+  }
+
+  /** The same if a value follows each key. */
+  public static Keys countedPairs(int countIndex, KeyUsage usage) {
+    return parsedKeys(
+        arguments -> {
+          int count = counted(arguments, countIndex).size();
+          return countIndex + 2 * count >= arguments.size()
+              ? List.of()
+              : IntStream.range(0, count)
+                  .mapToObj(i -> arguments.get(countIndex + 1 + 2 * i))
+                  .toList();
+        },
+        KeySpec.counted(countIndex, 2, usage));
   }
 
   /** Keys whose positions only a parser of the command can tell. */
@@ -98,7 +113,7 @@ public record Keys(
           keys.addAll(counted(arguments, countIndex));
           return keys;
         },
-        KeySpec.counted(countIndex, usage));
+        KeySpec.counted(countIndex, 1, usage));
   }
 
   /**

@@ -49,6 +49,14 @@ public enum Trait {
   /** Its first argument is the digest of a script. */
   NAMES_SCRIPT_BY_DIGEST,
 
+  /** It tells how many copies have the earlier writes. In a script, that is none. */
+  COUNTS_COPIES,
+
+  /**
+   * Its last argument is a script, which later commands of a transaction may name by its digest.
+   */
+  LOADS_SCRIPT,
+
   // Single commands that the dispatch must recognize.
 
   MULTI,

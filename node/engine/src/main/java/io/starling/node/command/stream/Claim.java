@@ -121,7 +121,7 @@ final class Claim {
 
   private void transfer(ConsumerGroup group, StreamId id, long deliveriesBefore) {
     if (consumer == null) {
-      consumer = group.touchConsumer(consumerName, nowMillis);
+      consumer = group.touchConsumer(consumerName, nowMillis, /* active= */ true);
     }
     long deliveries = retryCount >= 0 ? retryCount : deliveriesBefore + (justId ? 0 : 1);
     group.pending().put(new PendingEntry(id, consumer.number(), deliveredAtMillis, deliveries));

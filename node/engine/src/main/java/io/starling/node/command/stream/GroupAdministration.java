@@ -72,7 +72,7 @@ final class GroupAdministration {
     ConsumerGroup group = group(view, arguments);
     boolean isNew = group.consumer(arguments.get(4)) == null;
     if (isNew) {
-      group.touchConsumer(arguments.get(4), view.nowMillis());
+      group.touchConsumer(arguments.get(4), view.nowMillis(), /* active= */ false);
       group.stream().save();
     }
     return Reply.flag(isNew);

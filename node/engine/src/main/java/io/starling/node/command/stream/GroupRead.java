@@ -56,7 +56,8 @@ final class GroupRead {
     StreamId after = parse(id);
     boolean history = !after.equals(UNDELIVERED);
     if (history || group.stream().entries().lastId().isAfter(group.position().lastDelivered())) {
-      GroupConsumer consumer = group.touchConsumer(member.consumer(), view.nowMillis());
+      GroupConsumer consumer =
+          group.touchConsumer(member.consumer(), view.nowMillis(), /* active= */ !history);
       found.add(replies.bulk(key));
       found.add(history ? redeliver(group, consumer, after) : deliver(group, consumer));
       group.stream().save();
@@ -111,6 +112,9 @@ final class GroupRead {
           "The $ ID is meaningless in the context of XREADGROUP: you want to read the history of"
               + " this consumer by specifying a proper ID, or use the > ID to get new messages."
               + " The $ ID would just return an empty result set.");
+    }
+    if (Ascii.spells(id, "+")) {
+      throw new RefusedException("XREADGROUP takes an ID or >, but not +");
     }
     return Ascii.spells(id, ">") ? UNDELIVERED : IdArguments.exact(id);
   }

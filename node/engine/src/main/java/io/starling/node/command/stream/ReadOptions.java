@@ -51,7 +51,8 @@ final class ReadOptions {
     }
     if (reader.remaining() % 2 != 0) {
       throw new RefusedException(
-          "Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
+          "Unbalanced '%s' list of streams: for each stream key an ID or '%s' must be specified."
+              .formatted(forGroup ? "xreadgroup" : "xread", forGroup ? ">" : "$"));
     }
     keysAndIds = reader.rest();
   }

@@ -44,46 +44,72 @@ public final class StreamCommands {
           row("xadd", -5, GROW_FAST, key(UPDATE), StreamWrites::xadd)
               .since("5.0.0", "Adds an entry at the end, and may trim the stream.")
               .reply(SMALL, OUTPUT_VARIES)
-              .writeKind(WriteKind.STREAM_ADD),
+              .writeKind(WriteKind.STREAM_ADD)
+              .syntax(
+                  "<key> [NOMKSTREAM] [(MAXLEN|MINID) [=|~] <threshold> [LIMIT <count:int>]]"
+                      + " (*|<id>) (<field> <value>) ..."),
           row("xtrim", -4, EDIT_SLOW, key(TRIM), StreamWrites::xtrim)
               .since("5.0.0", "Removes the oldest entries.")
-              .reply(SMALL, OUTPUT_VARIES),
+              .reply(SMALL, OUTPUT_VARIES)
+              .syntax("<key> (MAXLEN|MINID) [=|~] <threshold> [LIMIT <count:int>]"),
           row("xdel", -3, EDIT_FAST, key(TRIM), StreamWrites::xdel)
               .since("5.0.0", "Removes entries by ID.")
-              .reply(SMALL, NO_TIPS),
+              .reply(SMALL, NO_TIPS)
+              .syntax("<key> <id> ..."),
           row("xsetid", -3, GROW_FAST, key(UPDATE), StreamWrites::xsetid)
               .since("5.0.0", "Sets the last generated ID and the counters.")
               .reply(SMALL, NO_TIPS)
-              .writeKind(WriteKind.PLAIN),
+              .writeKind(WriteKind.PLAIN)
+              .syntax(
+                  "<key> <last-id> [ENTRIESADDED <entries-added:int>] [MAXDELETEDID"
+                      + " <max-deleted-entry-id>]"),
           row("xlen", 2, READ_FAST, key(INSPECT), StreamReads::xlen)
               .since("5.0.0", "Counts the entries.")
-              .reply(SMALL, NO_TIPS),
+              .reply(SMALL, NO_TIPS)
+              .syntax("<key>"),
           row("xrange", -4, READ_SLOW, key(READ), StreamReads::xrange)
               .since("5.0.0", "Returns the entries between two IDs.")
-              .reply(BOUNDED_RANGE, NO_TIPS),
+              .reply(BOUNDED_RANGE, NO_TIPS)
+              .syntax("<key> <start> <end> [COUNT <count:int>]"),
           row("xrevrange", -4, READ_SLOW, key(READ), StreamReads::xrevrange)
               .since("5.0.0", "Returns the entries between two IDs, newest first.")
-              .reply(BOUNDED_RANGE, NO_TIPS),
+              .reply(BOUNDED_RANGE, NO_TIPS)
+              .syntax("<key> <end> <start> [COUNT <count:int>]"),
           row("xread", -4, flags(READONLY, BLOCKING), streams(1), StreamReads::xread)
               .since("5.0.0", "Returns the entries after an ID, and may wait for them.")
               .reply(UNKNOWN, NO_TIPS)
-              .blocks(BlockingForm.STREAM_READ),
+              .blocks(BlockingForm.STREAM_READ)
+              .syntax("[COUNT <count:int>] [BLOCK <milliseconds:int>] STREAMS <key> ... <id> ..."),
           row("xreadgroup", -7, flags(WRITE, BLOCKING), streams(4), GroupRead::xreadgroup)
               .since("5.0.0", "Delivers entries to a consumer, and may wait for them.")
               .reply(UNKNOWN, NO_TIPS)
-              .blocks(BlockingForm.GROUP_READ),
+              .blocks(BlockingForm.GROUP_READ)
+              .syntax(
+                  "GROUP <group> <consumer> [COUNT <count:int>] [BLOCK <milliseconds:int>]"
+                      + " [NOACK] STREAMS <key> ... <id> ..."),
           row("xack", -4, EDIT_FAST, key(UPDATE), PendingCommands::xack)
               .since("5.0.0", "Acknowledges pending entries.")
-              .reply(SMALL, NO_TIPS),
+              .reply(SMALL, NO_TIPS)
+              .syntax("<key> <group> <id> ..."),
           row("xpending", -3, READ_SLOW, key(READ), PendingCommands::xpending)
               .since("5.0.0", "Counts or lists a group's pending entries.")
-              .reply(UNKNOWN, OUTPUT_VARIES),
+              .reply(UNKNOWN, OUTPUT_VARIES)
+              .syntax(
+                  "<key> <group> [[IDLE <min-idle-time:int>] <start> <end> <count:int>"
+                      + " [<consumer>]]"),
           row("xclaim", -6, EDIT_FAST, key(UPDATE), Claim::xclaim)
               .since("5.0.0", "Gives pending entries to another consumer.")
-              .reply(UNKNOWN, OUTPUT_VARIES),
+              .reply(UNKNOWN, OUTPUT_VARIES)
+              .syntax(
+                  "<key> <group> <consumer> <min-idle-time> <id> ... [IDLE <ms:int>] [TIME"
+                      + " <unix-time-milliseconds:int>] [RETRYCOUNT <count:int>] [FORCE] [JUSTID]"
+                      + " [LASTID <id>]"),
           row("xautoclaim", -6, EDIT_FAST, key(TRIM), Claim::xautoclaim)
               .since("6.2.0", "Finds idle pending entries and gives them to a consumer.")
-              .reply(UNKNOWN, OUTPUT_VARIES),
+              .reply(UNKNOWN, OUTPUT_VARIES)
+              .syntax(
+                  "<key> <group> <consumer> <min-idle-time> <start> [COUNT <count:int>]"
+                      + " [JUSTID]"),
           container("xgroup", xgroupSubcommands())
               .since("5.0.0", "Commands that manage consumer groups."),
           container("xinfo", xinfoSubcommands()).since("5.0.0", "Commands that describe streams."));
@@ -143,13 +169,5 @@ public final class StreamCommands {
 
   private static Keys streams(int firstOption) {
     return parsedKeys(ReadOptions::keysOf, KeySpec.halfAfterKeyword("STREAMS", firstOption, READ));
-  }
-
-  /** Whether a command is XREAD or XREADGROUP with BLOCK, which scripts may not call. */
-  public static boolean hasBlockOption(Command command, List<byte[]> arguments) {
-    BlockingForm form = command.blocking();
-    return form != null
-        && form.readsStreams()
-        && ReadOptions.peek(arguments).filter(ReadOptions::blocks).isPresent();
   }
 }

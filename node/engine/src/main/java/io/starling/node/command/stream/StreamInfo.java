@@ -47,6 +47,11 @@ final class StreamInfo {
             info.named(consumer.name())
                 .add("pending", group.pending().countOf(consumer))
                 .add("idle", Math.max(0, view.nowMillis() - consumer.seenAtMillis()))
+                .add(
+                    "inactive",
+                    consumer.activeAtMillis() == GroupConsumer.NEVER_ACTIVE
+                        ? -1
+                        : Math.max(0, view.nowMillis() - consumer.activeAtMillis()))
                 .toReply());
   }
 
@@ -128,6 +133,7 @@ final class StreamInfo {
                     Reply.number(entry.deliveries())));
     return named(consumer.name())
         .add("seen-time", consumer.seenAtMillis())
+        .add("active-time", consumer.activeAtMillis())
         .add("pel-count", group.pending().countOf(consumer))
         .add("pending", pending)
         .toReply();

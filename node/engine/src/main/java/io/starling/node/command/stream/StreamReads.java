@@ -72,6 +72,11 @@ final class StreamReads {
     if (Ascii.spells(id, "$")) {
       return stream == null ? StreamId.MIN : stream.lastGeneratedId();
     }
+    if (Ascii.spells(id, "+")) {
+      return stream == null || stream.entries().size() == 0
+          ? StreamId.MIN
+          : stream.entries().lastId().previous();
+    }
     if (Ascii.spells(id, ">")) {
       throw new RefusedException(
           "The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.");

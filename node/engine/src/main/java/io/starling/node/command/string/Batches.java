@@ -2,7 +2,10 @@ package io.starling.node.command.string;
 
 import io.starling.node.command.CommandErrors;
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.argument.Integers;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.command.argument.ValueOptions;
+import io.starling.node.command.argument.ValueOptions.Option;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
@@ -26,6 +29,34 @@ final class Batches {
       }
     }
     setAll(view, arguments);
+    return Reply.number(1);
+  }
+
+  static Reply msetex(SegmentView view, List<byte[]> arguments) {
+    long count =
+        Integers.parse(
+            arguments.get(1), 1, Integer.MAX_VALUE, "invalid numkeys value or out of range");
+    if (2 + 2 * count > arguments.size()) {
+      throw RefusedException.syntaxError();
+    }
+    int end = 2 + 2 * (int) count;
+    ValueOptions options = ValueOptions.parse(arguments, end, ValueOptions.OF_MSETEX);
+    long deadline = options.deadline(view.nowMillis(), "msetex");
+    check(view, "msetex", arguments.subList(1, end));
+    for (int i = 2; i < end; i += 2) {
+      if (options.has(view.header(Key.of(arguments.get(i))) == null ? Option.XX : Option.NX)) {
+        return Reply.number(0);
+      }
+    }
+    for (int i = 2; i < end; i += 2) {
+      Key key = Key.of(arguments.get(i));
+      StringWrites.store(
+          view,
+          key,
+          arguments.get(i + 1),
+          deadline,
+          options.has(Option.KEEPTTL) ? view.header(key) : null);
+    }
     return Reply.number(1);
   }
 

@@ -11,7 +11,9 @@ import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.ValueType;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Commands that replace whole values, whatever was there. */
 final class StringWrites {
@@ -34,14 +36,31 @@ final class StringWrites {
     Reply old = options.has(Option.GET) ? StringReads.bulkOrNil(view, key) : Reply.NIL;
     EntryHeader header = view.header(key);
     boolean exists = header != null;
-    boolean wanted = !(options.has(Option.NX) && exists) && !(options.has(Option.XX) && !exists);
-    if (wanted && header != null && options.has(Option.KEEPTTL)) {
-      StringValue.set(view, key, value, header.expireAtMillis());
-      view.notify(EventClass.STRING, "set", key);
-    } else if (wanted) {
-      store(view, key, value, deadline);
+    boolean wanted =
+        !(options.has(Option.NX) && exists)
+            && !(options.has(Option.XX) && !exists)
+            && holds(view, key, options.expected());
+    if (wanted) {
+      store(view, key, value, deadline, options.has(Option.KEEPTTL) ? header : null);
     }
     return options.has(Option.GET) || !wanted ? old : Reply.OK;
+  }
+
+  /** True if nothing is expected. */
+  private static boolean holds(SegmentView view, Key key, byte @Nullable [] expected) {
+    return expected == null
+        || (StringReads.bulkOrNil(view, key) instanceof Reply.Bulk value
+            && Arrays.equals(value.bytes(), expected));
+  }
+
+  static Reply delifeq(SegmentView view, List<byte[]> arguments) {
+    Key key = Key.of(arguments.get(1));
+    boolean equal = holds(view, key, arguments.get(2));
+    if (equal) {
+      view.delete(key);
+      view.notify(EventClass.GENERIC, "del", key);
+    }
+    return Reply.flag(equal);
   }
 
   static Reply setnx(SegmentView view, List<byte[]> arguments) {
@@ -109,6 +128,17 @@ final class StringWrites {
       view.notify(EventClass.GENERIC, persists ? "persist" : "expire", key);
     }
     return value;
+  }
+
+  /** Sets a key with the deadline of {@code kept}, if there is such a header. */
+  static void store(
+      SegmentView view, Key key, byte[] value, long deadline, @Nullable EntryHeader kept) {
+    if (kept == null) {
+      store(view, key, value, deadline);
+    } else {
+      StringValue.set(view, key, value, kept.expireAtMillis());
+      view.notify(EventClass.STRING, "set", key);
+    }
   }
 
   /** Sets a key; one whose deadline has passed is gone at once. */

@@ -50,44 +50,52 @@ final class PubSubRows {
               .since("2.0.0", "Subscribes to channels.")
               .noTips()
               .channels(Channels.ALL)
-              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED),
+              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED)
+              .syntax("<channel> ..."),
           connection("unsubscribe", -1, SUBSCRIBING, NO_KEYS)
               .since("2.0.0", "Ends subscriptions to channels.")
               .noTips()
               .channels(Channels.NONE)
-              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED),
+              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED)
+              .syntax("[<channel> ...]"),
           connection("psubscribe", -2, SUBSCRIBING, NO_KEYS)
               .since("2.0.0", "Subscribes to channels by pattern.")
               .noTips()
               .channels(Channels.PATTERNS)
-              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED),
+              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED)
+              .syntax("(<pattern>) ..."),
           connection("punsubscribe", -1, SUBSCRIBING, NO_KEYS)
               .since("2.0.0", "Ends subscriptions to patterns.")
               .noTips()
               .channels(Channels.NONE)
-              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED),
+              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED)
+              .syntax("[<pattern> ...]"),
           connection("ssubscribe", -2, SUBSCRIBING, allKeys(NOT_KEY))
               .since("7.0.0", "Subscribes to shard channels.")
               .noTips()
               .channels(Channels.ALL)
-              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED),
+              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED)
+              .syntax("<shardchannel> ..."),
           connection("sunsubscribe", -1, SUBSCRIBING, allKeys(NOT_KEY))
               .since("7.0.0", "Ends subscriptions to shard channels.")
               .noTips()
               .channels(Channels.NONE)
-              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED),
+              .traits(IRREGULAR_REPLIES, ALLOWED_WHILE_SUBSCRIBED)
+              .syntax("[<shardchannel> ...]"),
           connection("publish", 3, PUBLISHING, NO_KEYS)
               .since("2.0.0", "Sends a message to a channel.")
               .noTips()
               .channels(Channels.FIRST)
               .writeKind(WriteKind.PUBLICATION)
-              .nested((view, arguments) -> publish(view, arguments, /* sharded= */ false)),
+              .nested((view, arguments) -> publish(view, arguments, /* sharded= */ false))
+              .syntax("<channel> <message>"),
           connection("spublish", 3, PUBLISHING, key(NOT_KEY))
               .since("7.0.0", "Sends a message to a shard channel.")
               .noTips()
               .channels(Channels.FIRST)
               .writeKind(WriteKind.PUBLICATION)
-              .nested((view, arguments) -> publish(view, arguments, /* sharded= */ true)),
+              .nested((view, arguments) -> publish(view, arguments, /* sharded= */ true))
+              .syntax("<shardchannel> <message>"),
           container("pubsub", pubsubSubcommands()).since("2.8.0", "Pub/sub queries."));
 
   private PubSubRows() {}

@@ -22,6 +22,7 @@ import static io.starling.node.command.spec.Tip.TO_ALL_SHARDS;
 import static io.starling.node.command.spec.Trait.IRREGULAR_REPLIES;
 
 import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.CommandFlags;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.Row;
@@ -37,6 +38,8 @@ import java.util.List;
 final class ServerRows {
   private static final CommandFlags OPERATOR = flags(ADMIN, NOSCRIPT, LOADING, STALE);
 
+  private static final CommandFlags SAVING = flags(ADMIN, NOSCRIPT, CommandFlag.NO_ASYNC_LOADING);
+
   static final List<Command> ROWS =
       CommandGroup.SERVER.of(
           local("command", -1, ANY_TIME)
@@ -47,7 +50,8 @@ final class ServerRows {
           local("info", -1, ANY_TIME)
               .since("1.0.0", "Returns this node's statistics.")
               .tips(OUTPUT_VARIES, TO_ALL_SHARDS, SPECIAL_RESPONSE)
-              .acl(DANGEROUS),
+              .acl(DANGEROUS)
+              .syntax("[<section> ...]"),
           container("config", configSubcommands())
               .since("2.0.0", "Configuration commands.")
               .aclFromFlags(),
@@ -60,6 +64,29 @@ final class ServerRows {
           container("acl", aclSubcommands())
               .since("6.0.0", "Access control commands.")
               .aclFromFlags(),
+          container(
+                  "module",
+                  local("module|list", 2, flags(ADMIN, NOSCRIPT))
+                      .since("4.0.0", "Lists the modules: there are none.")
+                      .tips(ORDER_VARIES),
+                  local("module|help", 2, ANY_TIME)
+                      .since("5.0.0", "Lists the subcommands.")
+                      .noTips())
+              .since("4.0.0", "Module commands.")
+              .aclFromFlags(),
+          connection("save", 1, SAVING.and(CommandFlag.NO_MULTI), NO_KEYS)
+              .since("1.0.0", "Syncs all acknowledged writes to disk.")
+              .noTips()
+              .aclFromFlags(),
+          connection("bgsave", -1, SAVING, NO_KEYS)
+              .since("1.0.0", "Starts a SAVE without waiting for it.")
+              .noTips()
+              .aclFromFlags()
+              .syntax("[SCHEDULE]"),
+          local("lastsave", 1, ANY_TIME.and(FAST))
+              .since("1.0.0", "Returns the time of the latest SAVE through this node.")
+              .tips(OUTPUT_VARIES)
+              .acl(AclCategory.ADMIN, DANGEROUS),
           local("monitor", 1, OPERATOR)
               .since("1.0.0", "Streams the commands of this node's clients.")
               .noTips()
@@ -108,12 +135,17 @@ final class ServerRows {
 
   private static Row[] configSubcommands() {
     return new Row[] {
-      local("config|get", -3, OPERATOR).since("2.0.0", "Returns settings by pattern.").noTips(),
+      local("config|get", -3, OPERATOR)
+          .since("2.0.0", "Returns settings by pattern.")
+          .noTips()
+          .syntax("(<parameter>) ..."),
       local("config|set", -4, OPERATOR)
           .since("2.0.0", "Changes settings of this node.")
           .tips(TO_ALL_NODES, ALL_SUCCEEDED)
-          .secrets(Secrets.PARAMETER_VALUES),
-      local("config|resetstat", 2, OPERATOR).since("2.0.0", "Resets the INFO counters.").noTips()
+          .secrets(Secrets.PARAMETER_VALUES)
+          .syntax("(<parameter> <value>) ..."),
+      local("config|resetstat", 2, OPERATOR).since("2.0.0", "Resets the INFO counters.").noTips(),
+      local("config|help", 2, ANY_TIME).since("5.0.0", "Lists the subcommands.").noTips()
     };
   }
 

@@ -1,8 +1,11 @@
 package io.starling.node.command.zset;
 
+import io.starling.node.command.CommandErrors;
 import io.starling.node.command.ReplyList;
 import io.starling.node.command.SegmentView;
+import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RankRange;
+import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.element.ElementScan;
 import io.starling.node.command.element.RandomRanks;
 import io.starling.node.command.reply.Reply;
@@ -32,20 +35,31 @@ final class MemberCommands {
   }
 
   static Reply zrank(SegmentView view, List<byte[]> arguments) {
-    return rank(read(view, arguments), arguments.get(2), false);
+    return rank(view, arguments, false);
   }
 
   static Reply zrevrank(SegmentView view, List<byte[]> arguments) {
-    return rank(read(view, arguments), arguments.get(2), true);
+    return rank(view, arguments, true);
   }
 
-  private static Reply rank(SortedSetValue set, byte[] member, boolean reverse) {
+  private static Reply rank(SegmentView view, List<byte[]> arguments, boolean reverse) {
+    if (arguments.size() > 4) {
+      throw new RefusedException(
+          CommandErrors.wrongArgumentCountText(reverse ? "zrevrank" : "zrank"));
+    }
+    boolean withScore = arguments.size() == 4;
+    if (withScore && !Ascii.spells(arguments.get(3), "withscore")) {
+      throw RefusedException.syntaxError();
+    }
+    SortedSetValue set = read(view, arguments);
+    byte[] member = arguments.get(2);
     double score = set.score(member);
     if (Double.isNaN(score)) {
-      return Reply.NIL;
+      return withScore ? Reply.NIL_ARRAY : Reply.NIL;
     }
-    int rank = set.rankOf(OrderKeys.of(score, member));
-    return Reply.number(reverse ? set.size() - 1 - rank : rank);
+    int below = set.rankOf(OrderKeys.of(score, member));
+    Reply rank = Reply.number(reverse ? set.size() - 1 - below : below);
+    return withScore ? Reply.array(rank, ScoredReply.scoreOrNil(view, score)) : rank;
   }
 
   static Reply zrem(SegmentView view, List<byte[]> arguments) {

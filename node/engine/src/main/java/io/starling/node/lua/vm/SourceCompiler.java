@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.luaj.vm2.LuaError;
+import org.luaj.vm2.Prototype;
 import org.luaj.vm2.compiler.LuaC;
 
 /**
@@ -58,9 +59,20 @@ public final class SourceCompiler {
         }
       }
     }
+    Prototype compiled = translate(source, chunk, work);
+    return new Code(
+        ImplicitArg.isUsedBy(compiled)
+            ? translate(ImplicitArg.declareIn(source), chunk, work)
+            : compiled,
+        chunk,
+        chunkBytes,
+        null);
+  }
+
+  private static Prototype translate(byte[] source, String chunk, LongConsumer work) {
     MeteredSource input = new MeteredSource(source, work);
     try {
-      return new Code(LuaC.instance.compile(input, "="), chunk, chunkBytes, null);
+      return LuaC.instance.compile(input, "=");
     } catch (LuaError error) {
       String reason =
           String.valueOf(error.getMessage())

@@ -173,13 +173,26 @@ final class AclQueries {
     AclLog.Attempt attempt = item.attempt();
     return new Reply.Pairs(
         List.of(
-            bulk("count"), Reply.number(item.count()),
-            bulk("reason"), bulk(attempt.reason().redisName()),
-            bulk("context"), bulk(attempt.context()),
-            bulk("object"), bulk(attempt.object()),
-            bulk("username"), bulk(attempt.user()),
-            bulk("age-seconds"), Doubles.reply(access.log().ageSeconds(item)),
-            bulk("client-info"), bulk(item.client())));
+            bulk("count"),
+            Reply.number(item.count()),
+            bulk("reason"),
+            bulk(attempt.reason().redisName()),
+            bulk("context"),
+            bulk(attempt.context()),
+            bulk("object"),
+            bulk(attempt.object()),
+            bulk("username"),
+            bulk(attempt.user()),
+            bulk("age-seconds"),
+            Doubles.reply(access.log().ageSeconds(item)),
+            bulk("client-info"),
+            bulk(item.client()),
+            bulk("entry-id"),
+            Reply.number(item.id()),
+            bulk("timestamp-created"),
+            Reply.number(item.createdMillis()),
+            bulk("timestamp-last-updated"),
+            Reply.number(item.atMillis())));
   }
 
   private static String quoted(byte[] argument) {

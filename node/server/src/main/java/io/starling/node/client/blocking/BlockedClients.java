@@ -17,11 +17,13 @@ import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.blocking.BlockingCall;
 import io.starling.node.command.blocking.LocalWaits;
+import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.storage.entry.Key;
 import io.starling.storage.id.SegmentLayout;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -45,6 +47,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockedClients implements ConnectionExtension {
   private static final long EPOCH_CHECK_MILLIS = 50;
+
+  /** Bounds the work of INFO. */
+  private static final long COUNTED_KEYS_MAX = 20_000;
+
   private static final Reply STOPPING =
       Reply.failure(ErrorCode.UNBLOCKED, "the node is shutting down");
   private static final Reply UNBLOCKED =
@@ -104,17 +110,30 @@ public final class BlockedClients implements ConnectionExtension {
     }
     if (refusal != null) {
       reply.receive(refusal);
-    } else if (BlockedCommand.startsAlone(call) || movesAcrossSegments(connection, call)) {
+    } else {
+      // The reply to an earlier push waits until older waiters have had their turn.
       connection.holdUntilAnswered();
       connection.whenAllBeforeAreAnswered(() -> start(connection, call, reply));
-    } else {
-      start(connection, call, reply);
     }
   }
 
-  private boolean movesAcrossSegments(Connection connection, BlockingCall call) {
-    return call.keyCount() == 1
-        && across.isNeeded(connection, call.command().keys().keysOf(call.arguments()));
+  /** The lines of INFO: how many keys are waited for, and how many of them by group reads. */
+  public List<String> info() {
+    return List.of(
+        "total_blocking_keys:" + awaitedKeys(call -> true),
+        "total_blocking_keys_on_nokey:" + awaitedKeys(BlockingCall::readsAsGroup));
+  }
+
+  private long awaitedKeys(Predicate<BlockingCall> counts) {
+    return byConnection.values().stream()
+        .filter(wait -> counts.test(wait.call()))
+        .flatMap(
+            wait ->
+                wait.call().keys().stream()
+                    .map(key -> new DatabaseKey(wait.database(), Key.of(key))))
+        .limit(COUNTED_KEYS_MAX)
+        .distinct()
+        .count();
   }
 
   private synchronized LoopWaits addLoop(EventLoop loop) {
@@ -128,7 +147,7 @@ public final class BlockedClients implements ConnectionExtension {
     ClientWait wait =
         new ClientWait(
             connection,
-            call.arguments(),
+            call,
             router,
             across,
             () -> new AttemptId(seed + connection.id(), attempts.incrementAndGet()),

@@ -4,6 +4,7 @@ import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
+import io.starling.node.command.blocking.BlockingCall;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Drives the {@link BlockedCommand} of one connection, in its event loop. */
 final class ClientWait implements BlockedCommand.Driver {
   private final Connection connection;
-  private final List<byte[]> arguments;
+  private final BlockingCall call;
   private final SegmentRouter router;
   private final CrossSegment across;
   private final Supplier<AttemptId> attempts;
@@ -37,13 +38,13 @@ final class ClientWait implements BlockedCommand.Driver {
 
   ClientWait(
       Connection connection,
-      List<byte[]> arguments,
+      BlockingCall call,
       SegmentRouter router,
       CrossSegment across,
       Supplier<AttemptId> attempts,
       Function<BlockedCommand.Driver, BlockedCommand> command) {
     this.connection = connection;
-    this.arguments = arguments;
+    this.call = call;
     this.router = router;
     this.across = across;
     this.attempts = attempts;
@@ -54,6 +55,10 @@ final class ClientWait implements BlockedCommand.Driver {
   void start(Consumer<Reply> receiver) {
     receivers.add(receiver);
     command.advance();
+  }
+
+  BlockingCall call() {
+    return call;
   }
 
   BlockedCommand command() {
@@ -156,7 +161,7 @@ final class ClientWait implements BlockedCommand.Driver {
   /** Ends the wait if its user is among the changed ones and may no longer run the command. */
   void recheck(Predicate<String> changedUsers) {
     if (blocked && changedUsers.test(connection.session().context().user())) {
-      Reply refusal = connection.recheck(arguments);
+      Reply refusal = connection.recheck(call.arguments());
       if (refusal != null) {
         command.interrupt(refusal);
       }

@@ -40,7 +40,10 @@ public interface ConnectionExtension {
     return List.of();
   }
 
-  /** At EXEC: what to send to the segment in place of a queued command on keys. */
+  /**
+   * At EXEC: sees the queued commands in order, and returns what to send to the segment in place of
+   * one on keys.
+   */
   default List<byte[]> rewriteQueued(
       Connection connection, Command command, List<byte[]> arguments) {
     return arguments;

@@ -152,6 +152,12 @@ public final class Session implements Caller {
     context = context.trackedAs(id);
   }
 
+  public void deliverInvalidations() {
+    if (tracking != null) {
+      tracking.deliver();
+    }
+  }
+
   /** As CLIENT GETREDIR answers. */
   public long trackingRedirect() {
     ReadTracking current = tracking;

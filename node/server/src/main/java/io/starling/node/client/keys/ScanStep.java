@@ -19,8 +19,14 @@ import org.jspecify.annotations.Nullable;
  * no key is missed.
  */
 final class ScanStep {
-  /** Segments asked for one SCAN; after that it answers with what it has, perhaps nothing. */
-  private static final int QUESTIONS_MAX = 32;
+  /**
+   * Questions that a segment answers only in part. After these, SCAN returns what it has, perhaps
+   * nothing.
+   */
+  private static final int PARTIAL_ANSWERS_MAX = 32;
+
+  /** All questions. A small database of any elastic layout is finished in one call. */
+  private static final int QUESTIONS_MAX = SegmentLayout.ELASTIC_SEGMENTS_MAX + PARTIAL_ANSWERS_MAX;
 
   private static final int COUNT_DEFAULT = 10;
   private static final byte[] SCAN = WholeKeyspace.ascii("segment.scan");
@@ -32,6 +38,7 @@ final class ScanStep {
   private final Levels levels;
   private final List<Reply> found = new ArrayList<>();
   private int questions;
+  private int partialAnswers;
 
   ScanStep(
       SegmentRouter router,
@@ -109,6 +116,7 @@ final class ScanStep {
       }
       SegmentPage page = SegmentPage.of(array);
       found.addAll(page.keys());
+      partialAnswers += page.isLast() ? 0 : 1;
       ScanCursor next =
           page.isLast()
               ? nearest(new ScanCursor(at.segment() + 1, 0))
@@ -117,7 +125,9 @@ final class ScanStep {
         reply.receive(answer(ScanCursor.START));
         return null;
       }
-      if (found.size() >= wanted || questions == QUESTIONS_MAX) {
+      if (found.size() >= wanted
+          || questions == QUESTIONS_MAX
+          || partialAnswers == PARTIAL_ANSWERS_MAX) {
         reply.receive(answer(next));
         return null;
       }

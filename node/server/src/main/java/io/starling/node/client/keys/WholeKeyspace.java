@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 public final class WholeKeyspace {
   private static final int PLAIN_PASSES_MAX = 4;
   private static final byte[] COUNT = ascii("segment.count");
+  private static final byte[] SYNC = ascii("segment.sync");
   private static final byte[] FLUSH = ascii("segment.flush");
   private static final byte[] FLUSH_ALL = ascii("segment.flushall");
 
@@ -126,6 +127,17 @@ public final class WholeKeyspace {
         transactions.run(
             new Transaction(arguments, caller.context(), caller.levels().write()),
             (answer, segments) -> reply.receive(answer));
+  }
+
+  /** Answers OK once all acknowledged writes are on the disks of a majority of their copies. */
+  public void sync(ReplyReceiver reply) {
+    Pass pass = new Pass(ClientContext.DEFAULT, reply, () -> sync(reply));
+    new SegmentSweep(
+            pass,
+            pass.segments(segment -> true),
+            new SegmentRequest(0, List.of(SYNC), Levels.DEFAULT),
+            (failures, sum) -> pass.receive(failures.any() ? failures.merged(false) : Reply.OK))
+        .start();
   }
 
   /** Number of keys in a slot; the slot exists. */

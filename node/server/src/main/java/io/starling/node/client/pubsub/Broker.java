@@ -157,6 +157,11 @@ public final class Broker implements EffectPublisher {
     core.subscriptions().announce(publication, toPatterns);
   }
 
+  /** See {@link Subscriptions#reserve}. */
+  public synchronized void reserve(byte[] channel) {
+    core.subscriptions().reserve(channel);
+  }
+
   void query(NameFilter filter, Consumer<SubscriberCounts> asker) {
     step(now -> core.query(filter, asker, now));
   }

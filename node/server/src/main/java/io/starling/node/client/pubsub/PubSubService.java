@@ -4,8 +4,10 @@ import io.starling.node.catalog.Catalog;
 import io.starling.node.catalog.Section;
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.server.Parameter;
 import io.starling.node.client.server.ServerFacts;
+import io.starling.node.command.NodeQueries;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.pubsub.KeyspaceEvents;
@@ -42,6 +44,10 @@ public final class PubSubService {
 
   public List<ConnectionExtension> extensions() {
     return List.of(subscribing, new PublishCommands(broker), new QueryCommands(broker));
+  }
+
+  public void offerToScripts(NodeQueries queries) {
+    new QueryCommands(broker).queries(PortMode.PLAIN).forEach(queries::register);
   }
 
   public Parameter parameter() {

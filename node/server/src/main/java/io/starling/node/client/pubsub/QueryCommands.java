@@ -1,21 +1,21 @@
 package io.starling.node.client.pubsub;
 
 import io.starling.node.client.connection.Arguments;
-import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.command.Effect.Publication;
+import io.starling.node.command.NodeQueries;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.pubsub.NameFilter;
 import io.starling.node.pubsub.SubscriberCounts;
 import io.starling.node.pubsub.SubscriptionKind;
-import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -27,67 +27,82 @@ record QueryCommands(Broker broker) implements ConnectionExtension {
 
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
-    return Map.of(
-        "pubsub|channels",
-        channels(SubscriptionKind.CHANNEL),
-        "pubsub|shardchannels",
-        channels(SubscriptionKind.SHARD),
-        "pubsub|numsub",
-        subscribers(SubscriptionKind.CHANNEL),
-        "pubsub|shardnumsub",
-        subscribers(SubscriptionKind.SHARD),
-        "pubsub|numpat",
-        this::patterns);
+    Map<String, ConnectionCommand> commands = new TreeMap<>();
+    queries(mode)
+        .forEach(
+            (name, query) ->
+                commands.put(
+                    name,
+                    (connection, arguments, reply) -> {
+                      connection.holdUntilAnswered();
+                      query.ask(
+                          arguments,
+                          answer -> connection.loop().execute(() -> reply.receive(answer)));
+                    }));
+    return commands;
   }
 
-  private ConnectionCommand channels(SubscriptionKind kind) {
-    return (connection, arguments, reply) -> {
+  Map<String, NodeQueries.Query> queries(PortMode mode) {
+    return Map.of(
+        "pubsub|channels",
+        channels(mode, SubscriptionKind.CHANNEL),
+        "pubsub|shardchannels",
+        channels(mode, SubscriptionKind.SHARD),
+        "pubsub|numsub",
+        subscribers(mode, SubscriptionKind.CHANNEL),
+        "pubsub|shardnumsub",
+        subscribers(mode, SubscriptionKind.SHARD),
+        "pubsub|numpat",
+        (arguments, reply) -> patterns(mode, reply));
+  }
+
+  private NodeQueries.Query channels(PortMode mode, SubscriptionKind kind) {
+    return (arguments, reply) -> {
       byte[] pattern = arguments.size() > 2 ? arguments.get(2) : ANY;
       if (arguments.size() > 3) {
-        reply.receive(
+        reply.accept(
             Arguments.error(
                 "unknown subcommand or wrong number of arguments for '"
                     + Arguments.text(arguments.get(1))
                     + "'. Try PUBSUB HELP."));
       } else if (pattern.length > Publication.CHANNEL_BYTES_MAX) {
-        reply.receive(Arguments.error(Publication.CHANNEL_TOO_LONG));
+        reply.accept(Arguments.error(Publication.CHANNEL_TOO_LONG));
       } else {
-        ask(connection, NameFilter.matching(kind, pattern), QueryCommands::names, reply);
+        ask(mode, NameFilter.matching(kind, pattern), QueryCommands::names, reply);
       }
     };
   }
 
-  private ConnectionCommand subscribers(SubscriptionKind kind) {
-    return (connection, arguments, reply) -> {
+  private NodeQueries.Query subscribers(PortMode mode, SubscriptionKind kind) {
+    return (arguments, reply) -> {
       if (Limits.refusal(arguments) != null) {
-        reply.receive(OVER_LIMIT);
+        reply.accept(OVER_LIMIT);
         return;
       }
       List<Key> names = arguments.stream().skip(2).map(Key::of).toList();
-      ask(connection, NameFilter.listing(kind, names), counts -> pairs(names, counts), reply);
+      ask(mode, NameFilter.listing(kind, names), counts -> pairs(names, counts), reply);
     };
   }
 
-  private void patterns(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
+  private void patterns(PortMode mode, Consumer<Reply> reply) {
     ask(
-        connection,
+        mode,
         NameFilter.matching(SubscriptionKind.PATTERN, ANY),
         counts -> Reply.number(counts.size()),
         reply);
   }
 
   private void ask(
-      Connection connection,
+      PortMode mode,
       NameFilter filter,
       Function<Map<Key, Long>, Reply> format,
-      ReplyReceiver reply) {
+      Consumer<Reply> reply) {
     Consumer<SubscriberCounts> answer =
-        counts -> reply.receive(counts.isOverLimit() ? OVER_LIMIT : format.apply(counts.byName()));
-    if (connection.mode() == PortMode.CLUSTER) {
+        counts -> reply.accept(counts.isOverLimit() ? OVER_LIMIT : format.apply(counts.byName()));
+    if (mode == PortMode.CLUSTER) {
       answer.accept(broker.withSubscriptions(table -> table.count(filter)));
     } else {
-      connection.holdUntilAnswered();
-      broker.query(filter, counts -> connection.loop().execute(() -> answer.accept(counts)));
+      broker.query(filter, answer);
     }
   }
 

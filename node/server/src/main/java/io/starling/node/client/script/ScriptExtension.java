@@ -87,6 +87,8 @@ public final class ScriptExtension implements ConnectionExtension {
     }
     if (command.has(Trait.CARRIES_SCRIPT_SOURCE)) {
       scripting.scripts().remember(arguments.get(1));
+    } else if (command.has(Trait.LOADS_SCRIPT)) {
+      scripting.scripts().remember(arguments.getLast());
     }
     return arguments;
   }

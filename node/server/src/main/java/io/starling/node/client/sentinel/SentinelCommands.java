@@ -26,9 +26,14 @@ public final class SentinelCommands implements ConnectionExtension {
 
   private final ServiceDirectory directory;
   private final ClusterView cluster;
+  private final Runnable onUse;
   private volatile boolean used;
 
-  public SentinelCommands(ServiceDirectory directory, ClusterView cluster) {
+  /**
+   * @param onUse runs before the first client is told of a service
+   */
+  public SentinelCommands(ServiceDirectory directory, ClusterView cluster, Runnable onUse) {
+    this.onUse = onUse;
     this.directory = directory;
     this.cluster = cluster;
   }
@@ -72,7 +77,10 @@ public final class SentinelCommands implements ConnectionExtension {
   }
 
   private @Nullable ClusterNode lookUp(String name) {
-    used = true;
+    if (!used) {
+      onUse.run();
+      used = true;
+    }
     return ServiceNames.isValid(name) ? directory.lookUp(name) : null;
   }
 

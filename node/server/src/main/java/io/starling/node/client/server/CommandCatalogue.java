@@ -186,6 +186,10 @@ public final class CommandCatalogue {
     docs.add(Reply.Bulk.of(command.description().since()));
     docs.add(Reply.Bulk.of("group"));
     docs.add(Reply.Bulk.of(command.description().group().redisName()));
+    if (!command.description().syntax().isEmpty()) {
+      docs.add(Reply.Bulk.of("arguments"));
+      docs.add(ArgumentDocs.of(command));
+    }
     if (command.isContainer()) {
       List<Reply> subcommands = new ArrayList<>();
       command.subcommands().forEach(subcommand -> addDocs(subcommand, subcommands));

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InfoReport {
   /** The release of Redis whose commands and texts Starling speaks. */
-  public static final String REDIS_VERSION = "7.0.15";
+  public static final String REDIS_VERSION = "7.4.0";
 
   private static final String UNITS = "BKMGTP";
   private static final Set<String> NOT_BY_DEFAULT = Set.of("commandstats", "latencystats");
@@ -33,6 +34,8 @@ public final class InfoReport {
   private final ServerFacts facts;
   private final ClientStatistics clients;
   private final String runId;
+  private final Saves saves = new Saves();
+  private final AtomicLong peakBytes = new AtomicLong();
 
   public InfoReport(ServerFacts facts, ClientStatistics clients) {
     this.facts = facts;
@@ -40,6 +43,33 @@ public final class InfoReport {
     byte[] id = new byte[RUN_ID_BYTES];
     new SecureRandom().nextBytes(id);
     this.runId = HexFormat.of().formatHex(id);
+  }
+
+  public Saves saves() {
+    return saves;
+  }
+
+  /** Samples the memory in use, and returns its peak. */
+  public long samplePeak() {
+    return peakBytes.accumulateAndGet(facts.usedBytes(), Math::max);
+  }
+
+  /** The reply of MEMORY STATS. */
+  public Reply memoryStatistics() {
+    Reply used = Reply.number(facts.usedBytes());
+    return new Reply.Pairs(
+        List.of(
+            Reply.Bulk.of("peak.allocated"),
+            Reply.number(samplePeak()),
+            Reply.Bulk.of("total.allocated"),
+            used,
+            Reply.Bulk.of("keys.count"),
+            Reply.number(
+                facts.keysByLocalCopy().values().stream()
+                    .mapToLong(ServerFacts.KeyCounts::count)
+                    .sum()),
+            Reply.Bulk.of("dataset.bytes"),
+            used));
   }
 
   /**
@@ -133,12 +163,15 @@ public final class InfoReport {
         "uptime_in_days:" + seconds / 86_400);
   }
 
-  private static List<String> memory(MemoryUse memory) {
+  private List<String> memory(MemoryUse memory) {
+    long peak = Math.max(samplePeak(), memory.usedBytes());
     return lines(
         "used_memory:" + memory.usedBytes(),
         "used_memory_human:" + people(memory.usedBytes()),
         "used_memory_rss:" + memory.residentBytes(),
         "used_memory_rss_human:" + people(memory.residentBytes()),
+        "used_memory_peak:" + peak,
+        "used_memory_peak_human:" + people(peak),
         "maxmemory:" + memory.limitBytes(),
         "maxmemory_human:" + people(memory.limitBytes()),
         "maxmemory_policy:" + memory.policy());
@@ -157,12 +190,12 @@ public final class InfoReport {
         : String.format(Locale.ROOT, "%.2f%c", amount, UNITS.charAt(unit));
   }
 
-  /** There is a journal, and nothing that runs in the background for it. */
   private List<String> persistence() {
     return lines(
         "loading:" + (facts.loading() ? 1 : 0),
         "async_loading:0",
-        "rdb_bgsave_in_progress:0",
+        "rdb_bgsave_in_progress:" + (saves.isRunning() ? 1 : 0),
+        "rdb_last_bgsave_status:" + saves.status(),
         "aof_enabled:1",
         "aof_rewrite_in_progress:0");
   }

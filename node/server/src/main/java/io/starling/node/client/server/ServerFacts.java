@@ -24,6 +24,11 @@ public interface ServerFacts {
   /** Memory that counts towards {@code maxmemory}. */
   MemoryUse memory();
 
+  /** The used bytes of {@link #memory}, without reading any file. */
+  default long usedBytes() {
+    return memory().usedBytes();
+  }
+
   /** Whether the node is over {@code maxmemory} and may evict nothing. */
   boolean isOutOfMemory();
 

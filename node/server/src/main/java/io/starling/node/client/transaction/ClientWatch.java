@@ -65,6 +65,12 @@ final class ClientWatch {
     return watch;
   }
 
+  /** Any thread; it may be a little out of date. */
+  static int keyCount(Connection connection) {
+    ClientWatch watch = connection.attribute(KEY).get();
+    return watch == null ? 0 : watch.keys.size();
+  }
+
   /** Removes the watch from its connection; the caller uses its token or cancels it. */
   static @Nullable ClientWatch take(Connection connection) {
     ClientWatch watch = connection.attribute(KEY).getAndSet(null);

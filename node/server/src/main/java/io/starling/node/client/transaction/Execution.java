@@ -156,13 +156,14 @@ final class Execution implements ReplyReceiver {
   }
 
   private byte plan(Command command, List<byte[]> arguments) {
+    List<byte[]> rewritten = request == null ? arguments : dispatch.rewrite(command, arguments);
     boolean selects = command.has(Trait.SELECT);
     if (request == null
         || !NestedCommands.EVALUATOR.supports(command)
         || (selects && connection.mode() == PortMode.CLUSTER)) {
       return LOCAL;
     }
-    request.add(planned, command, arguments, dispatch.rewrite(command, arguments));
+    request.add(planned, command, arguments, rewritten);
     return (byte) (selects ? REMOTE | LOCAL : REMOTE);
   }
 

@@ -212,4 +212,9 @@ public final class Transactions implements ConnectionExtension {
           .start(connection.session().layout());
     }
   }
+
+  /** For CLIENT LIST. */
+  public static int watchedKeys(Connection connection) {
+    return ClientWatch.keyCount(connection);
+  }
 }

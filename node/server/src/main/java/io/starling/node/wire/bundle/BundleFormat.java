@@ -34,8 +34,10 @@ public final class BundleFormat {
   /** The tracker follows, before any database and user. */
   static final int NAMES_TRACKER = 4;
 
+  static final int NO_TOUCH = 8;
+
   /** The bits from here on are the version of the layout. */
-  static final int VERSION_SHIFT = 3;
+  static final int VERSION_SHIFT = 4;
 
   private BundleFormat() {}
 }

@@ -116,15 +116,17 @@ public final class BundleReader {
   private ClientContext context(long number) throws IOException {
     int version = (int) (number >>> BundleFormat.VERSION_SHIFT);
     boolean roams = (number & BundleFormat.ROAMS) != 0;
+    boolean touches = (number & BundleFormat.NO_TOUCH) == 0;
     long tracker = (number & BundleFormat.NAMES_TRACKER) != 0 ? in.readFixed64() : 0;
     if ((number & BundleFormat.NAMES_DATABASE) != 0) {
       return new ClientContext(
-          in.readUInt32(), in.readStringRequireUtf8(), version, roams, tracker);
+          in.readUInt32(), in.readStringRequireUtf8(), version, roams, tracker, touches);
     }
     if (unnamed.layoutVersion() != version
         || unnamed.roams() != roams
-        || unnamed.tracker() != tracker) {
-      unnamed = new ClientContext(0, unnamed.user(), version, roams, tracker);
+        || unnamed.tracker() != tracker
+        || unnamed.touches() != touches) {
+      unnamed = new ClientContext(0, unnamed.user(), version, roams, tracker, touches);
     }
     return unnamed;
   }

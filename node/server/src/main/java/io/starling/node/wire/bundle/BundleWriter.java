@@ -139,6 +139,7 @@ public final class BundleWriter {
         ((long) context.layoutVersion() << BundleFormat.VERSION_SHIFT)
             | (context.roams() ? BundleFormat.ROAMS : 0)
             | (context.tracker() != 0 ? BundleFormat.NAMES_TRACKER : 0)
+            | (context.touches() ? 0 : BundleFormat.NO_TOUCH)
             | (named ? BundleFormat.NAMES_DATABASE : 0));
     if (context.tracker() != 0) {
       out.writeFixed64NoTag(context.tracker());

@@ -89,18 +89,21 @@ public final class ConsumerGroup {
   }
 
   /** Records that a consumer was seen, and creates it if it is new. */
-  public GroupConsumer touchConsumer(byte[] consumerName, long nowMillis) {
+  public GroupConsumer touchConsumer(byte[] consumerName, long nowMillis, boolean active) {
     GroupConsumer old = consumer(consumerName);
     if (old == null) {
       stream.emit("xgroup-createconsumer");
-      return addConsumer(consumerName, nowMillis);
+      return addConsumer(consumerName, nowMillis, active ? nowMillis : GroupConsumer.NEVER_ACTIVE);
     }
-    return store(new GroupConsumer(consumerName, old.number(), nowMillis));
+    return store(
+        new GroupConsumer(
+            consumerName, old.number(), nowMillis, active ? nowMillis : old.activeAtMillis()));
   }
 
   /** Adds a consumer with an unused name. Emits no event. */
-  public GroupConsumer addConsumer(byte[] consumerName, long seenAtMillis) {
-    GroupConsumer added = store(new GroupConsumer(consumerName, stream.newNumber(), seenAtMillis));
+  public GroupConsumer addConsumer(byte[] consumerName, long seenAtMillis, long activeAtMillis) {
+    GroupConsumer added =
+        store(new GroupConsumer(consumerName, stream.newNumber(), seenAtMillis, activeAtMillis));
     stream
         .section(number, CONSUMER_NAMES)
         .put(SortableNumbers.encode(added.number()), consumerName);
