@@ -80,6 +80,11 @@ public final class Loader implements RdbVisitor, AutoCloseable {
     return limits.elementBytesMax();
   }
 
+  @Override
+  public boolean takesFieldExpiry() {
+    return limits.largeRequests();
+  }
+
   public void onAux(BiConsumer<String, byte[]> listener) {
     auxListener = listener;
   }

@@ -37,6 +37,11 @@ public final class RdbSurvey implements RdbVisitor {
   }
 
   @Override
+  public boolean takesFieldExpiry() {
+    return limits.largeRequests();
+  }
+
+  @Override
   public boolean readsLongElements() {
     return false;
   }

@@ -20,6 +20,11 @@ public record Endpoint(
     return new Endpoint(address, null, password, null);
   }
 
+  /** Another server with the same credentials. */
+  public Endpoint at(HostAndPort other) {
+    return new Endpoint(other, user, password, tls);
+  }
+
   /** Leaves out the credentials. */
   @Override
   public String toString() {

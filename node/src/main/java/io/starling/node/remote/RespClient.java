@@ -149,6 +149,11 @@ public final class RespClient implements AutoCloseable {
     };
   }
 
+  /** The items of an array; none for any other reply. */
+  public static List<Reply> items(Reply reply) {
+    return reply instanceof Reply.Array array ? array.items() : List.of();
+  }
+
   public Reply call(String... words) throws IOException {
     return call(words(words));
   }

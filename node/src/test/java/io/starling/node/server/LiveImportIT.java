@@ -11,6 +11,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.importing.live.Cutover;
 import io.starling.node.importing.live.LiveImport;
 import io.starling.node.importing.live.LiveSettings;
+import io.starling.node.importing.source.SourceAddress;
 import io.starling.node.remote.Endpoint;
 import io.starling.node.remote.RespClient;
 import io.starling.node.settings.HostAndPort;
@@ -149,7 +150,8 @@ class LiveImportIT {
         };
     try (LiveImport job =
         new LiveImport(
-            new LiveSettings(source, List.of(target), data, spoolBytes, true, false, true),
+            new LiveSettings(
+                new SourceAddress(source), List.of(target), data, spoolBytes, true, false, true),
             cutover,
             notices::add)) {
       return job.run();

@@ -88,7 +88,16 @@ public final class DumpPayload {
         new ByteArrayInputStream(payload),
         end,
         work,
-        RdbInput.Origin.ofPayload(footer.getChar(end) >= VALKEY_VERSION));
+        RdbInput.Origin.ofPayload(isOfValkey(payload)));
+  }
+
+  /** Whether the body has the type codes of Valkey 9. */
+  public static boolean isOfValkey(byte[] payload) {
+    return payload.length >= FOOTER_BYTES
+        && ByteBuffer.wrap(payload)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .getChar(payload.length - FOOTER_BYTES)
+            >= VALKEY_VERSION;
   }
 
   private static long checksum(byte[] payload, LongConsumer work) {

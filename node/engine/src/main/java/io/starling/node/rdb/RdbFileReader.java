@@ -225,6 +225,11 @@ public final class RdbFileReader {
     if (part instanceof Start || visitor.elementBytesMax() <= Entry.VALUE_LENGTH_MAX) {
       PartLimits.check(type, part, this::refuse);
     }
+    if (part instanceof ValuePart.HashField field
+        && field.expires()
+        && !visitor.takesFieldExpiry()) {
+      refuse(RdbException.unsupported("a hash with field expiry, below feature level 3,"));
+    }
     if (refusal == null) {
       visitor.part(part);
     }

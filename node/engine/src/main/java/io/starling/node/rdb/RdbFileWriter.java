@@ -21,11 +21,18 @@ public final class RdbFileWriter {
 
   /** Writes the header of the oldest version that can hold the data. */
   public RdbFileWriter(OutputStream file, boolean fieldsExpire) {
+    this(file, String.format(Locale.ROOT, "REDIS%04d", DumpPayload.version(fieldsExpire)));
+  }
+
+  /** For values that are copied from payloads of Valkey 9, which has type codes of its own. */
+  public static RdbFileWriter ofValkey(OutputStream file) {
+    return new RdbFileWriter(file, "VALKEY080");
+  }
+
+  private RdbFileWriter(OutputStream file, String header) {
     checked = new CheckedOutputStream(file, new Crc64());
     out = new RdbOutput(checked);
-    out.bytes(
-        String.format(Locale.ROOT, "REDIS%04d", DumpPayload.version(fieldsExpire))
-            .getBytes(US_ASCII));
+    out.bytes(header.getBytes(US_ASCII));
   }
 
   /** A field that readers skip unless they know its name. */

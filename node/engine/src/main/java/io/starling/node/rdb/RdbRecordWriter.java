@@ -31,6 +31,28 @@ public final class RdbRecordWriter {
     return new ValueWriter(out, head);
   }
 
+  /**
+   * Writes a key with the value of a payload of DUMP.
+   *
+   * @param intoValkey whether the file has Valkey's header
+   * @throws RdbException if the payload is damaged, or does not fit the file
+   */
+  public void copy(
+      int database, byte[] key, long expireAtMillis, byte[] payload, boolean intoValkey) {
+    RdbInput body = DumpPayload.open(payload, units -> {});
+    int code = body.unsignedByte();
+    if (code > Byte.MAX_VALUE) {
+      throw RdbException.unsupported("a key with module metadata");
+    }
+    if (code > TypeCodes.STREAM_3 && body.isOfValkey() != intoValkey) {
+      throw RdbException.unsupported("a mix of the formats of Redis and Valkey");
+    }
+    begin(database, key, code, expireAtMillis);
+    while (body.remaining() > 0) {
+      out.bytes(body.bytes(Math.min(body.remaining(), ValuePart.StringRange.BYTES)));
+    }
+  }
+
   private void begin(int database, byte[] key, int typeCode, long expireAtMillis) {
     if (database != selected) {
       selected = database;

@@ -34,6 +34,11 @@ public interface RdbVisitor {
     return Entry.VALUE_LENGTH_MAX;
   }
 
+  /** Field expiry needs a cluster at feature level 3. */
+  default boolean takesFieldExpiry() {
+    return true;
+  }
+
   /** If not, an element that is longer than an entry takes no memory, and is shown as empty. */
   default boolean readsLongElements() {
     return true;

@@ -8,10 +8,16 @@ import io.starling.node.importing.RdbSurvey;
 import io.starling.node.importing.TargetCluster;
 import io.starling.node.importing.TargetLimits;
 import io.starling.node.importing.file.FileSource;
+import io.starling.node.importing.source.ScanCopy;
+import io.starling.node.importing.source.SourceAddress;
 import io.starling.node.json.Json;
 import io.starling.node.remote.Endpoint;
+import io.starling.storage.id.SegmentLayout;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,6 +45,7 @@ final class FileImport {
   private final Path scratch;
   private volatile RdbSurvey survey = new RdbSurvey(TargetLimits.LATEST, this::name, this::warn);
   private long replayed;
+  private boolean scanned;
   private @Nullable LoadTotals totals;
   private @Nullable String error;
   private long omitted;
@@ -49,6 +56,48 @@ final class FileImport {
     this.err = err;
     this.existing = existing;
     this.skipUnsupported = skipUnsupported;
+  }
+
+  /** Copies a running source into a temporary file, and imports that. */
+  boolean scan(SourceAddress source, @Nullable Endpoint target) {
+    scanned = true;
+    warn(ScanCopy.CAVEAT);
+    try {
+      if (target != null) {
+        SegmentLayout unused = TargetCluster.layout(target);
+      }
+      Path copy = temporaryFile();
+      try {
+        copy(source, copy);
+        return run(copy, target);
+      } finally {
+        Files.deleteIfExists(copy);
+      }
+    } catch (IOException e) {
+      fail(e);
+      return false;
+    }
+  }
+
+  private Path temporaryFile() throws IOException {
+    try {
+      Path file = Files.createTempFile(scratch, "starling-import", ".rdb");
+      file.toFile().deleteOnExit();
+      return file;
+    } catch (IOException e) {
+      throw new IOException("--spool-dir " + scratch + " is not a writable directory", e);
+    }
+  }
+
+  private void copy(SourceAddress source, Path file) throws IOException {
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file));
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor()) {
+      ScanCopy copy = new ScanCopy(out, this::warn);
+      var unused =
+          timer.scheduleWithFixedDelay(
+              () -> say("Scanning: " + copy.keys() + " keys"), 1, 1, TimeUnit.SECONDS);
+      copy.run(source.discover());
+    }
   }
 
   /** Only checks the file if there is no target. Returns whether it succeeded. */
@@ -62,14 +111,18 @@ final class FileImport {
         checkAndLoad(file, target);
       }
     } catch (IOException | CommandFailedException e) {
-      error = String.valueOf(e.getMessage());
-      say(error);
-      say(
-          totals == null
-              ? "Nothing was written."
-              : "The import is incomplete. The keys loaded so far are whole, and stay. To go on, run it again with --existing keep or replace.");
+      fail(e);
     }
     return error == null;
+  }
+
+  private void fail(Exception e) {
+    error = String.valueOf(e.getMessage());
+    say(error);
+    say(
+        totals == null
+            ? "Nothing was written."
+            : "The import is incomplete. The keys loaded so far are whole, and stay. To go on, run it again with --existing keep or replace.");
   }
 
   /** Nothing is named in the first pass, since later commands may delete or replace a key. */
@@ -113,7 +166,8 @@ final class FileImport {
       } finally {
         totals = loader.totals();
       }
-      if (existing == ExistingOption.REFUSE && loader.totals().kept() > 0) {
+      // SCAN may return a key twice.
+      if (!scanned && existing == ExistingOption.REFUSE && loader.totals().kept() > 0) {
         throw new CommandFailedException(
             "Keys that another client wrote first, or that the file has twice, kept their first value: "
                 + loader.totals().kept());

@@ -4,6 +4,7 @@ import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.Span;
 import io.starling.node.importing.live.LiveImport;
 import io.starling.node.importing.live.LiveSettings;
+import io.starling.node.importing.source.SourceAddress;
 import io.starling.node.json.Json;
 import io.starling.node.remote.Endpoint;
 import io.starling.node.settings.HostAndPort;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -64,12 +64,15 @@ final class LiveOptions {
       description = "Live: disk space for waiting writes. Default: 4gb.")
   private String spoolLimit = "4gb";
 
-  @Mixin private final SourceOptions source = new SourceOptions();
-
   /** Returns the exit code. */
-  int run(String url, Endpoint target, Path spoolDirectory, boolean skipUnsupported, boolean json)
+  int run(
+      SourceAddress source,
+      Endpoint target,
+      Path spoolDirectory,
+      boolean skipUnsupported,
+      boolean json)
       throws CommandFailedException, IOException {
-    LiveSettings settings = settings(source.endpoint(url), target, spoolDirectory, skipUnsupported);
+    LiveSettings settings = settings(source, target, spoolDirectory, skipUnsupported);
     if (cutoverFile != null && Files.exists(cutoverFile)) {
       throw new CommandFailedException(
           "--cutover-file " + cutoverFile + " exists already; remove it");
@@ -103,7 +106,7 @@ final class LiveOptions {
   }
 
   private LiveSettings settings(
-      Endpoint from, Endpoint target, Path spoolDirectory, boolean skipUnsupported) {
+      SourceAddress from, Endpoint target, Path spoolDirectory, boolean skipUnsupported) {
     List<Endpoint> targets = new ArrayList<>(List.of(target));
     try {
       for (String node : fallbacks) {

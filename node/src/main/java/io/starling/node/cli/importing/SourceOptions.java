@@ -3,6 +3,7 @@ package io.starling.node.cli.importing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.starling.node.cli.CommandFailedException;
+import io.starling.node.importing.source.SourceAddress;
 import io.starling.node.input.InputException;
 import io.starling.node.remote.Endpoint;
 import io.starling.node.settings.HostAndPort;
@@ -22,8 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * How to log in at the source of a live import. No message repeats the URL, which may hold a
- * password.
+ * How to log in at the source of an import. No message repeats the URL, which may hold a password.
  */
 final class SourceOptions {
   private static final int DEFAULT_PORT = 6379;
@@ -60,6 +60,27 @@ final class SourceOptions {
       paramLabel = "FILE",
       description = "Its private key, if that is in another file.")
   private @Nullable Path key;
+
+  @Option(
+      names = "--sentinel-name",
+      paramLabel = "NAME",
+      description = "If the URL is that of a Sentinel with several primaries: which to import.")
+  private @Nullable String sentinelName;
+
+  @Option(
+      names = "--sentinel-password-file",
+      paramLabel = "FILE",
+      description = "File with the Sentinel's password, if that differs from the primary's.")
+  private @Nullable Path sentinelPasswordFile;
+
+  SourceAddress address(String url) throws CommandFailedException, IOException {
+    return new SourceAddress(
+        endpoint(url),
+        sentinelName,
+        sentinelPasswordFile == null
+            ? null
+            : read("--sentinel-password-file", sentinelPasswordFile));
+  }
 
   Endpoint endpoint(String url) throws CommandFailedException, IOException {
     Matcher parts = FORM.matcher(url);
@@ -101,10 +122,14 @@ final class SourceOptions {
       String text = inUrl == null ? System.getenv("STARLING_SOURCE_PASSWORD") : inUrl;
       return text == null || text.isEmpty() ? null : text;
     }
+    return read("--source-password-file", passwordFile);
+  }
+
+  private static String read(String option, Path file) throws CommandFailedException {
     try {
-      return Secret.read(passwordFile).text();
+      return Secret.read(file).text();
     } catch (InputException e) {
-      throw new CommandFailedException("--source-password-file " + e.getMessage());
+      throw new CommandFailedException(option + " " + e.getMessage());
     }
   }
 

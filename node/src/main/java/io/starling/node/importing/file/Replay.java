@@ -92,8 +92,7 @@ final class Replay implements AutoCloseable {
         run(database, translated);
       } else {
         // Which keys an unknown command writes is not known.
-        boolean oneKey = obstacle.equals(Translation.FIELD_EXPIRY) && words.size() > 1;
-        refuse(database, words, oneKey ? List.of(words.get(1)) : List.of(), obstacle);
+        refuse(database, words, List.of(), obstacle);
       }
     }
   }
@@ -176,9 +175,18 @@ final class Replay implements AutoCloseable {
   /** Current servers log absolute times and IDs. Other forms count from now, as at their start. */
   private static boolean readsClock(List<byte[]> words) {
     return switch (Translation.name(words)) {
-      case "SETEX", "PSETEX", "EXPIRE", "PEXPIRE", "XREADGROUP", "XAUTOCLAIM" -> true;
+      case "SETEX",
+          "PSETEX",
+          "EXPIRE",
+          "PEXPIRE",
+          "HEXPIRE",
+          "HPEXPIRE",
+          "XREADGROUP",
+          "XAUTOCLAIM" ->
+          true;
       case "SET" -> hasWord(words, 3, "ex") || hasWord(words, 3, "px");
       case "GETEX" -> hasWord(words, 2, "ex") || hasWord(words, 2, "px");
+      case "HSETEX", "HGETEX" -> Translation.word(words, 2).matches("[EP]X");
       case "RESTORE" -> !hasWord(words, 4, "absttl");
       case "XADD" -> Translation.idOfAddition(words).equals("*");
       default -> false;

@@ -3,6 +3,7 @@ package io.starling.node.importing.live;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.importing.ImportStoppedException;
 import io.starling.node.importing.TargetLimits;
+import io.starling.node.importing.source.Topology;
 import io.starling.node.remote.FastInput;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +31,7 @@ final class CommandStream {
   private int database;
   private boolean inTransaction;
   private boolean joined;
+  private boolean ofShard;
   private long batchBytes;
   private long activity;
 
@@ -49,13 +51,29 @@ final class CommandStream {
     this.omissions = omissions;
   }
 
+  /** Other streams write to the same target, in no common order. */
+  void markAsShard() {
+    ofShard = true;
+  }
+
+  private static void requireWithinShard(String name) throws IOException {
+    if (name.equals("RESTORE-ASKING")) {
+      throw new ImportStoppedException(Topology.RESHARDED);
+    }
+    if (name.equals("FLUSHALL") || name.equals("FLUSHDB") || name.equals("SWAPDB")) {
+      throw new ImportStoppedException(
+          name
+              + " on one shard of the source cannot be applied: it would reach the keys of all shards");
+    }
+  }
+
   long offset() {
     return startOffset + in.position();
   }
 
   /**
-   * Counts the writes other than deletions of one key, which an unused source also sends as keys
-   * expire.
+   * Counts the writes other than deletions of one key or of fields, which an unused source also
+   * sends as they expire.
    */
   long activity() {
     return activity;
@@ -105,7 +123,11 @@ final class CommandStream {
       return;
     }
     String name = Translation.name(command);
-    if (command.size() != 2 || !(name.equals("DEL") || name.equals("UNLINK"))) {
+    if (ofShard) {
+      requireWithinShard(name);
+    }
+    if (!name.equals("HDEL")
+        && (command.size() != 2 || !(name.equals("DEL") || name.equals("UNLINK")))) {
       activity++;
     }
     int selected =

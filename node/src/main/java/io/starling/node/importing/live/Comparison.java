@@ -6,18 +6,20 @@ import io.starling.node.rdb.RdbKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Compares two snapshots in constant memory. The first pass adds the source's digests to buckets
- * and subtracts the target's. If some do not return to zero, a second pass names the keys that
- * differ in a bounded number of them.
+ * Compares the snapshots of a source's shards with that of the target, in constant memory. The
+ * first pass adds the source's digests to buckets and subtracts the target's. If some do not return
+ * to zero, a second pass names the keys that differ in a bounded number of them.
  */
 final class Comparison {
   private static final int BUCKETS = 1 << 18;
@@ -34,15 +36,16 @@ final class Comparison {
   record Result(long sourceKeys, long targetKeys, long differences, List<String> examples) {}
 
   private final long[] sums = new long[BUCKETS];
-  private final Snapshot source;
-  private final Snapshot target;
+  private final List<Snapshot> source;
+  private final List<Snapshot> target;
   private final TargetLimits limits;
   private final Predicate<RdbKey> ignored;
 
-  Comparison(Snapshot source, Snapshot target, TargetLimits limits, Predicate<RdbKey> ignored) {
+  Comparison(
+      List<Snapshot> source, Snapshot target, TargetLimits limits, Predicate<RdbKey> ignored) {
     this.limits = limits;
     this.source = source;
-    this.target = target;
+    this.target = List.of(target);
     this.ignored = ignored;
   }
 
@@ -94,18 +97,25 @@ final class Comparison {
   }
 
   /** Returns the number of keys. */
-  private long scan(Snapshot snapshot, Consumer<KeyDigests.Digest> visitor) throws IOException {
+  private long scan(List<Snapshot> snapshots, Consumer<KeyDigests.Digest> visitor)
+      throws IOException {
     AtomicLong keys = new AtomicLong();
-    RdbFileReader.read(
-        snapshot.read(),
-        new KeyDigests(
-            limits,
-            digest -> {
-              if (!ignored.test(digest.key())) {
-                keys.addAndGet(digest.key().database() == KeyDigests.LIBRARIES ? 0 : 1);
-                visitor.accept(digest);
-              }
-            }));
+    // Each shard has a copy of every library.
+    Set<Long> libraries = new HashSet<>();
+    for (Snapshot snapshot : snapshots) {
+      RdbFileReader.read(
+          snapshot.read(),
+          new KeyDigests(
+              limits,
+              digest -> {
+                if (!ignored.test(digest.key())
+                    && (digest.key().database() != KeyDigests.LIBRARIES
+                        || libraries.add(digest.content()))) {
+                  keys.addAndGet(digest.key().database() == KeyDigests.LIBRARIES ? 0 : 1);
+                  visitor.accept(digest);
+                }
+              }));
+    }
     return keys.get();
   }
 

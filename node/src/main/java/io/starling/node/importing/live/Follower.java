@@ -44,6 +44,11 @@ final class Follower {
     }
   }
 
+  /** Whether {@link #step} would not wait. */
+  boolean hasInput() {
+    return link.received().offset() != offset || spool.hasFailed();
+  }
+
   void catchUpTo(long wanted) throws IOException {
     while (offset < wanted) {
       step(wanted);

@@ -49,6 +49,11 @@ final class KeyDigests implements RdbVisitor {
   }
 
   @Override
+  public boolean takesFieldExpiry() {
+    return limits.largeRequests();
+  }
+
+  @Override
   public void function(byte[] code) {
     byte[] name = new String(code, UTF_8).lines().findFirst().orElse("").getBytes(UTF_8);
     out.accept(

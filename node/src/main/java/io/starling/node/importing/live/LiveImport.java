@@ -10,29 +10,32 @@ import io.starling.node.importing.RdbSurvey;
 import io.starling.node.importing.Retry;
 import io.starling.node.importing.TargetCluster;
 import io.starling.node.importing.TargetLimits;
+import io.starling.node.importing.source.Topology;
 import io.starling.node.rdb.RdbException;
 import io.starling.node.rdb.RdbFileReader;
+import io.starling.node.rdb.RdbVisitor;
 import io.starling.node.remote.ReconnectingClient;
-import io.starling.node.remote.RespClient;
 import io.starling.node.text.Quantity;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.id.SegmentLayout;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One live import: snapshot, stream, comparison and cut-over. */
 public final class LiveImport implements AutoCloseable {
@@ -42,6 +45,7 @@ public final class LiveImport implements AutoCloseable {
   /**
    * @param loaded keys of the first snapshot
    * @param writes commands that followed it
+   * @param offset the sum over the shards
    * @param differences at least so many keys differ
    */
   public record Summary(
@@ -51,7 +55,7 @@ public final class LiveImport implements AutoCloseable {
   private final Cutover cutover;
   private final Consumer<String> notices;
   private final String owner = "starling-import-" + UUID.randomUUID();
-  private final Source source;
+  private final List<ShardFeed> shards = new CopyOnWriteArrayList<>();
   private final ReconnectingClient target;
   private final TargetHold hold;
 
@@ -72,22 +76,23 @@ public final class LiveImport implements AutoCloseable {
     this.settings = settings;
     this.cutover = cutover;
     this.notices = notices;
-    this.source = new Source(settings.source());
+
     this.target = TargetCommands.patientClient(settings.targets(), owner);
     this.hold = new TargetHold(settings.targets(), owner);
   }
 
   /** Returns after the cut-over. */
   public Summary run() throws IOException {
+    Closeable feeds = this::closeShards;
     try (target;
-        ScratchFile snapshot = new ScratchFile(settings.spoolDirectory());
-        ScratchFile spooled = new ScratchFile(settings.spoolDirectory())) {
-      source.requireSupported();
+        feeds) {
+      Topology topology = settings.source().discover();
+      openShards(topology);
       requireUsableTarget();
       limits = TargetCluster.limits(target.endpoint());
       every(PROGRESS_SECONDS, this::reportProgress);
       every(RENEWAL_SECONDS, hold::renew);
-      return replicate(snapshot, new Spool(spooled.channel(), settings.spoolBytesMax()));
+      return replicate(topology);
     } catch (IOException | UncheckedIOException | RdbException e) {
       String reason =
           e instanceof UncheckedIOException && e.getCause() != null
@@ -102,39 +107,69 @@ public final class LiveImport implements AutoCloseable {
     }
   }
 
-  private Summary replicate(ScratchFile snapshot, Spool spool) throws IOException {
-    try (RespClient client = source.connect()) {
-      showTransfer("Receiving the snapshot", snapshot);
-      Source.Position start = Source.fullSync(client, snapshot.overwrite());
-      try (SourceLink link = new SourceLink(source, client, start, spool, notices)) {
-        link.start();
-        link.acknowledge();
-        every(1, link::acknowledge);
-        long keys = survey(snapshot);
-        SnapshotHeader header = SnapshotHeader.read(snapshot.read());
-        takeTarget(header);
-        long loaded = load(snapshot, keys, () -> lag(start.offset(), spool));
-        Follower follower =
-            new Follower(
-                link,
-                spool,
-                new CommandStream(
-                    spool, start.offset(), header.database(), limits, this::omit, notices),
-                new BatchApplier(target, owner, this::omit, notices),
-                hold);
-        notices.accept("Loaded " + loaded + " keys; following the source");
-        progress =
-            () -> "Following: " + follower.writes() + " writes, " + lag(follower.offset(), spool);
-        OptionalLong differences = followUntilCutover(follower);
-        hold.end();
-        return new Summary(
-            loaded,
-            follower.writes(),
-            omitted.get(),
-            follower.offset(),
-            differences.isPresent(),
-            differences.orElse(0));
-      }
+  private void openShards(Topology topology) throws IOException {
+    int count = topology.shardCount();
+    for (int shard = 0; shard < count; shard++) {
+      Source source = new Source(topology, shard);
+      source.requireSupported();
+      shards.add(
+          new ShardFeed(
+              source,
+              count == 1 ? owner : owner + "-" + shard,
+              settings.spoolDirectory(),
+              settings.spoolBytesMax() / count));
+    }
+    if (count > 1) {
+      notices.accept("The source is a cluster of " + count + " shards");
+    }
+  }
+
+  private void closeShards() throws IOException {
+    for (ShardFeed shard : shards) {
+      shard.close();
+    }
+  }
+
+  private Summary replicate(Topology topology) throws IOException {
+    long firstMillis = Long.MAX_VALUE;
+    for (ShardFeed shard : shards) {
+      showTransfer("Receiving the snapshot", shard.snapshot());
+      every(1, shard.start(notices)::acknowledge);
+      firstMillis =
+          Math.min(firstMillis, SnapshotHeader.read(shard.snapshot().read()).takenAtMillis());
+    }
+    topology.requireUnchanged();
+    long keys = survey();
+    takeTarget(firstMillis);
+    long loaded = load(keys);
+    for (ShardFeed shard : shards) {
+      shard.follow(target, hold, limits, this::omit, notices);
+    }
+    notices.accept("Loaded " + loaded + " keys; following the source");
+    progress = () -> "Following: " + sum(Follower::writes) + " writes, " + lag();
+    OptionalLong differences = followUntilCutover();
+    topology.requireUnchanged();
+    hold.end();
+    return new Summary(
+        loaded,
+        sum(Follower::writes),
+        omitted.get(),
+        sum(Follower::offset),
+        differences.isPresent(),
+        differences.orElse(0));
+  }
+
+  private Stream<Follower> followers() {
+    return shards.stream().map(ShardFeed::follower);
+  }
+
+  private long sum(ToLongFunction<Follower> figure) {
+    return followers().mapToLong(figure).sum();
+  }
+
+  private void readSnapshots(RdbVisitor visitor) throws IOException {
+    for (ShardFeed shard : shards) {
+      RdbFileReader.read(shard.snapshot().read(), visitor);
     }
   }
 
@@ -151,7 +186,7 @@ public final class LiveImport implements AutoCloseable {
   }
 
   /** Checks the snapshot before anything is written, and counts its keys. */
-  private long survey(ScratchFile snapshot) throws IOException {
+  private long survey() throws IOException {
     progress = () -> "Checking the snapshot";
     RdbSurvey survey =
         new RdbSurvey(
@@ -162,15 +197,15 @@ public final class LiveImport implements AutoCloseable {
               }
             },
             notices);
-    RdbFileReader.read(snapshot.read(), survey);
+    readSnapshots(survey);
     requireNoOmissions();
     return survey.keys();
   }
 
-  private void takeTarget(SnapshotHeader header) throws IOException {
+  private void takeTarget(long snapshotMillis) throws IOException {
     // Fails early if no cut-over could ever be requested.
     Optional<Duration> unused = cutover.afterIdle();
-    hold.begin(header.takenAtMillis());
+    hold.begin(snapshotMillis, shards.stream().map(ShardFeed::offsetKey).toList());
     if (settings.flushTarget()) {
       targetChanged = true;
       // Not repeated: a flush whose outcome is unknown could still take effect during the load.
@@ -188,41 +223,46 @@ public final class LiveImport implements AutoCloseable {
     }
   }
 
-  private long load(ScratchFile snapshot, long keys, Supplier<String> lag) throws IOException {
+  private long load(long keys) throws IOException {
     try (Loader loader =
         Loader.open(
             target.endpoint(),
             ExistingKeys.REPLACE,
             omission -> name(omission.toString()),
             TargetCommands.greeting(owner))) {
-      progress =
-          () -> "Loading: " + loader.totals().loaded() + " of " + keys + " keys, " + lag.get();
-      RdbFileReader.read(snapshot.read(), loader);
+      progress = () -> "Loading: " + loader.totals().loaded() + " of " + keys + " keys, " + lag();
+      readSnapshots(loader);
       long loaded = loader.finish().loaded();
       requireNoOmissions();
-      snapshot.channel().truncate(0);
+
       return loaded;
     }
   }
 
   /** Returns the result of the final comparison, if there was one. */
-  private OptionalLong followUntilCutover(Follower follower) throws IOException {
+  private OptionalLong followUntilCutover() throws IOException {
     while (true) {
-      follower.step(Long.MAX_VALUE);
-      if (cutover.takeComparisonRequest()) {
-        compare(follower);
+      List<Follower> busy = followers().filter(Follower::hasInput).toList();
+      for (Follower follower : busy.isEmpty() ? List.of(shards.getFirst().follower()) : busy) {
+        follower.step(Long.MAX_VALUE);
       }
-      long activity = follower.activity();
-      if (cutover.afterIdle().filter(follower::isIdleFor).isPresent()
-          && activityWhenCaughtUp(follower) == activity) {
-        if (!settings.compare() && !follower.repliesLost()) {
+      if (cutover.takeComparisonRequest()) {
+        compare();
+      }
+      long activity = sum(Follower::activity);
+      if (cutover
+              .afterIdle()
+              .filter(idle -> followers().allMatch(follower -> follower.isIdleFor(idle)))
+              .isPresent()
+          && activityWhenCaughtUp() == activity) {
+        if (!settings.compare() && followers().noneMatch(Follower::repliesLost)) {
           return OptionalLong.empty();
         }
         if (!settings.compare()) {
           notices.accept("Comparing despite --no-compare, because replies of the target were lost");
         }
-        long differences = compare(follower);
-        if (activityWhenCaughtUp(follower) == activity) {
+        long differences = compare();
+        if (activityWhenCaughtUp() == activity) {
           return OptionalLong.of(differences);
         }
         notices.accept(
@@ -231,41 +271,23 @@ public final class LiveImport implements AutoCloseable {
     }
   }
 
-  private long activityWhenCaughtUp(Follower follower) throws IOException {
-    catchUp(follower, "read the source's offset", source::position);
-    return follower.activity();
-  }
-
-  private static void catchUp(Follower follower, String goal, Retry.Step<Source.Position> ask)
-      throws IOException {
-    follower.catchUpTo(
-        Retry.until(
-            goal,
-            () -> {
-              Source.Position position = ask.run();
-              if (!follower.canReach(position)) {
-                throw new IOException("its position is not ahead in the stream that was followed");
-              }
-              return position.offset();
-            }));
+  private long activityWhenCaughtUp() throws IOException {
+    for (ShardFeed shard : shards) {
+      shard.catchUp();
+    }
+    return sum(Follower::activity);
   }
 
   /**
    * Takes a second snapshot of the source, brings the target to its offset, and takes one there.
    */
-  private long compare(Follower follower) throws IOException {
+  private long compare() throws IOException {
     Retry.Step<String> following = progress;
-    try (ScratchFile expected = new ScratchFile(settings.spoolDirectory());
-        ScratchFile found = new ScratchFile(settings.spoolDirectory())) {
-      showTransfer("Comparing: snapshot of the source", expected);
-      catchUp(
-          follower,
-          "take a snapshot of the source",
-          () -> {
-            try (RespClient client = source.connect()) {
-              return Source.fullSync(client, expected.overwrite());
-            }
-          });
+    try (ScratchFile found = new ScratchFile(settings.spoolDirectory())) {
+      for (ShardFeed shard : shards) {
+        showTransfer("Comparing: snapshot of the source", shard.snapshot());
+        shard.catchUpWithSnapshot();
+      }
       showTransfer("Comparing: snapshot of the target", found);
       Retry.until(
           "take a snapshot of the target",
@@ -275,14 +297,16 @@ public final class LiveImport implements AutoCloseable {
           });
       progress = () -> "Comparing the snapshots";
       long now = System.currentTimeMillis();
-      byte[] offsetKey = owner.getBytes(US_ASCII);
+
       Comparison.Result result =
           new Comparison(
-                  expected::read,
+                  shards.stream()
+                      .<Comparison.Snapshot>map(shard -> shard.snapshot()::read)
+                      .toList(),
                   found::read,
                   limits,
                   key ->
-                      Arrays.equals(key.name(), offsetKey)
+                      new String(key.name(), US_ASCII).startsWith(owner)
                           || (key.expireAtMillis() != EntryHeader.NEVER
                               && key.expireAtMillis() <= now))
               .run();
@@ -293,7 +317,7 @@ public final class LiveImport implements AutoCloseable {
               + " keys of the source with "
               + result.targetKeys()
               + " of the target at offset "
-              + follower.offset()
+              + sum(Follower::offset)
               + ": "
               + (result.differences() == 0
                   ? "equal"
@@ -321,11 +345,15 @@ public final class LiveImport implements AutoCloseable {
     }
   }
 
-  private String lag(long appliedOffset, Spool spool) {
+  private String lag() {
     try {
+      long bytes = 0;
+      for (ShardFeed shard : shards) {
+        bytes += shard.lagBytes();
+      }
       return "lag "
-          + Quantity.bytes(Math.max(0, source.position().offset() - appliedOffset))
-          + (spool.isFull() ? "; the spool is full" : "");
+          + Quantity.bytes(bytes)
+          + (shards.stream().anyMatch(ShardFeed::isSpoolFull) ? "; the spool is full" : "");
     } catch (IOException e) {
       return "lag unknown (" + e.getMessage() + ")";
     }

@@ -1,5 +1,6 @@
 package io.starling.node.importing.live;
 
+import io.starling.node.importing.source.SourceAddress;
 import io.starling.node.remote.Endpoint;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
  * @param spoolBytesMax of writes that are not yet applied; beyond it they wait at the source
  */
 public record LiveSettings(
-    Endpoint source,
+    SourceAddress source,
     List<Endpoint> targets,
     Path spoolDirectory,
     long spoolBytesMax,

@@ -2,36 +2,31 @@ package io.starling.node.importing.live;
 
 import io.starling.node.command.reply.Reply;
 import io.starling.node.importing.ImportStoppedException;
-import io.starling.node.remote.Endpoint;
+import io.starling.node.importing.source.ServerInfo;
+import io.starling.node.importing.source.Topology;
 import io.starling.node.remote.RespClient;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The Redis or Valkey that is followed. It is sent only AUTH, INFO, REPLCONF and PSYNC. */
-record Source(Endpoint endpoint) {
-  /** A source pings its replicas every 10 seconds by default. */
-  private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
+/**
+ * One shard of the source, as its replica sees it. It is sent only AUTH, INFO, REPLCONF and PSYNC.
+ */
+record Source(Topology topology, int shard) {
 
   private static final Pattern FULL = Pattern.compile("\\+FULLRESYNC (\\w+) (\\d{1,18})");
-  private static final String USE_A_FILE = "; import an RDB file instead";
+  private static final String USE_A_FILE = "; import an RDB file instead, or use --scan";
 
   /** A place in the replication stream: so many bytes into the history with this id. */
   record Position(String history, long offset) {}
 
   RespClient connect() throws IOException {
-    return RespClient.connect(endpoint, SILENCE_MAX);
+    return topology.connect(shard);
   }
 
   void requireSupported() throws IOException {
-    String info = info("default");
-    if (field(info, "cluster_enabled").equals("1")) {
-      throw new ImportStoppedException(
-          "the source is a shard of a cluster, which cannot be followed; stop the writes and import an RDB file of each shard with --existing keep");
-    }
-    String version = field(info, "redis_version");
+    String version = info("default").field("redis_version");
     if (version.matches("[0-6]\\..*")) {
       throw new ImportStoppedException(
           "the source is Redis " + version + ", and a live import needs 7.0 or later" + USE_A_FILE);
@@ -40,12 +35,12 @@ record Source(Endpoint endpoint) {
 
   /** Where the stream ends at present. */
   Position position() throws IOException {
-    String info = info("replication");
-    String offset = field(info, "master_repl_offset");
+    ServerInfo info = info("replication");
+    String offset = info.field("master_repl_offset");
     if (!offset.matches("\\d{1,18}")) {
       throw new ImportStoppedException("the source's INFO has no replication offset");
     }
-    return new Position(field(info, "master_replid"), Long.parseLong(offset));
+    return new Position(info.field("master_replid"), Long.parseLong(offset));
   }
 
   /** Receives a snapshot. The stream continues on the same connection. */
@@ -95,19 +90,11 @@ record Source(Endpoint endpoint) {
     return answer;
   }
 
-  private String info(String section) throws IOException {
+  private ServerInfo info(String section) throws IOException {
     try (RespClient client = connect()) {
-      return RespClient.text(client.call("INFO", section));
+      return ServerInfo.ask(client, section);
     } catch (IOException e) {
       throw new IOException("source: " + e.getMessage(), e);
     }
-  }
-
-  private static String field(String info, String name) {
-    return info.lines()
-        .filter(line -> line.startsWith(name + ":"))
-        .map(line -> line.substring(name.length() + 1))
-        .findFirst()
-        .orElse("");
   }
 }

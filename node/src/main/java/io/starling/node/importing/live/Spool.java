@@ -51,6 +51,10 @@ final class Spool extends InputStream {
     notifyAll();
   }
 
+  synchronized boolean hasFailed() {
+    return failure != null;
+  }
+
   /** Waits briefly if the spool is empty. */
   synchronized void awaitBytes() throws IOException {
     if (size == 0) {

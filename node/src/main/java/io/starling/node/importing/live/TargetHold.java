@@ -7,6 +7,7 @@ import io.starling.node.remote.Endpoint;
 import io.starling.node.remote.ReconnectingClient;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ final class TargetHold implements AutoCloseable {
   private final String owner;
   private long heldAtMillis;
   private boolean held;
+  private String[] deletion = {};
   private volatile @Nullable String failure;
 
   TargetHold(List<Endpoint> nodes, String owner) {
@@ -28,7 +30,11 @@ final class TargetHold implements AutoCloseable {
     this.owner = owner;
   }
 
-  synchronized void begin(long snapshotMillis) throws IOException {
+  /**
+   * @param offsetKeys are deleted at the end
+   */
+  synchronized void begin(long snapshotMillis, List<String> offsetKeys) throws IOException {
+    deletion = Stream.concat(Stream.of("DEL"), offsetKeys.stream()).toArray(String[]::new);
     heldAtMillis = Math.max(0, snapshotMillis - MARGIN_MILLIS);
     Retry.until("suspend expiry at the target", () -> send("begin"));
     held = true;
@@ -59,7 +65,7 @@ final class TargetHold implements AutoCloseable {
   synchronized void end() throws IOException {
     renew();
     requireHeld();
-    Retry.until("remove the key " + owner, () -> TargetCommands.call(connection, "DEL", owner));
+    Retry.until("remove the key " + owner, () -> TargetCommands.call(connection, deletion));
     Retry.until("resume expiry at the target", () -> send("end"));
     held = false;
   }
@@ -76,7 +82,7 @@ final class TargetHold implements AutoCloseable {
         held = false;
         failure = "the import was stopped";
         send("end");
-        TargetCommands.call(connection, "DEL", owner);
+        TargetCommands.call(connection, deletion);
       }
     } catch (IOException e) {
       // The lease runs out by itself.

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  * as they are.
  */
 public final class Translation {
-  /** The obstacle of the commands that give a hash field a deadline, or remove it. */
-  public static final String FIELD_EXPIRY = "Starling has no expiry of hash fields";
 
   private static final int NAME_LENGTH_MAX = 64;
 
@@ -49,7 +47,9 @@ public final class Translation {
               word(command, 2).equals("FIELDS")
                   ? splice(splice(command, 2, 4), 0, 1, "HDEL")
                   : command);
-      case "HSETEX" -> List.of(withoutFieldOptions(command));
+      case "HSETEX" -> List.of(withoutFieldOptions(fieldsLast(command, 2)));
+      case "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT", "HGETEX" ->
+          List.of(fieldsLast(command, 1));
       default -> List.of(command);
     };
   }
@@ -63,9 +63,7 @@ public final class Translation {
             || row.name().equals("xgroup"))) {
       return null;
     }
-    return name(command).matches("HP?EXPIRE(AT)?|HPERSIST|H[GS]ETEX")
-        ? FIELD_EXPIRY
-        : "Starling has no such write command";
+    return "Starling has no such write command";
   }
 
   /** A line for the operator if {@link #of} leaves out something that the source keeps. */
@@ -208,15 +206,39 @@ public final class Translation {
     return claim;
   }
 
-  /** Unchanged if it sets an expiry. */
-  private static List<byte[]> withoutFieldOptions(List<byte[]> command) {
-    int i = 2;
-    while (List.of("NX", "XX", "FNX", "FXX", "KEEPTTL").contains(word(command, i))) {
-      i++;
+  /** Redis 8 also takes options after the fields. */
+  private static List<byte[]> fieldsLast(List<byte[]> command, int wordsPerField) {
+    int at = fieldsAt(command);
+    String count = word(command, at + 1);
+    int end =
+        count.matches("[0-9]{1,8}")
+            ? at + 2 + wordsPerField * Integer.parseInt(count)
+            : command.size();
+    if (end >= command.size()) {
+      return command;
     }
-    return word(command, i).equals("FIELDS")
-        ? splice(splice(command, 2, i + 2), 0, 1, "HSET")
-        : command;
+    List<byte[]> moved = splice(command, at, end);
+    moved.addAll(command.subList(at, end));
+    return moved;
+  }
+
+  private static int fieldsAt(List<byte[]> command) {
+    int at = 2;
+    while (at < command.size() && !word(command, at).equals("FIELDS")) {
+      at++;
+    }
+    return at;
+  }
+
+  /**
+   * Its conditions held. If no option is left, it is an HSET, which a target of any level takes.
+   */
+  private static List<byte[]> withoutFieldOptions(List<byte[]> command) {
+    List<byte[]> plain = command;
+    for (int i = fieldsAt(command) - 1; i >= 2; i--) {
+      plain = word(command, i).matches("F?[NX]X") ? splice(plain, i, i + 1) : plain;
+    }
+    return word(plain, 2).equals("FIELDS") ? splice(splice(plain, 2, 4), 0, 1, "HSET") : plain;
   }
 
   private static List<byte[]> repeatable(List<byte[]> function) {

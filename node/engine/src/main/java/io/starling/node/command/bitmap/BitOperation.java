@@ -15,7 +15,15 @@ enum BitOperation {
   AND,
   OR,
   XOR,
-  NOT;
+  NOT,
+  /** The bits of the first source that no other has. */
+  DIFF,
+  /** The bits of the other sources that the first lacks. */
+  DIFF1,
+  /** The bits of the first source that some other has. */
+  ANDOR,
+  /** The bits that exactly one source has. */
+  ONE;
 
   private static final int BYTES_PER_UNIT = 128;
 
@@ -23,6 +31,10 @@ enum BitOperation {
     BitOperation operation = parse(arguments.get(1));
     if (operation == NOT && arguments.size() != 4) {
       throw new RefusedException("BITOP NOT must be called with a single source key.");
+    }
+    if (operation.singlesOutFirst() && arguments.size() == 4) {
+      throw new RefusedException(
+          "BITOP " + operation + " must be called with at least two source keys.");
     }
     List<StringValue> sources =
         arguments.stream().skip(3).map(name -> StringValue.lookUp(view, Key.of(name))).toList();
@@ -65,25 +77,41 @@ enum BitOperation {
     return next;
   }
 
+  private boolean singlesOutFirst() {
+    return this == DIFF || this == DIFF1 || this == ANDOR;
+  }
+
   private byte[] combine(List<StringValue> sources, int offset, int count) {
-    byte[] result = new byte[count];
+    byte[] result =
+        singlesOutFirst()
+            ? OR.combine(sources.subList(1, sources.size()), offset, count)
+            : new byte[count];
+    byte[] repeated = new byte[this == ONE ? count : 0];
     if (this == AND || this == NOT) {
       Arrays.fill(result, (byte) -1);
     }
-    for (StringValue source : sources) {
+    for (StringValue source : singlesOutFirst() ? sources.subList(0, 1) : sources) {
       byte[] block = source.read(offset, count);
+      for (int i = 0; i < repeated.length; i++) {
+        repeated[i] = (byte) (repeated[i] | (result[i] & block[i]));
+      }
       for (int i = 0; i < count; i++) {
         result[i] = (byte) apply(result[i], block[i]);
       }
     }
+    for (int i = 0; i < repeated.length; i++) {
+      result[i] = (byte) (result[i] & ~repeated[i]);
+    }
     return result;
   }
 
-  private int apply(byte left, byte right) {
+  private int apply(byte result, byte source) {
     return switch (this) {
-      case AND -> left & right;
-      case OR -> left | right;
-      case XOR, NOT -> left ^ right;
+      case AND, ANDOR -> result & source;
+      case OR, ONE -> result | source;
+      case XOR, NOT -> result ^ source;
+      case DIFF -> source & ~result;
+      case DIFF1 -> result & ~source;
     };
   }
 }

@@ -44,6 +44,8 @@ public final class ScriptCommands {
   private static final CommandFlags RUNNING =
       flags(NOSCRIPT, STALE, SKIP_MONITOR, NO_MANDATORY_KEYS);
 
+  private static final String KEYS_AND_ARGUMENTS = " <numkeys:int> [<key> ...] [<arg> ...]";
+
   private ScriptCommands() {}
 
   public static List<Command> rows(NestedEvaluator nested) {
@@ -51,25 +53,31 @@ public final class ScriptCommands {
         running("eval", new ScriptEvaluator(nested, Lookup.SOURCE, false))
             .since("2.6.0", "Runs a Lua script.")
             .reply(UNKNOWN, NO_TIPS)
+            .syntax("<script>" + KEYS_AND_ARGUMENTS)
             .traits(CARRIES_SCRIPT_SOURCE),
         running("eval_ro", new ScriptEvaluator(nested, Lookup.SOURCE, true))
             .since("7.0.0", "Runs a Lua script that may only read.")
             .reply(UNKNOWN, NO_TIPS)
+            .syntax("<script>" + KEYS_AND_ARGUMENTS)
             .traits(CARRIES_SCRIPT_SOURCE),
         running("evalsha", new ScriptEvaluator(nested, Lookup.DIGEST, false))
             .since("2.6.0", "Runs a known script.")
             .reply(UNKNOWN, NO_TIPS)
+            .syntax("<digest>" + KEYS_AND_ARGUMENTS)
             .traits(NAMES_SCRIPT_BY_DIGEST),
         running("evalsha_ro", new ScriptEvaluator(nested, Lookup.DIGEST, true))
             .since("7.0.0", "Runs a known script that may only read.")
             .reply(UNKNOWN, NO_TIPS)
+            .syntax("<digest>" + KEYS_AND_ARGUMENTS)
             .traits(NAMES_SCRIPT_BY_DIGEST),
         running("fcall", new ScriptEvaluator(nested, Lookup.FUNCTION, false))
             .since("7.0.0", "Runs a function of a library.")
-            .reply(UNKNOWN, NO_TIPS),
+            .reply(UNKNOWN, NO_TIPS)
+            .syntax("<function>" + KEYS_AND_ARGUMENTS),
         running("fcall_ro", new ScriptEvaluator(nested, Lookup.FUNCTION, true))
             .since("7.0.0", "Runs a function that has the flag no-writes.")
-            .reply(UNKNOWN, NO_TIPS),
+            .reply(UNKNOWN, NO_TIPS)
+            .syntax("<function>" + KEYS_AND_ARGUMENTS),
         container("script", scriptSubcommands()).since("2.6.0", "Manages the scripts of EVALSHA."),
         container("function", functionSubcommands()).since("7.0.0", "Manages function libraries."));
   }

@@ -56,6 +56,14 @@ public final class StreamCommands {
               .since("5.0.0", "Removes entries by ID.")
               .reply(SMALL, NO_TIPS)
               .syntax("<key> <id> ..."),
+          row("xdelex", -5, EDIT_FAST, key(TRIM), ReferenceRule::xdelex)
+              .since("8.2.0", "Removes entries with regard to the consumer groups.")
+              .reply(SMALL, NO_TIPS)
+              .syntax("<key> [KEEPREF|DELREF|ACKED] IDS <numids:int> <id> ..."),
+          row("xackdel", -6, EDIT_FAST, key(TRIM), ReferenceRule::xackdel)
+              .since("8.2.0", "Acknowledges pending entries and removes them.")
+              .reply(SMALL, NO_TIPS)
+              .syntax("<key> <group> [KEEPREF|DELREF|ACKED] IDS <numids:int> <id> ..."),
           row("xsetid", -3, GROW_FAST, key(UPDATE), StreamWrites::xsetid)
               .since("5.0.0", "Sets the last generated ID and the counters.")
               .reply(SMALL, NO_TIPS)
