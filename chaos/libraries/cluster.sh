@@ -61,3 +61,8 @@ start_cluster() {
 install_node_modules() {
   [ -d "$libraries/node_modules" ] || npm --prefix "$libraries" ci --ignore-scripts --no-audit --no-fund >&2
 }
+
+install_jars() {
+  [ -d "$libraries/java/target/dependency" ] ||
+    "$libraries/../../mvnw" -q -B -f "$libraries/java/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies
+}

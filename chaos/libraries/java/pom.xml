@@ -22,5 +22,10 @@
       <artifactId>lettuce-core</artifactId>
       <version>7.7.0.RELEASE</version>
     </dependency>
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <version>8.0.2</version>
+    </dependency>
   </dependencies>
 </project>

@@ -21,6 +21,7 @@ public final class RdbSurvey implements RdbVisitor {
   private long keys;
   private long functions;
   private long omissions;
+  private boolean fieldsExpire;
 
   /**
    * @param warnings receives a line for each key that is loaded with a limitation
@@ -58,6 +59,7 @@ public final class RdbSurvey implements RdbVisitor {
 
   @Override
   public void part(ValuePart part) {
+    fieldsExpire |= part instanceof ValuePart.HashField field && field.expires();
     if (!limits.largeRequests()
         && part instanceof ValuePart.Start start
         && start.type() == ValueType.STRING
@@ -95,6 +97,14 @@ public final class RdbSurvey implements RdbVisitor {
   /** The keys that can be loaded, expired ones included. */
   public long keys() {
     return keys;
+  }
+
+  public boolean hasExpiringFields() {
+    return fieldsExpire;
+  }
+
+  public TargetLimits limits() {
+    return limits;
   }
 
   public long functions() {

@@ -66,7 +66,9 @@ final class Expiry {
     } else if (expired.isFull() || expired.cost() >= scan.cost) {
       dueAtNanos = nowNanos;
     } else {
-      dueAtNanos = nowNanos + intervalNanos / (1 + expired.cost() / LOW_YIELD_COST);
+      // Caches wait for the removals, so then all slices get their turn within the interval.
+      int slices = writer.isTracked() ? ScanOrder.LEAF_COUNT / copy.runEnd(0) : 1;
+      dueAtNanos = nowNanos + intervalNanos / slices / (1 + expired.cost() / LOW_YIELD_COST);
     }
     return scan.cost
         + expired.cost()

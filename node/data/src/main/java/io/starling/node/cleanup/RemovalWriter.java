@@ -8,6 +8,11 @@ import io.starling.storage.entry.Key;
 public interface RemovalWriter {
   int segment();
 
+  /** Whether clients may have cached its keys, and so do not find them expired by reading them. */
+  default boolean isTracked() {
+    return false;
+  }
+
   /** The primary's copy, without the changes that are still queued. */
   SegmentCopy copy();
 

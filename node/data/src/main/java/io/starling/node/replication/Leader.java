@@ -95,7 +95,7 @@ final class Leader implements Role, FollowerMessages.Listener {
             context.settings().cleanup(),
             context.nanos());
     this.execution = new CommandExecution(state, context, followers, pending, stream, locks);
-    stream.reportRemovalsTo(execution.observers()::removed);
+    stream.reportRemovalsTo(execution.observers());
     this.shortcuts =
         new ShortcutExecution(
             state,

@@ -8,6 +8,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.ChangeSet;
 import io.starling.node.keyspace.CommandView;
+import io.starling.node.observers.KeyObservers;
 import io.starling.node.quota.LoopQuota;
 import io.starling.node.quota.Shortage;
 import io.starling.node.replication.WriteGroup.Writer;
@@ -23,7 +24,7 @@ import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,7 @@ final class WriteStream implements RemovalWriter {
   private final WriteQueue queue;
   private final WriteDelivery delivery;
   private final Runnable sendNextGroup = this::sendNextGroup;
-  private Consumer<CommandView> removalListener = view -> {};
+  private @Nullable KeyObservers observers;
   private long nextSequence = 1;
   private boolean sendScheduled;
   private boolean lingering;
@@ -78,8 +79,13 @@ final class WriteStream implements RemovalWriter {
   }
 
   /** The observers are created after this stream. */
-  void reportRemovalsTo(Consumer<CommandView> listener) {
-    removalListener = listener;
+  void reportRemovalsTo(KeyObservers listener) {
+    observers = listener;
+  }
+
+  @Override
+  public boolean isTracked() {
+    return observers != null && observers.isTracked();
   }
 
   WriteDelivery delivery() {
@@ -275,7 +281,7 @@ final class WriteStream implements RemovalWriter {
       return false;
     }
     context.keyspace().expiredFields().add(view.expiredFields());
-    removalListener.accept(view);
+    Objects.requireNonNull(observers).removed(view);
     Announcements.afterCommit(view, pending, null);
     return true;
   }

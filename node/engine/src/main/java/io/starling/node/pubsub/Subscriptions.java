@@ -6,7 +6,6 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -15,7 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /** Who on this node has subscribed to what. */
 public final class Subscriptions {
@@ -39,7 +38,7 @@ public final class Subscriptions {
   private final Map<SubscriptionKind, Map<Key, Set<Listener>>> listeners =
       new EnumMap<>(SubscriptionKind.class);
   private final Map<Key, Glob> globs = new LinkedHashMap<>();
-  private byte @Nullable [] reservedChannel;
+  private Predicate<Publication> reserved = publication -> false;
   private long bytes;
   private long delivered;
   private long matchSteps;
@@ -91,14 +90,12 @@ public final class Subscriptions {
 
   /** Passes a publication to its subscribers, and returns their number. */
   int deliver(Publication publication) {
-    return isEmpty() || Arrays.equals(publication.channel(), reservedChannel)
-        ? 0
-        : pushToAll(publication);
+    return isEmpty() || reserved.test(publication) ? 0 : pushToAll(publication);
   }
 
-  /** From now on, this channel carries only what is {@linkplain #announce announced}. */
-  public void reserve(byte[] channel) {
-    reservedChannel = channel;
+  /** From now on, such messages are delivered only if they are {@linkplain #announce announced}. */
+  public void reserve(Predicate<Publication> messages) {
+    reserved = messages;
   }
 
   private int pushToAll(Publication publication) {

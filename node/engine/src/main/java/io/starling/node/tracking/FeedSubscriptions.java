@@ -21,6 +21,9 @@ public final class FeedSubscriptions {
 
   private static final int RENEWALS_PER_TICK_MAX = 2_048;
 
+  /** Further silent segments wait for the next tick, since writes wait for this one. */
+  private static final int DISTRUSTED_KEYS_PER_TICK = 50_000;
+
   private static final class Feed {
     private long epoch = -1;
     private long sequence;
@@ -68,9 +71,10 @@ public final class FeedSubscriptions {
       feeds.add(added);
     }
     int left = RENEWALS_PER_TICK_MAX;
+    long keysMin = table.keyCount() - DISTRUSTED_KEYS_PER_TICK;
     for (int segment = 0; segment < feeds.size(); segment++) {
       Feed feed = feeds.get(segment);
-      if (nowNanos - feed.distrustAtNanos >= 0) {
+      if (nowNanos - feed.distrustAtNanos >= 0 && table.keyCount() > keysMin) {
         feed.distrustAtNanos = nowNanos + RENEWAL.toNanos();
         invalidate(segment);
       }

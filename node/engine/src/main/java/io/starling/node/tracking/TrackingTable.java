@@ -74,6 +74,10 @@ public final class TrackingTable {
     }
   }
 
+  long keyCount() {
+    return keys.keyCount();
+  }
+
   private void evict() {
     keys.evictTo(keysMax == 0 ? Long.MAX_VALUE : keysMax);
   }

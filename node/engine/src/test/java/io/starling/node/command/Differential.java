@@ -28,15 +28,25 @@ public final class Differential implements AutoCloseable {
 
   /** Odd seeds use RESP3. Skips the test if Redis 7.0 is not installed. */
   public Differential(long seed) throws IOException {
+    this(startRedis7(), seed);
+  }
+
+  /** Compares with another server, which it closes. */
+  public Differential(RedisProcess server, long seed) throws IOException {
+    redis = server;
+    version = seed % 2 == 0 ? RespVersion.RESP2 : RespVersion.RESP3;
+    redis.callTyped(Words.of("HELLO", seed % 2 == 0 ? "2" : "3"));
+  }
+
+  private static RedisProcess startRedis7() throws IOException {
     Optional<Path> program = RedisProcess.program();
     assumeTrue(program.isPresent(), "there is no redis-server to compare with");
-    redis = RedisProcess.start(program.get());
+    RedisProcess redis = RedisProcess.start(program.get());
     if (!redis.call("INFO", "server").contains("redis_version:7.0.")) {
       redis.close();
       Assumptions.abort("not a redis-server 7.0");
     }
-    version = seed % 2 == 0 ? RespVersion.RESP2 : RespVersion.RESP3;
-    redis.callTyped(Words.of("HELLO", seed % 2 == 0 ? "2" : "3"));
+    return redis;
   }
 
   public FakeSegment segment() {

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
 
 /** The redis-server of this machine, empty and without persistence, and a connection to it. */
 public final class RedisProcess implements AutoCloseable {
@@ -41,6 +42,22 @@ public final class RedisProcess implements AutoCloseable {
         .map(directory -> Path.of(directory, "redis-server"))
         .filter(candidate -> candidate.toFile().canExecute())
         .findFirst();
+  }
+
+  /** Valkey 9, from the directory in STARLING_NEWER_SERVERS. Skips the test without it. */
+  public static Path valkey9() {
+    return newer("valkey/bin/valkey-server");
+  }
+
+  /** The same for Redis 8. */
+  public static Path redis8() {
+    return newer("redis/bin/redis-server");
+  }
+
+  private static Path newer(String program) {
+    String directory = System.getenv("STARLING_NEWER_SERVERS");
+    Assumptions.assumeTrue(directory != null, "STARLING_NEWER_SERVERS is not set");
+    return Path.of(directory, program);
   }
 
   /** Starts it, and waits until it says that it is ready. */

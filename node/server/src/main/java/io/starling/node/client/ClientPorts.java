@@ -154,7 +154,10 @@ public final class ClientPorts implements AutoCloseable {
     ServerCommands server = new ServerCommands(mode, info, census, node, InstantSource.system());
     serverCommands.put(mode, server);
     commands.putAll(server.all());
-    commands.putAll(new DurabilityCommands(keyspace, view, info.saves()).all());
+    commands.putAll(
+        new DurabilityCommands(
+                new SharedSync(keyspace, node.level(), loops.iterator().next()), view, info.saves())
+            .all());
     Map<String, ConnectionCommand> ofCluster =
         new HashMap<>(new ClusterCommands(view, keyspace, node.clusterPort()).all());
     if (mode == PortMode.PLAIN) {

@@ -7,7 +7,6 @@ import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.ConnectionCommand;
-import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.client.server.Saves;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels.WriteLevel;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * WAIT, WAITAOF, SAVE, BGSAVE and LASTSAVE. To save is to sync the journals: no RDB file is
  * written.
  */
-record DurabilityCommands(WholeKeyspace keyspace, ClusterView cluster, Saves saves) {
+record DurabilityCommands(SharedSync sync, ClusterView cluster, Saves saves) {
   private static final Reply NOT_SYNCED = Reply.array(Reply.number(0), Reply.number(0));
 
   Map<String, ConnectionCommand> all() {
@@ -35,7 +34,9 @@ record DurabilityCommands(WholeKeyspace keyspace, ClusterView cluster, Saves sav
         "waitaof",
         inOrder(this::waitForDisks),
         "save",
-        inOrder((connection, arguments, reply) -> save(reply)),
+        inOrder(
+            (connection, arguments, reply) ->
+                save(outcome -> connection.loop().execute(() -> reply.receive(outcome)))),
         "bgsave",
         inOrder(answering((connection, arguments) -> saveInBackground(arguments))),
         "lastsave",
@@ -68,10 +69,7 @@ record DurabilityCommands(WholeKeyspace keyspace, ClusterView cluster, Saves sav
       reply.receive(refusal);
       return;
     }
-    // A failover may have lost a write of level one.
-    boolean certain =
-        !connection.session().takeUnknown()
-            && connection.session().levels().write() != WriteLevel.ONE;
+    boolean certain = !connection.session().takeMayHaveLostWrite();
     Reply synced = certain ? Reply.array(Reply.number(1), Reply.number(members() / 2)) : NOT_SYNCED;
     CompletableFuture<Reply> result = new CompletableFuture<>();
     long timeoutMillis = Arguments.integer(arguments.getLast()).orElseThrow();
@@ -79,7 +77,7 @@ record DurabilityCommands(WholeKeyspace keyspace, ClusterView cluster, Saves sav
       result.completeOnTimeout(NOT_SYNCED, timeoutMillis, TimeUnit.MILLISECONDS);
     }
     Future<?> unused = result.thenAcceptAsync(reply::receive, connection.loop());
-    keyspace.sync(outcome -> result.complete(outcome instanceof Reply.Failure ? outcome : synced));
+    sync.request(outcome -> result.complete(outcome instanceof Reply.Failure ? outcome : synced));
   }
 
   private static @Nullable Reply refusal(List<byte[]> arguments) {
@@ -112,7 +110,7 @@ record DurabilityCommands(WholeKeyspace keyspace, ClusterView cluster, Saves sav
 
   private void save(ReplyReceiver reply) {
     saves.begin();
-    keyspace.sync(
+    sync.request(
         outcome -> {
           saves.end(outcome.equals(Reply.OK));
           reply.receive(outcome);

@@ -14,6 +14,7 @@ import io.starling.node.controlloop.NodeParts;
 import io.starling.node.shard.SegmentSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,8 +47,19 @@ final class SentinelService {
     this.cluster = cluster;
     this.broker = broker;
     this.directory = new ServiceDirectory(parts.settings().sentinelNames().names());
-    // A user who could publish a switch would get the passwords of other clients.
-    this.commands = new SentinelCommands(directory, cluster, () -> broker.reserve(CHANNEL));
+    this.commands = new SentinelCommands(directory, cluster);
+    broker.reserve(this::mayRedirect);
+  }
+
+  /** A user who could publish a switch would get the passwords of other clients. */
+  private boolean mayRedirect(Effect.Publication publication) {
+    return Arrays.equals(publication.channel(), CHANNEL)
+        && (commands.wasUsed()
+            || parts
+                .settings()
+                .sentinelNames()
+                .names()
+                .contains(new String(publication.message(), UTF_8).split(" ", 2)[0]));
   }
 
   ConnectionExtension extension() {

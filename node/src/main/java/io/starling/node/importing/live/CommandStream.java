@@ -32,6 +32,7 @@ final class CommandStream {
   private boolean inTransaction;
   private boolean joined;
   private boolean ofShard;
+  private boolean fieldsExpire;
   private long batchBytes;
   private long activity;
 
@@ -49,6 +50,11 @@ final class CommandStream {
     this.startOffset = startOffset;
     this.database = database;
     this.omissions = omissions;
+  }
+
+  /** The snapshot has fields with deadlines, so an HDEL may be their expiry. */
+  void expectFieldExpiry() {
+    fieldsExpire = true;
   }
 
   /** Other streams write to the same target, in no common order. */
@@ -123,10 +129,11 @@ final class CommandStream {
       return;
     }
     String name = Translation.name(command);
+    fieldsExpire |= name.equals("HPEXPIREAT") || name.equals("HSETEX");
     if (ofShard) {
       requireWithinShard(name);
     }
-    if (!name.equals("HDEL")
+    if (!(fieldsExpire && name.equals("HDEL"))
         && (command.size() != 2 || !(name.equals("DEL") || name.equals("UNLINK")))) {
       activity++;
     }

@@ -139,11 +139,11 @@ public final class LiveImport implements AutoCloseable {
           Math.min(firstMillis, SnapshotHeader.read(shard.snapshot().read()).takenAtMillis());
     }
     topology.requireUnchanged();
-    long keys = survey();
+    RdbSurvey survey = survey();
     takeTarget(firstMillis);
-    long loaded = load(keys);
+    long loaded = load(survey.keys());
     for (ShardFeed shard : shards) {
-      shard.follow(target, hold, limits, this::omit, notices);
+      shard.follow(target, hold, survey, this::omit, notices);
     }
     notices.accept("Loaded " + loaded + " keys; following the source");
     progress = () -> "Following: " + sum(Follower::writes) + " writes, " + lag();
@@ -186,7 +186,7 @@ public final class LiveImport implements AutoCloseable {
   }
 
   /** Checks the snapshot before anything is written, and counts its keys. */
-  private long survey() throws IOException {
+  private RdbSurvey survey() throws IOException {
     progress = () -> "Checking the snapshot";
     RdbSurvey survey =
         new RdbSurvey(
@@ -199,7 +199,7 @@ public final class LiveImport implements AutoCloseable {
             notices);
     readSnapshots(survey);
     requireNoOmissions();
-    return survey.keys();
+    return survey;
   }
 
   private void takeTarget(long snapshotMillis) throws IOException {

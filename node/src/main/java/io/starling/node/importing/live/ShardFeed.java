@@ -1,7 +1,7 @@
 package io.starling.node.importing.live;
 
+import io.starling.node.importing.RdbSurvey;
 import io.starling.node.importing.Retry;
-import io.starling.node.importing.TargetLimits;
 import io.starling.node.remote.Pipeline;
 import io.starling.node.remote.RespClient;
 import java.io.IOException;
@@ -59,7 +59,7 @@ final class ShardFeed implements AutoCloseable {
   void follow(
       Pipeline target,
       TargetHold hold,
-      TargetLimits limits,
+      RdbSurvey survey,
       Omissions omissions,
       Consumer<String> notices)
       throws IOException {
@@ -68,11 +68,14 @@ final class ShardFeed implements AutoCloseable {
             spool,
             startOffset,
             SnapshotHeader.read(snapshot.read()).database(),
-            limits,
+            survey.limits(),
             omissions,
             notices);
     if (source.topology().shardCount() > 1) {
       stream.markAsShard();
+    }
+    if (survey.hasExpiringFields()) {
+      stream.expectFieldExpiry();
     }
     follower =
         new Follower(

@@ -58,10 +58,13 @@ record ClusterShards(List<Endpoint> nodes, List<BitSet> slots) implements Topolo
     for (int shard = 0; shard < slots.size(); shard++) {
       Endpoint primary = locate(shard);
       try (RespClient client = RespClient.connect(primary, TIMEOUT)) {
+        if (!RespClient.text(client.call("CLUSTER", "INFO")).contains("cluster_state:ok")) {
+          throw new IOException(primary + " reports that the source cluster is down");
+        }
         String table = RespClient.text(client.call("CLUSTER", "NODES"));
         if (table.contains("->-")
             || table.contains("-<-")
-            || !ask(primary).containsValue(slots.get(shard))) {
+            || !slots.get(shard).equals(ask(primary).get(primary))) {
           throw new ImportStoppedException(RESHARDED);
         }
       }

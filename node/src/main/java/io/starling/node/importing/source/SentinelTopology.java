@@ -52,6 +52,17 @@ final class SentinelTopology implements Topology {
     }
   }
 
+  /** A Sentinel that is cut off together with an old primary would still name that. */
+  @Override
+  public void requireUnchanged() throws IOException {
+    try (RespClient client = RespClient.connect(sentinel, TIMEOUT)) {
+      client.call("SENTINEL", "CKQUORUM", name);
+    }
+    if (!primary.address().equals(ask(sentinel).get(name))) {
+      throw new IOException("the Sentinel has just named another primary");
+    }
+  }
+
   private static SortedMap<String, HostAndPort> ask(Endpoint sentinel) throws IOException {
     SortedMap<String, HostAndPort> primaries = new TreeMap<>();
     try (RespClient client = RespClient.connect(sentinel, TIMEOUT)) {

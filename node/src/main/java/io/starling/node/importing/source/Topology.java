@@ -17,7 +17,10 @@ public interface Topology {
     return 1;
   }
 
-  /** Throws if keys may have changed their shard. */
+  /**
+   * Throws if keys may have changed their shard, or if a primary may have been replaced without its
+   * knowledge.
+   */
   default void requireUnchanged() throws IOException {}
 
   default RespClient connect(int shard) throws IOException {

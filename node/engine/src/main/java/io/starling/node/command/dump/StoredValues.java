@@ -3,9 +3,8 @@ package io.starling.node.command.dump;
 import io.starling.node.command.Pages;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.RankRange;
-import io.starling.node.command.hash.DeadlineIndex;
+import io.starling.node.command.hash.HashValue;
 import io.starling.node.command.list.ListValue;
-import io.starling.node.command.paged.Cursor;
 import io.starling.node.command.paged.Dictionary;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.Tree;
@@ -14,7 +13,6 @@ import io.starling.node.command.string.StringValue;
 import io.starling.node.command.zset.SortedSetValue;
 import io.starling.node.rdb.ValuePart;
 import io.starling.node.rdb.ValuePart.Element;
-import io.starling.node.rdb.ValuePart.HashField;
 import io.starling.node.rdb.ValuePart.Scored;
 import io.starling.node.rdb.ValuePart.Start;
 import io.starling.node.rdb.ValuePart.StringRange;
@@ -60,7 +58,8 @@ public final class StoredValues {
         }
       }
       case LIST -> list(new ListValue(PagedValue.of(view, key, head)), visitor);
-      case SET, HASH -> dictionary(type, new Dictionary(PagedValue.of(view, key, head)), visitor);
+      case HASH -> HashValue.export(PagedValue.of(view, key, head), visitor);
+      case SET -> set(new Dictionary(PagedValue.of(view, key, head)), visitor);
       case ZSET -> sortedSet(new SortedSetValue(PagedValue.of(view, key, head)), visitor);
       case STREAM -> new StoredStream(StreamValue.openOrEmpty(view, key), visitor).visit();
       case PAGE, SYSTEM -> throw new IllegalArgumentException("not a client's value: " + type);
@@ -86,15 +85,8 @@ public final class StoredValues {
     set.forEach((member, score) -> visitor.accept(new Scored(member, score)));
   }
 
-  private static void dictionary(ValueType type, Dictionary items, Consumer<ValuePart> visitor) {
-    visitor.accept(new Start(type, items.size()));
-    DeadlineIndex deadlines = new DeadlineIndex(items.value());
-    for (Cursor item = items.at(0); item.isValid(); item.next()) {
-      byte[] name = items.keyAt(item);
-      visitor.accept(
-          type == ValueType.SET
-              ? new Element(name)
-              : new HashField(name, item.value(), deadlines.get(name)));
-    }
+  private static void set(Dictionary members, Consumer<ValuePart> visitor) {
+    visitor.accept(new Start(ValueType.SET, members.size()));
+    members.forEachKey(member -> visitor.accept(new Element(member)));
   }
 }

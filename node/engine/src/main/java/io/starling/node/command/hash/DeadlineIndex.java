@@ -33,7 +33,7 @@ public final class DeadlineIndex {
   }
 
   /** {@link EntryHeader#NEVER} if the field has none. */
-  public long get(byte[] field) {
+  long get(byte[] field) {
     byte[] stored = mayHave(field) ? value.tree(BY_FIELD).get(hashed(field)) : null;
     return stored == null ? EntryHeader.NEVER : ByteBuffer.wrap(stored).getLong();
   }

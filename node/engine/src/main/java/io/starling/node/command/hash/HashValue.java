@@ -8,6 +8,7 @@ import io.starling.node.command.paged.Dictionary;
 import io.starling.node.command.paged.DictionaryBatch;
 import io.starling.node.command.paged.PagedValue;
 import io.starling.node.command.paged.TreeBatch;
+import io.starling.node.rdb.ValuePart;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
@@ -60,6 +61,22 @@ public final class HashValue {
   /** Removes about so many expired fields of a key. */
   public static void reclaim(SegmentView view, Key key, int fieldsMax) {
     HashValue unused = open(PagedValue.openOrEmpty(view, key, ValueType.HASH), fieldsMax);
+  }
+
+  /**
+   * Shows a stored hash without a clock: fields may have deadlines in the past, but none that was
+   * found expired.
+   */
+  public static void export(PagedValue value, Consumer<ValuePart> visitor) {
+    HashValue hash = new HashValue(value);
+    FieldDeadlines deadlines = value.fieldDeadlines();
+    hash.expired = deadlines == null ? 0 : value.size() - deadlines.fields();
+    visitor.accept(new ValuePart.Start(ValueType.HASH, hash.size()));
+    hash.forEach(
+        item -> {
+          byte[] name = hash.fields.keyAt(item);
+          visitor.accept(new ValuePart.HashField(name, item.value(), hash.deadlineOf(name)));
+        });
   }
 
   private static HashValue open(PagedValue value, int toReclaim) {

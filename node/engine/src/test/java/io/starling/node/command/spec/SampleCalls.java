@@ -13,7 +13,7 @@ public final class SampleCalls {
       CommandTable.byId().stream()
           .filter(
               row ->
-                  !row.description().since().startsWith("7.2")
+                  row.description().since().compareTo("7.1") < 0
                       && !row.name().startsWith("load")
                       && !row.name().startsWith("sentinel")
                       && !row.name().equals("client|levels")

@@ -54,6 +54,7 @@ public final class Session implements Caller {
   private boolean asking;
   private boolean pipelines;
   private boolean unknown;
+  private boolean mayHaveLostWrite;
   private boolean refusing;
   private boolean multiRefused;
   private boolean wroteSinceMulti;
@@ -342,6 +343,7 @@ public final class Session implements Caller {
   public void noteWrite() {
     writeLevels.add(levels.write());
     wroteSinceMulti = true;
+    mayHaveLostWrite |= levels.write() == WriteLevel.ONE;
   }
 
   /** The transaction ends: whether some of it was carried out all the same. */
@@ -363,6 +365,14 @@ public final class Session implements Caller {
   /** The outcome of a write is unknown. */
   public void noteUnknown() {
     unknown = true;
+    mayHaveLostWrite = true;
+  }
+
+  /** Whether a write had level one or an unknown outcome, since this was last asked. */
+  public boolean takeMayHaveLostWrite() {
+    boolean noted = mayHaveLostWrite;
+    mayHaveLostWrite = false;
+    return noted;
   }
 
   /** Whether the outcome of a write is unknown, since this was last asked. */

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -158,8 +159,8 @@ public final class Broker implements EffectPublisher {
   }
 
   /** See {@link Subscriptions#reserve}. */
-  public synchronized void reserve(byte[] channel) {
-    core.subscriptions().reserve(channel);
+  public synchronized void reserve(Predicate<Publication> messages) {
+    core.subscriptions().reserve(messages);
   }
 
   void query(NameFilter filter, Consumer<SubscriberCounts> asker) {

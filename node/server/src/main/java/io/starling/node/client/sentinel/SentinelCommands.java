@@ -26,14 +26,9 @@ public final class SentinelCommands implements ConnectionExtension {
 
   private final ServiceDirectory directory;
   private final ClusterView cluster;
-  private final Runnable onUse;
   private volatile boolean used;
 
-  /**
-   * @param onUse runs before the first client is told of a service
-   */
-  public SentinelCommands(ServiceDirectory directory, ClusterView cluster, Runnable onUse) {
-    this.onUse = onUse;
+  public SentinelCommands(ServiceDirectory directory, ClusterView cluster) {
     this.directory = directory;
     this.cluster = cluster;
   }
@@ -77,10 +72,7 @@ public final class SentinelCommands implements ConnectionExtension {
   }
 
   private @Nullable ClusterNode lookUp(String name) {
-    if (!used) {
-      onUse.run();
-      used = true;
-    }
+    used = true;
     return ServiceNames.isValid(name) ? directory.lookUp(name) : null;
   }
 

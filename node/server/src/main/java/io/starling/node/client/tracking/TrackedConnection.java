@@ -130,8 +130,8 @@ final class TrackedConnection implements ReadTracking {
       tracker
           .takeMail(client)
           .forEach(each -> order.offer(each, connection.requestCount(), answered));
-      watchHeld();
     }
+    watchHeld();
   }
 
   private long answered() {

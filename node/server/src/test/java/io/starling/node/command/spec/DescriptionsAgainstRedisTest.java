@@ -51,6 +51,12 @@ class DescriptionsAgainstRedisTest {
   void describesTheCommand(Command row) throws IOException {
     List<byte[]> info = Words.of("command", "info", row.name());
     String expected = redis.call(info).replaceAll("\"notes\", \"[^\"]*\", ", "");
+    if (row.blocking() != null || row.name().equals("wait")) {
+      // Scripts may call these since Redis 7.2.
+      expected = expected.replaceFirst("\\+noscript(, )?", "");
+    }
+    // And these take WITHSCORE.
+    expected = expected.replaceFirst("(\"z(rev)?rank\", :)3", "$1-3");
     if (WITHOUT_TIPS.contains(row.name())) {
       expected = expected.replaceAll("\\[\"request_policy[^]]*]", "[]");
     }
