@@ -99,7 +99,7 @@ final class ItemReader {
     long valueHash = in.getLong();
     int keyLength = in.getInt();
     int valueLength = in.getInt();
-    check((flags & ~EntryHeader.KNOWN_FLAGS) == 0, "unknown flags");
+    check(EntryHeader.arePlausible(flags, valueLength), "unknown flags");
     check(keyLength >= 0 && keyLength <= Key.STORED_LENGTH_MAX, "bad key length");
     check(valueLength >= 0 && valueLength <= Entry.VALUE_LENGTH_MAX, "bad value length");
     EntryHeader header = new EntryHeader(version, expireAtMillis, flags, valueLength, valueHash);

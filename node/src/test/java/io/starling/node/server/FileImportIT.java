@@ -262,7 +262,10 @@ class FileImportIT {
     assertTrue(output.toString().contains(expected), output::toString);
   }
 
+  /** Also without the field that Redis 7.2 added. */
   private static String withoutLayout(String reply) {
-    return reply.replaceAll("radix-tree-\\w+\", :\\d+", "");
+    return reply
+        .replaceAll("radix-tree-\\w+\", :\\d+", "")
+        .replaceAll("\"active-time\", :-?\\d+, ", "");
   }
 }

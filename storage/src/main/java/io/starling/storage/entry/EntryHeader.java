@@ -39,6 +39,14 @@ public record EntryHeader(
   /** No deadline. */
   public static final long NEVER = 0;
 
+  /** Whether flags from another node are known, and possible with a value of this length. */
+  public static boolean arePlausible(int flags, int valueLength) {
+    return (flags & ~KNOWN_FLAGS) == 0
+        && ((flags & EXPIRING_FIELDS) == 0
+            || ((flags & ~(BATCH | PAGED | EXPIRING_FIELDS)) == ValueType.HASH.flags()
+                && valueLength >= FieldDeadlines.BYTES));
+  }
+
   public boolean isTombstone() {
     return (flags & TOMBSTONE) != 0;
   }

@@ -10,6 +10,7 @@ import io.starling.storage.eviction.VictimChooser.Candidate;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,9 @@ final class EvictionTest {
   void policiesHaveTheNamesThatRedisGivesThem() {
     assertEquals(Optional.of(EvictionPolicy.ALLKEYS_LRU), EvictionPolicy.named("allkeys-lru"));
     assertEquals(Optional.of(EvictionPolicy.VOLATILE_TTL), EvictionPolicy.named("volatile-ttl"));
-    assertEquals(Optional.empty(), EvictionPolicy.named("allkeys-random"));
+    assertEquals(
+        Optional.of(EvictionPolicy.ALLKEYS_RANDOM), EvictionPolicy.named("allkeys-random"));
+    assertEquals(Optional.empty(), EvictionPolicy.named("allkeys-ttl"));
     assertEquals("noeviction", EvictionPolicy.NOEVICTION.toString());
   }
 
@@ -43,6 +46,28 @@ final class EvictionTest {
     use("b", 1_000, 1_000);
     use("c", 2_000, 1);
     assertEquals(chosen("c"), choose(EvictionPolicy.ALLKEYS_LFU, 2_000));
+  }
+
+  @Test
+  void volatilePoliciesSpareKeysWithoutADeadline() {
+    use("b", 1_000, 5);
+    List<Candidate> candidates = List.of(candidate("a", 0, 0), candidate("b", 9_000, 0));
+    for (String name : List.of("volatile-lru", "volatile-lfu", "volatile-random")) {
+      EvictionPolicy policy = EvictionPolicy.named(name).orElseThrow();
+      assertEquals(chosen("b"), VictimChooser.choose(policy, candidates, use, 2_000));
+      assertEquals(
+          Optional.empty(), VictimChooser.choose(policy, candidates.subList(0, 1), use, 2_000));
+    }
+  }
+
+  @Test
+  void randomGivesUpAnyKey() {
+    assertEquals(
+        3,
+        LongStream.range(0, 100)
+            .mapToObj(now -> choose(EvictionPolicy.ALLKEYS_RANDOM, now))
+            .distinct()
+            .count());
   }
 
   @Test

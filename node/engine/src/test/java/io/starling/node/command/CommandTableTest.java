@@ -107,7 +107,8 @@ class CommandTableTest {
     assertEquals(
         "-ERR wrong number of arguments for 'memory|usage' command",
         Words.show(segment.evaluate("MEMORY", "USAGE")));
-    assertEquals(List.of("k"), keysOf(command("memory").subcommands().get(0), "memory usage k"));
+    assertEquals(
+        List.of("k"), keysOf(command("memory").subcommand(Words.bytes("usage")), "memory usage k"));
   }
 
   private static List<String> keysOf(Command command, String words) {

@@ -72,8 +72,8 @@ class LuaSandboxTest {
   void theGlobalsAreExactlyThese() {
     assertEquals(
         "\"ARGV KEYS _G _VERSION assert bit cjson cmsgpack collectgarbage error gcinfo getmetatable"
-            + " ipairs load loadstring math next pairs pcall rawequal rawget rawset redis select"
-            + " setmetatable string struct table tonumber tostring type unpack xpcall\"",
+            + " ipairs load loadstring math next os pairs pcall rawequal rawget rawset redis select"
+            + " server setmetatable string struct table tonumber tostring type unpack xpcall\"",
         host.show(
             "local r = {} for k in pairs(_G) do r[#r + 1] = k end table.sort(r)"
                 + " return table.concat(r, ' ')"));
@@ -82,7 +82,7 @@ class LuaSandboxTest {
   @Test
   void everySharedTableIsFrozen() {
     assertEquals(
-        ":11",
+        ":12",
         host.show(
             """
         local seen, count = {[KEYS] = true, [ARGV] = true}, 0

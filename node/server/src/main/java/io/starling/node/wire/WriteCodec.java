@@ -106,7 +106,7 @@ public final class WriteCodec {
           "entry too large: key " + key.length + " bytes, value " + value.length + " bytes");
     }
     boolean tombstone = (flags & EntryHeader.TOMBSTONE) != 0;
-    if ((flags & ~EntryHeader.KNOWN_FLAGS) != 0 || (tombstone && value.length > 0)) {
+    if (!EntryHeader.arePlausible(flags, value.length) || (tombstone && value.length > 0)) {
       throw new IllegalArgumentException(
           "invalid entry flags " + flags + " for a value of " + value.length + " bytes");
     }

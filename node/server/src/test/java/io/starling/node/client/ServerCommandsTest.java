@@ -32,7 +32,7 @@ class ServerCommandsTest {
       List<String> lines = client.readBulk().lines().toList();
       for (String wanted :
           List.of(
-              "redis_version:7.0.15",
+              "redis_version:7.4.0",
               "redis_mode:cluster",
               "loading:0",
               "role:master",

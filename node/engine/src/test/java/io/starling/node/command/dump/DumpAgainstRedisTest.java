@@ -73,7 +73,10 @@ class DumpAgainstRedisTest {
     }
   }
 
+  /** Also without the field that Redis 7.2 added. */
   private static String withoutLayout(String reply) {
-    return reply.replaceAll("radix-tree-\\w+\", :\\d+", "");
+    return reply
+        .replaceAll("radix-tree-\\w+\", :\\d+", "")
+        .replaceAll("\"active-time\", :-?\\d+, ", "");
   }
 }

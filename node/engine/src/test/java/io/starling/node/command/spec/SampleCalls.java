@@ -49,6 +49,8 @@ public final class SampleCalls {
       case "georadiusbymember" -> "K store 1 m/K x 1 m store K/K x 1 m asc storedist K";
       // Redis finds no key in a PFMERGE without sources, and so checks none.
       case "pfmerge" -> "K K/K K K";
+      // Redis 7.0 lacks WITHSCORE.
+      case "zrank", "zrevrank" -> "K K";
       case "set" -> "K get/K v get/K v ex 1";
       case "bitfield" -> "K/K get u8 0/K overflow sat get u8 0/K get u8 0 set u8 0 1/K get u8";
       default -> row.arity() > 0 ? fewest : fewest + "/" + fewest + "K K";

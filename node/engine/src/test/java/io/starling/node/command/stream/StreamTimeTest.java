@@ -36,7 +36,7 @@ class StreamTimeTest {
     assertEquals("[[1000-0, [f, v]]]", call("xclaim k g b 100 1000 idle 7"));
     assertEquals("[[1000-0, b, :7, :2]]", call("xpending k g - + 1"));
     assertEquals(
-        "[[name, a, pending, :0, idle, :100], [name, b, pending, :1, idle, :0]]",
+        "[[name, a, pending, :0, idle, :100, inactive, :100], [name, b, pending, :1, idle, :0, inactive, :0]]",
         call("xinfo consumers k g"));
   }
 

@@ -88,6 +88,11 @@ class StreamsAgainstRedisTest {
     List<WireReply> items = reply.items();
     List<WireReply> kept = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
+      // Redis 7.2 added these fields, and reworded the error below.
+      if (List.of("inactive", "active-time").contains(items.get(i).text())) {
+        i++;
+        continue;
+      }
       boolean isNamed =
           i > 0
               && List.of("idle", "seen-time", "radix-tree-nodes").contains(items.get(i - 1).text());
@@ -97,7 +102,8 @@ class StreamsAgainstRedisTest {
         kept.add(normalise(items.get(i)));
       }
     }
-    return new WireReply(reply.type(), reply.text(), kept);
+    return new WireReply(
+        reply.type(), reply.text().replaceFirst("^(ERR Unbalanced) .*", "$1"), kept);
   }
 
   private String fill(String word) {

@@ -72,6 +72,11 @@ class SortedSetsAgainstRedisTest {
         both.compare("set", "string", "x");
         for (int i = 0; i < 1_500; i++) {
           List<byte[]> command = commands.next();
+          if (command.size() == 4
+              && Words.text(command.getFirst()).endsWith("rank")
+              && !Words.text(command.getFirst()).startsWith("zrem")) {
+            continue; // The form of Redis 7.2, which is compared with Valkey.
+          }
           boolean isRandom = Words.text(command.getFirst()).matches("zrandmember|zscan");
           both.compare(command, reply -> isRandom ? reply.shape() : withoutNegativeZero(reply));
           if (i % 100 == 0) {

@@ -57,7 +57,8 @@ public final class Tracker implements NoticeReceiver {
   /**
    * @param loop runs the timer and sends the renewals
    */
-  public Tracker(NodeId self, KnownLayout layouts, Supplier<SegmentRouter> router, EventExecutor loop) {
+  public Tracker(
+      NodeId self, KnownLayout layouts, Supplier<SegmentRouter> router, EventExecutor loop) {
     this.renewal =
         List.of(KeyspaceCommands.SEGMENT_TRACK.getBytes(US_ASCII), self.toHex().getBytes(US_ASCII));
     this.layouts = layouts;
