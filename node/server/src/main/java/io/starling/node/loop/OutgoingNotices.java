@@ -4,7 +4,6 @@ import io.netty.buffer.Unpooled;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.wire.NoticeCodec;
 import io.starling.node.wire.PeerKind;
-import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +14,6 @@ import java.util.concurrent.Executor;
 /** Collects the change notices of one event loop's turn, for each peer. Belongs to that loop. */
 final class OutgoingNotices {
   private static final int BATCH_BYTES = 64 << 10;
-  private static final int NOTICE_OVERHEAD_BYTES = 32;
 
   private final NodeId self;
   private final LoopContext context;
@@ -38,10 +36,7 @@ final class OutgoingNotices {
       endOfTurn.execute(this::flush);
     }
     byPeer.computeIfAbsent(to, unused -> new ArrayList<>()).add(notice);
-    bytes += NOTICE_OVERHEAD_BYTES;
-    for (Key key : notice.keys()) {
-      bytes += key.length();
-    }
+    bytes += NoticeCodec.length(notice);
     if (bytes > BATCH_BYTES) {
       flush();
     }

@@ -21,7 +21,9 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +55,9 @@ public final class Tracker implements NoticeReceiver {
   private @Nullable CompletableFuture<Boolean> established;
 
   private long neededNanos;
+
+  /** The clients that may cache something. Some libraries send OPTIN by default, and never do. */
+  private final Set<TrackedClient> caching = new HashSet<>();
 
   /**
    * @param loop runs the timer and sends the renewals
@@ -112,18 +117,30 @@ public final class Tracker implements NoticeReceiver {
   synchronized void open(TrackedClient client, TrackingOptions options) {
     table.open(client, options.prefixes());
     client.skipOwnWrites(options.noLoop());
+    if (options.mode() != TrackingOptions.Mode.OPTIN) {
+      subscribeFor(client);
+    }
+  }
+
+  private void subscribeFor(TrackedClient client) {
+    if (!caching.add(client)) {
+      return;
+    }
     CompletableFuture<Boolean> unused = start();
   }
 
   synchronized void close(TrackedClient client) {
     table.close(client);
+    caching.remove(client);
   }
 
   synchronized void read(TrackedClient client, List<Key> keys) {
+    subscribeFor(client);
     table.read(client, keys);
   }
 
   synchronized void runsScript(TrackedClient client) {
+    subscribeFor(client);
     client.noteScript();
   }
 
@@ -149,7 +166,7 @@ public final class Tracker implements NoticeReceiver {
 
   private synchronized void tick() {
     long now = System.nanoTime();
-    neededNanos = table.counts().clients() > 0 ? now : neededNanos;
+    neededNanos = caching.isEmpty() ? neededNanos : now;
     if (now - neededNanos > LINGER.toNanos()) {
       established = null;
       feeds.suspend();
