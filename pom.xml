@@ -608,6 +608,7 @@
               <exclude>io/starling/node/client/ClusterCommands*</exclude>
               <exclude>io/starling/node/client/CommandDispatch*</exclude>
               <exclude>io/starling/node/client/DiagnosticCommands*</exclude>
+              <exclude>io/starling/node/client/DurabilityCommands*</exclude>
               <exclude>io/starling/node/client/GreetingCommands*</exclude>
               <exclude>io/starling/node/client/InputMemory*</exclude>
               <exclude>io/starling/node/client/ServerCommands*</exclude>
@@ -621,6 +622,7 @@
               <exclude>io/starling/node/client/script/**</exclude>
               <exclude>io/starling/node/client/server/**</exclude>
               <exclude>io/starling/node/client/stats/**</exclude>
+              <exclude>io/starling/node/client/tracking/**</exclude>
               <exclude>io/starling/node/client/transaction/**</exclude>
               <exclude>io/starling/node/controlloop/**</exclude>
               <exclude>io/starling/node/disk/**</exclude>

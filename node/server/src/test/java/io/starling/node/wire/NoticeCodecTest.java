@@ -31,7 +31,7 @@ class NoticeCodecTest {
     // The segment, the kind, the count and a length.
     for (int offset : new int[] {0, 20, 29, 33}) {
       byte[] damaged = whole.clone();
-      damaged[offset] = Byte.MAX_VALUE;
+      damaged[offset] = Byte.MIN_VALUE;
       requireRefusal(damaged);
     }
   }
