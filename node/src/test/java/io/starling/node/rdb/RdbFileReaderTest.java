@@ -37,7 +37,7 @@ class RdbFileReaderTest {
     assertEquals(1, survey.functions());
     assertEquals(
         List.of(
-            "key \"fields\" in database 1: a hash with field expiry is not supported",
+            "key \"fields\" in database 1: a hash with field expiry, below feature level 3, is not supported",
             "key \"far\" in database 16: a database above 15 is not supported"),
         omissions);
   }
@@ -53,8 +53,8 @@ class RdbFileReaderTest {
         List.of(
             "Warning: key \"once\" in database 0: " + RdbVisitor.IDEMPOTENCY_LOST,
             "key \"array\" in database 0: an array is not supported",
-            "key \"expiring\" in database 0: a hash with field expiry is not supported",
-            "key \"expiring-table\" in database 0: a hash with field expiry is not supported"),
+            "key \"expiring\" in database 0: a hash with field expiry, below feature level 3, is not supported",
+            "key \"expiring-table\" in database 0: a hash with field expiry, below feature level 3, is not supported"),
         omissions.stream().sorted().toList());
   }
 

@@ -198,8 +198,8 @@ class FileImportIT {
         "the checksum is wrong",
         Files.write(files.resolve("bad"), bytes).toString(),
         "--skip-unsupported");
-    assertImport(1, "Cannot import key \"fields\" in database 1", VALKEY);
-    assertImport(0, "\"omitted\" : 2", VALKEY, "--check", "--skip-unsupported", "--json");
+    assertImport(1, "Cannot import key \"far\" in database 16", VALKEY);
+    assertImport(0, "\"omitted\" : 1", VALKEY, "--check", "--skip-unsupported", "--json");
     assertEquals(0, client.dbSize());
   }
 
@@ -210,7 +210,7 @@ class FileImportIT {
     assertImport(0, "Already present: 1.", VALKEY, "--skip-unsupported", "--existing=keep");
     assertImport(0, "Function libraries: 1.", VALKEY, "--skip-unsupported", "--existing=keep");
     assertEquals("mine", client.get("hash"));
-    assertImport(0, "Loaded 6 of 6", VALKEY, "--skip-unsupported", "--existing=replace");
+    assertImport(0, "Loaded 7 of 7", VALKEY, "--skip-unsupported", "--existing=replace");
     assertEquals("v", client.hget("hash", "f"));
     assertEquals(9L, client.fcall("nine", List.of(), List.of()));
   }

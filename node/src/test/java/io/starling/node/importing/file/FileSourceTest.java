@@ -183,7 +183,7 @@ class FileSourceTest {
             "SET key \"far\" in database 16: Starling has 16 databases",
             "key \"big\" .* 8 MiB.*",
             "key \"derived\" .* BITOP cannot be applied: it uses key \"big\".*",
-            "key \"moved\" .* no expiry of hash fields"),
+            "key \"moved\" .* field expiry needs feature level 3.*"),
         remarks.stream().sorted().toList());
   }
 

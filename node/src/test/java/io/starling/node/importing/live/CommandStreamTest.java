@@ -51,6 +51,10 @@ class CommandStreamTest {
     "XACKDEL s g IDS 1 1-1,XACK s g 1-1;XDEL s 1-1",
     "XNACK s g FAIL IDS 1 1-1 RETRYCOUNT 2 FORCE,XCLAIM s g  0 1-1 RETRYCOUNT 2 FORCE TIME 0 JUSTID",
     "HSETEX h FNX FIELDS 1 f v,HSET h f v",
+    "HSETEX h FIELDS 1 f v PXAT 5 FNX,HSETEX h PXAT 5 FIELDS 1 f v",
+    "HSETEX h KEEPTTL FIELDS 1 f v,HSETEX h KEEPTTL FIELDS 1 f v",
+    "HPEXPIREAT h 5 FIELDS 1 f NX,HPEXPIREAT h 5 NX FIELDS 1 f",
+    "XACKDEL s g IDS 2 1-1 2-1,XACKDEL s g IDS 2 1-1 2-1",
     "HGETDEL h FIELDS 2 f g,HDEL h f g",
     "FUNCTION LOAD code,FUNCTION LOAD REPLACE code",
     "FUNCTION RESTORE p APPEND,FUNCTION RESTORE p REPLACE"
@@ -101,20 +105,13 @@ class CommandStreamTest {
         stream(
                 "MULTI",
                 "JSON.SET j . 1",
-                "HSETEX h PXAT 5 FIELDS 1 f v",
-                "XACKDEL s g IDS 2 1-1 2-1",
                 "SET big " + "x".repeat((8 << 20) + 1),
                 "SELECT 16",
                 "INCR a",
                 "EXEC")
             .nextBatch(1));
     assertLinesMatch(
-        List.of(
-            "JSON.SET .*no such write command",
-            "HSETEX .*hash fields",
-            "XACKDEL key \"s\" .*no such write command",
-            "SET .*big.*8 MiB.*",
-            "INCR .*16 databases"),
+        List.of("JSON.SET .*no such write command", "SET .*big.*8 MiB.*", "INCR .*16 databases"),
         omitted);
   }
 
