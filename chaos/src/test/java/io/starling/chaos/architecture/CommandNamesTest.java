@@ -21,6 +21,7 @@ class CommandNamesTest {
   private static final List<String> PRINTING =
       List.of(
           "AccessControl",
+          "ArgumentDocs",
           "CheckedReads",
           "CommandErrors",
           "CommandSections",
@@ -43,8 +44,10 @@ class CommandNamesTest {
           "CommandNames",
           "CommandRules",
           "DiagnosticCommands",
+          "NodeCommandServices",
           "RecentCommand",
-          "ReplyGuesses");
+          "ReplyGuesses",
+          "WorkerServices");
 
   /** A switch on a string compiles to calls of {@code hashCode} and {@code equals}. */
   private static final Pattern COMPARISON =

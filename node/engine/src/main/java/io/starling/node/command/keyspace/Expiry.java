@@ -4,7 +4,6 @@ import io.starling.node.command.EventClass;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.argument.Deadlines;
 import io.starling.node.command.argument.Deadlines.Form;
-import io.starling.node.command.argument.ExpiryConditions;
 import io.starling.node.command.argument.Integers;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Entry;

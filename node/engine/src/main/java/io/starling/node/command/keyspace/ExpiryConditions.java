@@ -1,6 +1,8 @@
-package io.starling.node.command.argument;
+package io.starling.node.command.keyspace;
 
 import io.starling.node.command.CommandErrors;
+import io.starling.node.command.argument.Ascii;
+import io.starling.node.command.argument.RefusedException;
 import io.starling.storage.entry.EntryHeader;
 import java.util.List;
 
