@@ -19,17 +19,19 @@ public final class InvalidationOrder {
   /** More than this is replaced by the invalidation of all keys. */
   private static final long HELD_BYTES_MAX = 1 << 20;
 
-  private record Held(Invalidation invalidation, long afterRequest) {}
+  private record Held(Invalidation invalidation, long afterRequest, boolean followsRead) {}
 
   private final Consumer<Invalidation> output;
+  private final LateRepeats repeats;
   private final long[] lastReadByHash = new long[SLOTS];
   private final Queue<Held> held = new ArrayDeque<>();
   private long heldBytes;
   private long lastRead;
   private long lastScript;
 
-  public InvalidationOrder(Consumer<Invalidation> output) {
+  public InvalidationOrder(Consumer<Invalidation> output, LateRepeats repeats) {
     this.output = output;
+    this.repeats = repeats;
   }
 
   public void noteRead(List<Key> keys, long request) {
@@ -45,36 +47,42 @@ public final class InvalidationOrder {
 
   /** As in Redis, a client that waits for its own write gets the reply first. */
   public void offer(Invalidation invalidation, long requests, long answered) {
-    if (invalidation.own() && requests == answered + 1) {
-      hold(invalidation, requests);
+    long lastOfKeys = 0;
+    for (Key key : invalidation.keys()) {
+      lastOfKeys = Math.max(lastOfKeys, lastReadByHash[slotOf(key)]);
+    }
+    if (invalidation.cause() == Invalidation.Cause.OWN_WRITE && requests == answered + 1) {
+      hold(invalidation, requests, lastOfKeys > answered);
       return;
     }
     output.accept(invalidation);
-    long last = invalidation.keys().isEmpty() ? lastRead : lastScript;
-    for (Key key : invalidation.keys()) {
-      last = Math.max(last, lastReadByHash[slotOf(key)]);
-    }
+    long last = invalidation.keys().isEmpty() ? lastRead : Math.max(lastScript, lastOfKeys);
     if (last > answered) {
-      hold(invalidation, last);
+      hold(invalidation, last, /* followsRead= */ true);
+    } else if (invalidation.cause() == Invalidation.Cause.GAP) {
+      repeats.add(invalidation);
     }
   }
 
-  private void hold(Invalidation invalidation, long afterRequest) {
+  private void hold(Invalidation invalidation, long afterRequest, boolean followsRead) {
     heldBytes += invalidation.bytes();
-    held.add(new Held(invalidation, afterRequest));
+    held.add(new Held(invalidation, afterRequest, followsRead));
     if (heldBytes > HELD_BYTES_MAX) {
       held.clear();
       heldBytes = 0;
-      hold(Invalidation.ALL, Math.max(lastRead, afterRequest));
+      hold(Invalidation.ALL, Math.max(lastRead, afterRequest), /* followsRead= */ true);
     }
   }
 
   /** The replies up to this request have been written. */
   public void answered(long request) {
     while (!held.isEmpty() && held.element().afterRequest() <= request) {
-      Invalidation next = held.remove().invalidation();
-      heldBytes -= next.bytes();
-      output.accept(next);
+      Held next = held.remove();
+      heldBytes -= next.invalidation().bytes();
+      output.accept(next.invalidation());
+      if (next.followsRead()) {
+        repeats.add(next.invalidation());
+      }
     }
   }
 

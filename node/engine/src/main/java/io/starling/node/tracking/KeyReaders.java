@@ -85,7 +85,8 @@ final class KeyReaders {
         (reader, read) -> {
           for (int from = 0; from < read.size(); from += KEYS_PER_MESSAGE) {
             reader.invalidate(
-                read.subList(from, Math.min(read.size(), from + KEYS_PER_MESSAGE)), 0);
+                read.subList(from, Math.min(read.size(), from + KEYS_PER_MESSAGE)),
+                TrackedClient.GAP);
           }
         });
   }

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection from CLIENT TRACKING ON to OFF, with the invalidations that it has yet to take. */
 public final class TrackedClient {
+  /** Takes the place of a writer's id after a gap. No client has it. */
+  static final long GAP = Long.MIN_VALUE;
+
   /** More than this is replaced by the invalidation of all keys. */
   private static final long MAIL_BYTES_MAX = 16 << 20;
 
@@ -29,6 +32,7 @@ public final class TrackedClient {
   private boolean runsScripts;
   private boolean mayHoldKeys = true;
   private boolean flushOwed;
+  private boolean gapOwed;
 
   /**
    * @param onMail runs when the first invalidation waits for {@link #takeMail}
@@ -93,7 +97,7 @@ public final class TrackedClient {
     if (mail.isEmpty()) {
       onMail.run();
     }
-    Invalidation invalidation = new Invalidation(keys, tracker == id);
+    Invalidation invalidation = new Invalidation(keys, causeOf(tracker));
     mailBytes += invalidation.bytes();
     if (mailBytes > MAIL_BYTES_MAX) {
       mail.clear();
@@ -103,9 +107,17 @@ public final class TrackedClient {
     mail.add(invalidation);
   }
 
+  private Invalidation.Cause causeOf(long tracker) {
+    if (tracker == GAP) {
+      return Invalidation.Cause.GAP;
+    }
+    return tracker == id ? Invalidation.Cause.OWN_WRITE : Invalidation.Cause.CHANGE;
+  }
+
   /** Each segment reports a flush, but the client is told again only if it may have read since. */
   void flush(long tracker) {
     flushOwed = !mayHoldKeys;
+    gapOwed = flushOwed && (gapOwed || tracker == GAP);
     if (mayHoldKeys) {
       mayHoldKeys = false;
       invalidate(List.of(), tracker);
@@ -117,7 +129,7 @@ public final class TrackedClient {
     if (!prefixes.isEmpty()) {
       noteRead();
       if (flushOwed) {
-        flush(0);
+        flush(gapOwed ? GAP : 0);
       }
     }
   }

@@ -104,7 +104,7 @@ public final class TrackingTable {
     keys.invalidateSegment(segment);
     for (TrackedClient client : clients.values()) {
       if (client.hasUnlistedKeys()) {
-        client.flush(0);
+        client.flush(TrackedClient.GAP);
       }
     }
   }

@@ -40,7 +40,9 @@ class TrackingSimulationTest {
     SCRIPT_READS_IGNORED,
     EPOCH_IGNORED,
     SEQUENCE_IGNORED,
-    SILENCE_IGNORED
+    SILENCE_IGNORED,
+    NO_REPEAT_AFTER_GAP,
+    NO_REPEAT_AFTER_READ
   }
 
   @Test
@@ -68,7 +70,7 @@ class TrackingSimulationTest {
 
   /** One value of a key, and when it was replaced. */
   private static final class Value {
-    private long replacedMillis = Long.MAX_VALUE;
+    private long replacedMillis = 2 * RUN_MILLIS;
   }
 
   private static final class Run {
@@ -103,7 +105,7 @@ class TrackingSimulationTest {
     Run play() {
       table.setKeysMax(keysMax);
       IntStream.range(0, SEGMENTS).forEach(segment -> open(segment, 1));
-      IntStream.range(1, 5).forEach(id -> clients.add(new Client(id)));
+      IntStream.range(1, 6).forEach(id -> clients.add(new Client(id)));
       for (long at = 0; at < RUN_MILLIS; at += 20) {
         // In the pauses, no later notice reveals a lost one.
         if (at % 15_000 < 10_000) {
@@ -173,12 +175,15 @@ class TrackingSimulationTest {
       subscriptions.tick(LAYOUT, nanos());
       assertTrue(table.counts().keys() <= keysMax);
       for (Client client : clients) {
+        client.repeat();
+        long allowedMillis = client.storesLate() ? 2 * LateRepeats.PERIOD.toMillis() : 0;
         client
             .cache
             .values()
             .forEach(
                 value ->
-                    staleMillisMax = Math.max(staleMillisMax, nowMillis - value.replacedMillis));
+                    staleMillisMax =
+                        Math.max(staleMillisMax, nowMillis - value.replacedMillis - allowedMillis));
       }
     }
 
@@ -212,12 +217,15 @@ class TrackingSimulationTest {
       }
     }
 
-    /** Client 1 has the default mode, 2 has NOLOOP, 3 reads by scripts, and 4 has BCAST. */
+    /**
+     * Client 1 has the default mode, 2 has NOLOOP, 3 reads by scripts, 4 has BCAST, and 5 stores
+     * its replies late.
+     */
     private final class Client {
       private final Map<Key, Value> cache = new LinkedHashMap<>();
-      private final InvalidationOrder order =
-          new InvalidationOrder(
-              it -> cache.keySet().removeIf(key -> it.keys().isEmpty() || it.keys().contains(key)));
+      private final Map<Key, Value> unstored = new LinkedHashMap<>();
+      private final LateRepeats repeats = new LateRepeats();
+      private final InvalidationOrder order = new InvalidationOrder(this::drop, repeats);
       private final TrackedClient tracked;
       private long requests;
       private long answered;
@@ -231,7 +239,48 @@ class TrackingSimulationTest {
       }
 
       private void deliver() {
-        tracked.takeMail().forEach(it -> order.offer(it, requests, answered));
+        for (Invalidation each : tracked.takeMail()) {
+          // Such a client can miss a write that closely follows a reply with Redis too.
+          if (each.cause() != Invalidation.Cause.GAP) {
+            store();
+          }
+          order.offer(each, requests, answered);
+        }
+      }
+
+      boolean storesLate() {
+        return tracked.id() == 5;
+      }
+
+      private void store() {
+        cache.putAll(unstored);
+        unstored.clear();
+      }
+
+      private void receive(Key key, Value value) {
+        unstored.put(key, value);
+        if (storesLate()) {
+          after(50, this::store);
+        } else {
+          store();
+        }
+      }
+
+      private void drop(Invalidation it) {
+        cache.keySet().removeIf(key -> it.keys().isEmpty() || it.keys().contains(key));
+      }
+
+      void repeat() {
+        if (nowMillis % LateRepeats.PERIOD.toMillis() == 0) {
+          repeats.takeDue().stream()
+              .filter(
+                  it ->
+                      bug
+                          != (it.cause() == Invalidation.Cause.GAP
+                              ? Bug.NO_REPEAT_AFTER_GAP
+                              : Bug.NO_REPEAT_AFTER_READ))
+              .forEach(this::drop);
+        }
       }
 
       void wrote(Key key) {
@@ -248,7 +297,7 @@ class TrackingSimulationTest {
         } else if (bug != Bug.READS_IN_FLIGHT_IGNORED) {
           order.noteRead(List.of(key), requests + 1);
         }
-        if (tracked.id() < 3) {
+        if (tracked.id() < 3 || storesLate()) {
           table.read(tracked, List.of(key));
         }
         Value[] seen = new Value[1];
@@ -259,7 +308,7 @@ class TrackingSimulationTest {
                 feeds[segment].publish(ChangeNotice.Kind.READ, tracked.id(), List.of(key));
               }
             },
-            () -> cache.put(key, seen[0]));
+            () -> receive(key, seen[0]));
       }
 
       void request(Runnable evaluation, Runnable reply) {

@@ -469,7 +469,6 @@ final class ClientConnection implements ReplyStream.Listener {
 
   /** Closes the connection without regard to replies. */
   void kill(String reason) {
-
     context.executor().execute(() -> abort(reason));
   }
 

@@ -12,6 +12,7 @@ import io.starling.node.command.spec.Trait;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.tracking.Invalidation;
 import io.starling.node.tracking.InvalidationOrder;
+import io.starling.node.tracking.LateRepeats;
 import io.starling.node.tracking.TrackedClient;
 import io.starling.storage.entry.Key;
 import java.time.Duration;
@@ -31,12 +32,14 @@ final class TrackedConnection implements ReadTracking {
   private final Tracker tracker;
   private final Connection connection;
   private final TrackedClient client;
-  private final InvalidationOrder order = new InvalidationOrder(this::send);
+  private final LateRepeats repeats = new LateRepeats();
+  private final InvalidationOrder order = new InvalidationOrder(this::send, repeats);
   private TrackingOptions options;
   private Connection target;
   private volatile boolean hasMail;
   private boolean redirectBroken;
   private boolean timerRuns;
+  private boolean repeatScheduled;
 
   /** CLIENT CACHING was the previous command. */
   private boolean nextIsMarked;
@@ -76,6 +79,7 @@ final class TrackedConnection implements ReadTracking {
   void turnOff() {
     tracker.close(client);
     order.answered(Long.MAX_VALUE);
+    repeats.clear();
     connection.session().track(null, 0);
   }
 
@@ -132,6 +136,21 @@ final class TrackedConnection implements ReadTracking {
           .forEach(each -> order.offer(each, connection.requestCount(), answered));
     }
     watchHeld();
+    scheduleRepeats();
+  }
+
+  private void scheduleRepeats() {
+    if (repeatScheduled || repeats.isEmpty()) {
+      return;
+    }
+    repeatScheduled = true;
+    connection.schedule(
+        () -> {
+          repeatScheduled = false;
+          repeats.takeDue().forEach(this::send);
+          scheduleRepeats();
+        },
+        LateRepeats.PERIOD);
   }
 
   private long answered() {
