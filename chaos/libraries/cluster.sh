@@ -52,8 +52,8 @@ start_node() {
 # start_cluster OPTIONS...   nodes 0 to 2
 start_cluster() {
   local n
-  # A checkout builds itself at its first start, which three nodes must not do at once.
-  "$starling" --version >/dev/null
+  # A checkout builds itself and its start-up cache at its first start, which three nodes must not do at once.
+  "$starling" node --help >/dev/null
   for n in 0 1 2; do start_node $n --bootstrap-expect 3 "$@"; done
   for n in 0 1 2; do await 120 answers $n '^0$' dbsize; done
 }
