@@ -110,7 +110,7 @@ public final class HashCommands {
           row("hpersist", -5, EDIT_FAST, key(UPDATE), FieldExpiry::hpersist)
               .since("7.4.0", "Removes the deadlines of fields.")
               .reply(SMALL, NO_TIPS)
-              .syntax("<key> FIELDS <numfields:int> <field> ..."),
+              .syntax("<key> " + FIELDS),
           row("hgetex", -5, EDIT_FAST, key(READ_AND_UPDATE), FieldExpiry::hgetex)
               .since("8.0.0", "Returns the values of fields and changes their deadlines.")
               .reply(ELEMENT_PER_ARGUMENT, NO_TIPS)
@@ -128,7 +128,7 @@ public final class HashCommands {
           row("hgetdel", -5, EDIT_FAST, key(TAKE), HashWrites::hgetdel)
               .since("8.0.0", "Returns the values of fields and deletes them.")
               .reply(ELEMENT_PER_ARGUMENT, NO_TIPS)
-              .syntax("<key> FIELDS <numfields:int> <field> ..."));
+              .syntax("<key> " + FIELDS));
 
   private HashCommands() {}
 
