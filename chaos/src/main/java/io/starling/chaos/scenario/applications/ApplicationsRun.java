@@ -22,6 +22,10 @@ import io.starling.node.admin.SegmentReport;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.blocking.Receipts;
 import io.starling.storage.id.SegmentLayout;
+import io.starling.storage.keyspace.DatabaseMap;
+import io.starling.storage.keyspace.Garbage;
+import io.starling.storage.keyspace.StoredKeys;
+import io.starling.storage.segment.EntrySize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -54,8 +58,15 @@ final class ApplicationsRun {
   /** Elements of a collection: several pages. */
   private static final int SIZE = 200;
 
-  /** The system entries that a copy keeps without any key: less than half a page. */
-  private static final long EMPTY_COPY_BYTES_MAX = 400;
+  /** The system entries that a copy keeps without any key. */
+  private static final long EMPTY_COPY_BYTES_MAX =
+      EntrySize.of(StoredKeys.LAST_FILE, Long.BYTES)
+          + EntrySize.of(StoredKeys.GARBAGE, Garbage.NONE.encode().length)
+          + EntrySize.of(StoredKeys.SYNC_MARK, 0);
+
+  /** The segment that {@link PageChurn} flushes also keeps this. */
+  private static final long DATABASE_MAP_BYTES =
+      EntrySize.of(StoredKeys.DATABASES, DatabaseMap.INITIAL.encode().length);
 
   private final List<Application> tagged =
       List.of(
@@ -264,7 +275,8 @@ final class ApplicationsRun {
           operator
               .self(node)
               .orElseThrow(() -> new IOException(node.server().name() + " does not respond"));
-      bytes += Math.max(0, report.memoryBytes() - report.copies() * EMPTY_COPY_BYTES_MAX);
+      long systemBytes = report.copies() * EMPTY_COPY_BYTES_MAX + DATABASE_MAP_BYTES;
+      bytes += Math.max(0, report.memoryBytes() - systemBytes);
     }
     return bytes;
   }
