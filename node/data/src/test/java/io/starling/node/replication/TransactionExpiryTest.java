@@ -64,6 +64,13 @@ class TransactionExpiryTest {
   }
 
   @Test
+  void aHashEndsWithItsLastFieldAtTheSameTime() {
+    exec("GET c; HSETEX {b}h PX " + LIFETIME_MILLIS + " FIELDS 1 f v");
+    cluster.aheadMillis[1] = LIFETIME_MILLIS;
+    assertEquals("[nil, 0, 1]", exec("GET c; EXISTS {b}h; LPUSH {b}h x"));
+  }
+
+  @Test
   void aKeyThatAnEarlierTransactionRemovedTakesItsTwinAlong() {
     cluster.aheadMillis[3] = LIFETIME_MILLIS;
 

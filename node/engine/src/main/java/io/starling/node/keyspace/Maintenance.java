@@ -7,9 +7,11 @@ import io.starling.node.command.EventClass;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.hash.HashValue;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +45,16 @@ public final class Maintenance {
   /** Removes a head if this time has reached its deadline; otherwise returns its header, if any. */
   public @Nullable EntryHeader expireAt(Key stored, long atMillis) {
     return heads.header(stored, atMillis);
+  }
+
+  /** When a head that is alive ends, by its own deadline or its last field's; else the maximum. */
+  public long endMillis(Key stored, EntryHeader alive) {
+    long end = alive.expires() ? alive.expireAtMillis() : Long.MAX_VALUE;
+    if (!alive.hasExpiringFields() || heads.databaseOf(stored) < 0) {
+      return end;
+    }
+    long last = FieldDeadlines.of(Objects.requireNonNull(entries.get(stored)).value()).lastMillis();
+    return last == EntryHeader.NEVER ? end : Math.min(end, last);
   }
 
   /** Like {@link #expireAt}, but a key that stays does not count as used. */

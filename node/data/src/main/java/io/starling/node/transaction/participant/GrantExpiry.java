@@ -96,9 +96,10 @@ final class GrantExpiry {
   private void judge(CommandView view, Key stored) {
     int removed = view.expiredKeys();
     EntryHeader alive = view.maintenance().expireAt(stored, nowMillis);
-    noteDeadline(alive);
-    if (alive != null && alive.expires()) {
-      deadlines.add(alive.expireAtMillis(), stored);
+    long endMillis = alive == null ? Long.MAX_VALUE : view.maintenance().endMillis(stored, alive);
+    if (endMillis < Long.MAX_VALUE) {
+      nextDeadlineMillis = Math.min(nextDeadlineMillis, endMillis);
+      deadlines.add(endMillis, stored);
     }
     if (view.expiredKeys() > removed) {
       lastRemoved = stored;
