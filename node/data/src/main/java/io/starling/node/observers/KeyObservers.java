@@ -9,12 +9,16 @@ import io.starling.node.command.observe.WakeChain;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.keyspace.CommandView;
 import io.starling.storage.entry.Key;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The watches, blocked clients and change feed of one primary, for one epoch. */
 public final class KeyObservers {
+  private static final Duration INTERRUPT_INTERVAL = Duration.ofSeconds(1);
+
   private final ObservedSegment segment;
   private final WatchTable watches;
   private final WaitQueues waits;
@@ -27,6 +31,8 @@ public final class KeyObservers {
 
   /** See {@link PrimaryState#markReported}. */
   private boolean reported;
+
+  private OptionalLong interruptedNanos = OptionalLong.empty();
 
   public KeyObservers(ObservedSegment segment, int number, long epoch) {
     this.feed = new ChangeFeed(number, epoch, segment::nanos, segment::sendNotice);
@@ -81,6 +87,18 @@ public final class KeyObservers {
     }
     if (isTracked()) {
       publishChanges(view, 0);
+    }
+  }
+
+  /** There is no room to store the view's removals. Caches must still drop what has expired. */
+  public void removalRefused(CommandView view) {
+    if (!isTracked() || view.expiredKeys() + view.expiredFields() == 0) {
+      return;
+    }
+    if (interruptedNanos.isEmpty()
+        || segment.nanos() - interruptedNanos.getAsLong() >= INTERRUPT_INTERVAL.toNanos()) {
+      interruptedNanos = OptionalLong.of(segment.nanos());
+      feed.interrupt();
     }
   }
 

@@ -269,15 +269,16 @@ final class WriteStream implements RemovalWriter {
   public boolean writeRemovals(CommandView view, long freedBytes, int evictedKeys) {
     if (!view.hasChanges()
         || queue.groupCount() >= GROUPS_FOR_REMOVALS_MAX
-        || replica.ownCopy().snapshots().isBacklogged()
-        || (isBlocked() && !mayPass(view))) {
+        || replica.ownCopy().snapshots().isBacklogged()) {
       return false;
     }
-    if (mustQueue()) {
+    boolean passes = !isBlocked() || mayPass(view);
+    if (passes && mustQueue()) {
       queue.addEvictions(view, freedBytes, evictedKeys);
-    } else if (sendMaintenance(toWrite(view))) {
+    } else if (passes && sendMaintenance(toWrite(view))) {
       context.keyspace().countRemovals(view.expiredKeys(), evictedKeys);
     } else {
+      Objects.requireNonNull(observers).removalRefused(view);
       return false;
     }
     context.keyspace().expiredFields().add(view.expiredFields());

@@ -136,4 +136,16 @@ class SegmentCleanupTest {
     ensemble.actor('a').log().becomeFull(false);
     ensemble.passUntil(() -> ensemble.replica('a').copy().keyCount() == 0);
   }
+
+  @Test
+  void interruptsTheChangeFeedEverySecondWhileExpiryFindsTheDiskFull() {
+    String renew = "segment.track " + "1".repeat(32);
+    ensemble.submit('a', "HSET h kept 1");
+    ensemble.submit('a', "HSETEX h PX 10 FIELDS 1 f v");
+    ensemble.submit('a', renew);
+    ensemble.actor('a').log().becomeFull(true);
+    ensemble.pass(3_500);
+    int notices = Integer.parseInt(ensemble.submit('a', renew).toString().split(", ", -1)[1]);
+    assertTrue(notices >= 2 && notices <= 4, notices + " notices");
+  }
 }

@@ -28,6 +28,10 @@ public final class InvalidationOrder {
   private long heldBytes;
   private long lastRead;
   private long lastScript;
+  private long lastAnswered;
+
+  /** Nothing was held or answered since {@link #sendEarly}. */
+  private boolean sentEarly;
 
   public InvalidationOrder(Consumer<Invalidation> output, LateRepeats repeats) {
     this.output = output;
@@ -43,6 +47,11 @@ public final class InvalidationOrder {
   public void noteScript(long request) {
     lastScript = request;
     lastRead = request;
+  }
+
+  /** A request in flight has read keys that were not listed. */
+  public void missReads(long request) {
+    hold(Invalidation.ALL, request, /* followsRead= */ true);
   }
 
   /** As in Redis, a client that waits for its own write gets the reply first. */
@@ -65,6 +74,7 @@ public final class InvalidationOrder {
   }
 
   private void hold(Invalidation invalidation, long afterRequest, boolean followsRead) {
+    sentEarly = false;
     heldBytes += invalidation.bytes();
     held.add(new Held(invalidation, afterRequest, followsRead));
     if (heldBytes > HELD_BYTES_MAX) {
@@ -76,6 +86,8 @@ public final class InvalidationOrder {
 
   /** The replies up to this request have been written. */
   public void answered(long request) {
+    sentEarly &= request == lastAnswered;
+    lastAnswered = request;
     while (!held.isEmpty() && held.element().afterRequest() <= request) {
       Held next = held.remove();
       heldBytes -= next.invalidation().bytes();
@@ -86,12 +98,14 @@ public final class InvalidationOrder {
     }
   }
 
+  /** Whether the client may need something that is held. */
   public boolean isHolding() {
-    return !held.isEmpty();
+    return !held.isEmpty() && !sentEarly;
   }
 
   /** Sends copies of all that is held, because a reply takes long. */
   public void sendEarly() {
+    sentEarly = true;
     held.forEach(each -> output.accept(each.invalidation()));
   }
 

@@ -70,6 +70,9 @@ class NewerClientsIT {
             "client tracking on optin;client caching yes;multi;pttl k;get k;exec",
             "client tracking on;eval redis.call('get','k') 0",
             "client tracking on;eval redis.call('mget','a','k') 0",
+            "client tracking on optin;multi;client caching yes;get k;exec",
+            "client tracking on optout;multi;client caching no;get a;exec;get k",
+            "multi;client tracking on;get k;exec",
             "client tracking on bcast prefix k");
     for (int i = 0; i < reads.size(); i++) {
       try (Client cache = new Client(i);

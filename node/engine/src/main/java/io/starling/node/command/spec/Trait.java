@@ -44,6 +44,9 @@ public enum Trait {
   /** An earlier CLIENT CACHING applies to the command after it. */
   KEEPS_CACHING_MARK,
 
+  /** In a transaction, it makes an exception from tracking for the commands after it. */
+  SETS_CACHING_MARK,
+
   /** Its first argument is a script, which later commands may name by its digest. */
   CARRIES_SCRIPT_SOURCE,
   /** Its first argument is the digest of a script. */

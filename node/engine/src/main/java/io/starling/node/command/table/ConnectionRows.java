@@ -153,7 +153,7 @@ final class ConnectionRows {
           .since("6.0.0", "Says whether the next command is tracked.")
           .noTips()
           .syntax("(YES|NO)")
-          .traits(Trait.KEEPS_CACHING_MARK),
+          .traits(Trait.KEEPS_CACHING_MARK, Trait.SETS_CACHING_MARK),
       local("client|getredir", 2, ANY_TIME.and(NOSCRIPT))
           .since("6.0.0", "Returns the connection that gets the invalidations.")
           .noTips()

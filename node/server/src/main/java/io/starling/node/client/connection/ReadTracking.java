@@ -8,6 +8,9 @@ public interface ReadTracking {
   /** A command is about to run, on its own or in a transaction. */
   void beforeCommand(Command command, List<byte[]> arguments, boolean queued);
 
+  /** The connection commands of a transaction have run, after its other commands. */
+  void afterTransaction();
+
   /** Whether commands may run without {@link #beforeCommand} now. */
   boolean ignoresCommands();
 

@@ -6,6 +6,7 @@ import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.client.tracking.TrackingOptions.Mode;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
+import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.spec.Trait;
@@ -46,6 +47,9 @@ final class TrackedConnection implements ReadTracking {
 
   private boolean marked;
 
+  /** No command has begun since CLIENT TRACKING ON. */
+  private boolean justTurnedOn;
+
   TrackedConnection(Tracker tracker, Connection connection, long id, TrackingOptions options) {
     this.tracker = tracker;
     this.connection = connection;
@@ -71,6 +75,7 @@ final class TrackedConnection implements ReadTracking {
     }
     tracker.open(client, wanted);
     options = wanted;
+    justTurnedOn = true;
     target = receiver;
     redirectBroken = false;
     connection.session().track(this, client.id());
@@ -87,6 +92,12 @@ final class TrackedConnection implements ReadTracking {
     return options.mode();
   }
 
+  /** Whether this argument of CLIENT CACHING fits the mode. */
+  boolean acceptsMark(byte[] word) {
+    return (mode() == Mode.OPTIN && Ascii.spells(word, "yes"))
+        || (mode() == Mode.OPTOUT && Ascii.spells(word, "no"));
+  }
+
   /** Makes an exception of the next command or transaction. */
   void markNext() {
     nextIsMarked = true;
@@ -99,7 +110,10 @@ final class TrackedConnection implements ReadTracking {
 
   @Override
   public void beforeCommand(Command command, List<byte[]> arguments, boolean queued) {
-    if (!queued && !command.has(Trait.EXEC) && !command.has(Trait.KEEPS_CACHING_MARK)) {
+    justTurnedOn = false;
+    if (queued) {
+      marked |= command.has(Trait.SETS_CACHING_MARK) && acceptsMark(arguments.get(2));
+    } else if (!command.has(Trait.EXEC) && !command.has(Trait.KEEPS_CACHING_MARK)) {
       marked = nextIsMarked;
       nextIsMarked = false;
     }
@@ -122,6 +136,14 @@ final class TrackedConnection implements ReadTracking {
       if (listsKeys) {
         tracker.read(client, keys);
       }
+    }
+  }
+
+  @Override
+  public void afterTransaction() {
+    nextIsMarked = false;
+    if (justTurnedOn) {
+      order.missReads(connection.requestCount());
     }
   }
 

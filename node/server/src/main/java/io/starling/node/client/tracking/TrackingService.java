@@ -9,7 +9,6 @@ import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.server.Parameter;
 import io.starling.node.client.server.ServerFacts;
-import io.starling.node.client.tracking.TrackingOptions.Mode;
 import io.starling.node.command.argument.ArgumentReader;
 import io.starling.node.command.argument.Ascii;
 import io.starling.node.command.argument.RefusedException;
@@ -91,12 +90,11 @@ public record TrackingService(Tracker tracker, NodeLevel level, SecureRandom ran
   }
 
   private static Reply caching(Connection connection, List<byte[]> arguments) {
-    boolean yes = Ascii.spells(arguments.get(2), "yes");
-    if (!yes && !Ascii.spells(arguments.get(2), "no")) {
+    if (!Ascii.spells(arguments.get(2), "yes") && !Ascii.spells(arguments.get(2), "no")) {
       return Arguments.SYNTAX_ERROR;
     }
     if (connection.session().tracking() instanceof TrackedConnection tracked
-        && tracked.mode() == (yes ? Mode.OPTIN : Mode.OPTOUT)) {
+        && tracked.acceptsMark(arguments.get(2))) {
       tracked.markNext();
       return Reply.OK;
     }

@@ -7,6 +7,7 @@ import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.Interceptor;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.connection.QueuedDispatch;
+import io.starling.node.client.connection.ReadTracking;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.command.Command;
 import io.starling.node.command.ExecutionScope;
@@ -310,6 +311,10 @@ final class Execution implements ReplyReceiver {
     }
     merging = false;
     if (completed == steps.length) {
+      ReadTracking tracking = connection.session().tracking();
+      if (tracking != null && localReplyBytes > 0) {
+        tracking.afterTransaction();
+      }
       receiver.receive(new Reply.Array(merged == null ? fromSegment : merged.toList()));
     }
   }
