@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 
 /** When segments last moved, and which nodes refused them or were hurt by them. */
 final class SegmentMemory {
-  /** An overloaded node repeats a refused or rolled-back move after this time. */
+  /** A refused fill is repeated after this time, as is any failed move of an overloaded node. */
   private static final Duration OVERLOAD_RETRY = Duration.ofSeconds(30);
 
   /** A rollback is remembered for this many cooldowns. */
@@ -162,6 +162,11 @@ final class SegmentMemory {
         : all.stream()
             .filter(node -> hasJustRefused(segment, node, nowMillis) || !healthy.test(node))
             .toList();
+  }
+
+  /** Those of them that have only just refused, or that a move has recently hurt. */
+  List<NodeId> refusedFill(int segment, long nowMillis) {
+    return refusedUnderOverload(segment, node -> !hurtAtMillis.containsKey(node), nowMillis);
   }
 
   private boolean hasJustRefused(int segment, NodeId node, long nowMillis) {

@@ -34,7 +34,7 @@ final class SpreadDecisions {
   /**
    * Finds the candidates of this decision.
    *
-   * @param atRisk whether this node risks overload, and so retries refused fills early
+   * @param atRisk whether this node risks overload, and so also fills a node that a move has hurt
    */
   void observe(ProjectedCluster cluster, boolean atRisk) {
     ReportedCluster reported = cluster.reported;
@@ -43,7 +43,9 @@ final class SpreadDecisions {
         spreading.steps(
             cluster.input(),
             reported,
-            atRisk ? cluster::refusalsUnderOverload : state.memory::refusedBy,
+            atRisk
+                ? cluster::refusalsUnderOverload
+                : segment -> state.memory.refusedFill(segment, reported.nowMillis),
             reported.nowNanos);
     if (!steps.isEmpty()) {
       filledAtNanos = reported.nowNanos;

@@ -247,6 +247,18 @@ class OverloadReliefTest extends BalancerFixture {
   }
 
   @Test
+  void aRefusedFillIsRepeatedAfterHalfAMinuteAlsoWithoutOverload() {
+    run(15);
+    world.nodes.add(id(4));
+    decide(world);
+    refuse(MoveKind.SPREAD, 4);
+    run(25);
+    assertTrue(pending(world, MoveKind.SPREAD).isEmpty());
+    run(7);
+    assertTrue(pending(world, MoveKind.SPREAD).size() >= 10);
+  }
+
+  @Test
   void aStallIsLoggedOnceAndEndsWithTheFirstMove() {
     world.behind.addAll(ids(2, 3));
     load(1, 1);
