@@ -19,7 +19,7 @@ final class DiskFaults {
   private static final long BYTES_LEFT = 1 << 20;
   private static final int FLIPS = 40;
   private static final String ERROR = "error=EIO";
-  private static final Duration FILES_MAX = Duration.ofSeconds(5);
+  private static final Duration FILES_MAX = Duration.ofSeconds(20);
   private static final Duration GIVING_UP_MAX = Duration.ofSeconds(20);
 
   /** Most of a store is zero; where something is, a flip says more. */
@@ -79,7 +79,12 @@ final class DiskFaults {
   /** It is killed first: what runs has mapped its stores, and the kernel reads them by itself. */
   static Undo refuseReads(Scene scene) throws IOException, InterruptedException {
     ServerProcess victim = scene.node();
-    Poll.until(FILES_MAX, () -> !files(victim, "segments").isEmpty());
+    // A node that was evacuated may still have files, but does not read them.
+    Poll.until(
+        FILES_MAX,
+        () ->
+            scene.operator().self(victim).filter(self -> self.copies() > 0).isPresent()
+                && !files(victim, "segments").isEmpty());
     victim.kill();
     List<Path> stores = files(victim, "segments");
     victim.start();

@@ -128,9 +128,13 @@ final class Matrix {
    */
   boolean enter(List<Scenario> run, SurvivalReport report, String commit) {
     int ended = report.outages().size();
-    if (report.held()) {
+    if (report.held() || report.lacksOnlyAnEffect()) {
       for (int i = 0; i < ended; i++) {
         put(cell(run.get(i)).held(report.outages().get(i).laneMillis(), commit));
+      }
+      if (!report.held()) {
+        fail(List.of(run.get(ended)), report.broken(), commit);
+        return false;
       }
     } else if (!report.recovered()) {
       fail(run.subList(report.isRight() ? ended : 0, ended + 1), report.broken(), commit);

@@ -126,7 +126,8 @@ final class MatrixRun {
     List<PlannedFault> plan = PlannedFault.plan(next, next.size(), size.nodes(), seed);
     try {
       SurvivalReport report = acceptance.run(plan, seed, left);
-      int begun = report.outages().size() + (report.recovered() ? 0 : 1);
+      int begun =
+          report.outages().size() + (report.recovered() && !report.lacksOnlyAnEffect() ? 0 : 1);
       shown.addAll(next.subList(0, Math.min(next.size(), begun)));
       acceptance
           .progress()

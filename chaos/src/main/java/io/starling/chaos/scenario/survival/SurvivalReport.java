@@ -55,6 +55,9 @@ record SurvivalReport(
   /** What must be so after each fault; the run ends with the first after which it is not. */
   static final String RECOVERED = "all nodes recover after each fault";
 
+  /** The run also ends with the first fault that has none, but the cluster is still checked. */
+  static final String HAD_EFFECT = "every fault has an effect";
+
   /**
    * How often clients saw an error.
    *
@@ -151,6 +154,12 @@ record SurvivalReport(
     return checks.stream().allMatch(check -> check.held() || !check.what().equals(RECOVERED));
   }
 
+  /** Whether all that failed is that the last fault had no effect. */
+  boolean lacksOnlyAnEffect() {
+    return !held
+        && checks.stream().allMatch(check -> check.held() || check.what().equals(HAD_EFFECT));
+  }
+
   /** Whether clients were never told anything wrong, as far as there was an answer. */
   boolean isRight() {
     return lostWrites == 0 && wrongReads == 0;
@@ -160,7 +169,7 @@ record SurvivalReport(
    * The same, if everything was to happen that was planned: it held only if there was time for it.
    */
   SurvivalReport withAllOf(int planned) {
-    return faults < planned && recovered()
+    return faults < planned && recovered() && !lacksOnlyAnEffect()
         ? with(
             new Check(
                 "all planned faults ran within the time limit",

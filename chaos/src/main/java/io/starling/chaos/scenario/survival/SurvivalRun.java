@@ -142,6 +142,11 @@ final class SurvivalRun {
                 passedOverAt.isEmpty() ? "time limit reached" : "no fault had an effect"));
       }
       return true;
+    } catch (NoEffectException none) {
+      checks.add(
+          new Check(
+              SurvivalReport.HAD_EFFECT, false, last.scenario().word() + ": " + none.getMessage()));
+      return true;
     } catch (IOException broken) {
       progress.println("");
       checks.add(
@@ -188,12 +193,13 @@ final class SurvivalRun {
 
   private void passOver(Scenario scenario, Scene scene, NoEffectException none)
       throws IOException, InterruptedException {
-    if (!passesOver) {
-      throw none;
-    }
+
     scene.load().writeBulk(false);
     cluster.awaitReady(READY_TIMEOUT);
     scenario.state().settle(scene);
     progress.println("skipped: " + none.getMessage());
+    if (!passesOver) {
+      throw none;
+    }
   }
 }

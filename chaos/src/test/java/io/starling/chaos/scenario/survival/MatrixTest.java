@@ -111,6 +111,15 @@ final class MatrixTest {
   }
 
   @Test
+  void keepsTheRunsBeforeAFaultWithoutEffect() {
+    assertFalse(
+        matrix.enter(WANTED, report(1, new Check(SurvivalReport.HAD_EFFECT, false, "")), "abc"));
+    assertEquals(
+        List.of(Result.HELD, Result.FAILED, Result.OPEN),
+        WANTED.stream().map(scenario -> matrix.cell(scenario).result()).toList());
+  }
+
+  @Test
   void suspectsAllBeforeIfClientsWereToldSomethingWrongAsWell() {
     SurvivalReport wrong =
         SurvivalReportTest.wrong(1, new Check(SurvivalReport.RECOVERED, false, ""));
