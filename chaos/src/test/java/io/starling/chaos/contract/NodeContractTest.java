@@ -135,7 +135,7 @@ class NodeContractTest {
   /** After a rollback, the release must accept a backup that was taken during the upgrade. */
   private void assertKeepsTheBackupFormat(Release release, ContractNode node) throws Exception {
     if (Files.exists(release.backup())) {
-      Path backup = scratch.resolve(Release.BACKUP);
+      Path backup = scratch.resolve(release.name() + "-" + Release.BACKUP);
       assertEquals(0, CommandLineFacts.run("backup CLIENT " + backup, node));
       assertArrayEquals(
           Arrays.copyOf(Files.readAllBytes(release.backup()), BACKUP_HEADER_BYTES),

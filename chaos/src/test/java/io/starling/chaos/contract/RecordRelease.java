@@ -78,6 +78,7 @@ public final class RecordRelease {
       Path segments = node.data.resolve("segments");
       Path staleSegments = copyFiles(segments, scratch.resolve("stale"));
       SampleData.write(node);
+      SampleData.changeLayout(node);
       node.await("the pause", () -> AdminFacts.persistentState(node).contains("moves paused true"));
       release.write("node-state", AdminFacts.persistentState(node));
       release.write("keys", RedisFacts.contents(node));

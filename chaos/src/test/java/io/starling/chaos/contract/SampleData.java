@@ -1,5 +1,6 @@
 package io.starling.chaos.contract;
 
+import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -21,9 +22,28 @@ final class SampleData {
       strings(redis);
       smallValues(redis);
       pagedValues(redis);
+      expiringFields(redis);
       catalog(redis);
       databases(redis);
     }
+  }
+
+  /** Groups the stored keys of a prefix, and splits a segment. */
+  static void changeLayout(ContractNode node) throws Exception {
+    node.call("/api/cluster/group-add", "{'prefix':'paged:'}");
+    awaitLayout(node);
+    node.call("/api/cluster/split", "{'segment':0}");
+    awaitLayout(node);
+  }
+
+  private static void awaitLayout(ContractNode node) throws Exception {
+    node.await(
+        "the layout",
+        () ->
+            JSON.std
+                .mapFrom(node.call("/api/cluster/layout", "{}"))
+                .get("tasks")
+                .equals(List.of()));
   }
 
   /** Every kind of entry: flushed, deleted, expired, expiring, batched, empty and large. */
@@ -92,6 +112,19 @@ final class SampleData {
         "XGROUP CREATE paged:stream group 0",
         "XREADGROUP GROUP group consumer COUNT 5 STREAMS paged:stream >",
         "XACK paged:stream group 2-1");
+  }
+
+  private static void expiringFields(RespConnection redis) throws IOException {
+    callAll(
+        redis,
+        "HSET fields:small kept 1",
+        "HSETEX fields:small PXAT 4102444800000 FIELDS 1 expiring 2",
+        "HSETEX fields:small PX 1 FIELDS 1 expired 3",
+        "HSETEX fields:paged PXAT 4102444800000 FIELDS "
+            + ELEMENTS
+            + " "
+            + elements(i -> "field-" + i + " value-" + i),
+        "HPEXPIREAT fields:paged 4102448400000 FIELDS 1 field-333");
   }
 
   private static void catalog(RespConnection redis) throws IOException {
