@@ -52,7 +52,7 @@ start_node() {
 # start_cluster OPTIONS...   nodes 0 to 2
 start_cluster() {
   local n
-  # A checkout builds itself and its start-up cache at its first start, which three nodes must not do at once.
+  # A checkout builds itself and its start-up cache at its first start, which can outlast the wait below.
   "$starling" node --help >/dev/null
   for n in 0 1 2; do start_node $n --bootstrap-expect 3 "$@"; done
   for n in 0 1 2; do await 120 answers $n '^0$' dbsize; done

@@ -55,7 +55,7 @@ record SurvivalReport(
   /** What must be so after each fault; the run ends with the first after which it is not. */
   static final String RECOVERED = "all nodes recover after each fault";
 
-  /** The run also ends with the first fault that has none, but the cluster is still checked. */
+  /** A fault without effect ends the run, but the cluster is still checked. */
   static final String HAD_EFFECT = "every fault has an effect";
 
   /**

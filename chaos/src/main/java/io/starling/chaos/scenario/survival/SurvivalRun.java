@@ -193,7 +193,6 @@ final class SurvivalRun {
 
   private void passOver(Scenario scenario, Scene scene, NoEffectException none)
       throws IOException, InterruptedException {
-
     scene.load().writeBulk(false);
     cluster.awaitReady(READY_TIMEOUT);
     scenario.state().settle(scene);

@@ -47,7 +47,7 @@ public final class Maintenance {
     return heads.header(stored, atMillis);
   }
 
-  /** When a head that is alive ends, by its own deadline or its last field's; else the maximum. */
+  /** When a key or its last field expires; {@link Long#MAX_VALUE} if never. */
   public long endMillis(Key stored, EntryHeader alive) {
     long end = alive.expires() ? alive.expireAtMillis() : Long.MAX_VALUE;
     if (!alive.hasExpiringFields() || heads.databaseOf(stored) < 0) {

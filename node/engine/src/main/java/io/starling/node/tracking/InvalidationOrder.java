@@ -99,7 +99,7 @@ public final class InvalidationOrder {
   }
 
   /** Whether the client may need something that is held. */
-  public boolean isHolding() {
+  public boolean needsEarlyCopy() {
     return !held.isEmpty() && !sentEarly;
   }
 

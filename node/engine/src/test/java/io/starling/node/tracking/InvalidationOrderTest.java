@@ -18,9 +18,9 @@ class InvalidationOrderTest {
     order.offer(Invalidation.ALL, 2, 0);
     order.sendEarly();
     order.answered(0);
-    assertFalse(order.isHolding());
+    assertFalse(order.needsEarlyCopy());
     order.answered(1);
-    assertTrue(order.isHolding());
+    assertTrue(order.needsEarlyCopy());
     order.answered(2);
     assertEquals(3, sent.size());
   }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /** When segments last moved, and which nodes refused them or were hurt by them. */
 final class SegmentMemory {
   /** A refused fill is repeated after this time, as is any failed move of an overloaded node. */
-  private static final Duration OVERLOAD_RETRY = Duration.ofSeconds(30);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
 
   /** A rollback is remembered for this many cooldowns. */
   private static final int ROLLBACK_COOLDOWNS = 6;
@@ -31,7 +31,7 @@ final class SegmentMemory {
 
     /** Doubles with each further rollback, so that a harmful move is not repeated for ever. */
     long retryMillis() {
-      return OVERLOAD_RETRY.toMillis() << Math.max(0, rollbacks - 1);
+      return RETRY_DELAY.toMillis() << Math.max(0, rollbacks - 1);
     }
   }
 
@@ -175,7 +175,7 @@ final class SegmentMemory {
   }
 
   private static boolean isRecent(long atMillis, long nowMillis) {
-    return Math.abs(nowMillis - atMillis) < OVERLOAD_RETRY.toMillis();
+    return Math.abs(nowMillis - atMillis) < RETRY_DELAY.toMillis();
   }
 
   private Map<NodeId, Refusal> refusalsOf(int segment) {

@@ -180,7 +180,7 @@ final class TrackedConnection implements ReadTracking {
   }
 
   private void watchHeld() {
-    if (timerRuns || !order.isHolding()) {
+    if (timerRuns || !order.needsEarlyCopy()) {
       return;
     }
     timerRuns = true;
