@@ -63,11 +63,16 @@ class TransactionExpiryTest {
     assertEquals(later, cluster.show(cluster.plain(0, "GET b")));
   }
 
-  @Test
-  void aHashEndsWithItsLastFieldAtTheSameTime() {
-    exec("GET c; HSETEX {b}h PX " + LIFETIME_MILLIS + " FIELDS 1 f v");
+  @ParameterizedTest
+  @ValueSource(ints = {1, 400, 20_000})
+  void aHashEndsWithItsLastFieldAtTheSameTime(int valueBytes) {
+    String write = "HSETEX {b}h PX " + LIFETIME_MILLIS + " FIELDS 1 f " + "v".repeat(valueBytes);
+    assertEquals("1", cluster.show(cluster.plain(0, write)));
+    cluster.aheadMillis[1] = LIFETIME_MILLIS - 1;
+    assertEquals("[1, 1]", exec("GET c; EXISTS {b}h"));
     cluster.aheadMillis[1] = LIFETIME_MILLIS;
     assertEquals("[nil, 0, 1]", exec("GET c; EXISTS {b}h; LPUSH {b}h x"));
+    cluster.assertNothingIsLeft();
   }
 
   @Test

@@ -126,7 +126,8 @@ class NewerClientsIT {
       eval_ro return(server.call('info','server')) 0 | (?s).*redis_version:7.4.*
       eval return{redis.call('blpop','none',0),redis.call('wait',1,0)} 0 | \\[, 0]
       eval return(function(a,...)return('...)'..arg.n..arg[2])end)(1,2,3) 0 | ...\\)23
-      set k 1;object idletime k | \\d
+      multi;get a;get b;hsetex across ex 100 fields 1 f v;exec | .*, 1]
+          set k 1;object idletime k | \\d
       set k 1;waitaof 1 1 0 | \\[1, 1]
       save | OK
       module list | \\[]

@@ -9,8 +9,10 @@ import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.node.transaction.proto.TransactionProto.Locked;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
+import io.starling.storage.entry.FieldDeadlines;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
+import io.starling.storage.keyspace.DatabaseMap;
 import java.util.BitSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -132,10 +134,18 @@ final class HeadReads {
   void expireAt(long millis) {
     for (int position = 0; position < heads.keyCount(); position++) {
       EntryHeader header = heads.headerAt(position);
-      if (header != null && !header.isVisibleAt(millis)) {
+      if (header != null
+          && (!header.isVisibleAt(millis) || hasLostAllFields(position, header, millis))) {
         heads.set(position, HeadTable.REMOVED);
       }
     }
+  }
+
+  /** Such a head always comes with its value. A staged hash may still get more fields. */
+  private boolean hasLostAllFields(int position, EntryHeader header, long millis) {
+    return header.hasExpiringFields()
+        && heads.nameAt(position).database() != DatabaseMap.STAGING_DATABASE
+        && FieldDeadlines.of(heads.entryAt(position).value()).haveAllPassed(millis);
   }
 
   /** Needs all keys of another. Those that it had not got come first, so that they are awaited. */

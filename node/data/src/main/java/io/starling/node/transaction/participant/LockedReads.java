@@ -68,12 +68,15 @@ final class LockedReads {
     }
   }
 
-  /** Leaves out a value above the limit, unless that is 0. */
+  /** Leaves out a value above the limit, unless that is 0 or it names pages or field deadlines. */
   private void addHead(Key stored, int valueBytesMax) {
     EntryHeader header = view.storedEntries().header(stored);
     Locked.Lookup.Builder lookup = Locked.Lookup.newBuilder();
     if (header != null && grant.expiry().exists(stored, header)) {
-      if (valueBytesMax > 0 && header.valueLength() > valueBytesMax && !header.isPaged()) {
+      if (valueBytesMax > 0
+          && header.valueLength() > valueBytesMax
+          && !header.isPaged()
+          && !header.hasExpiringFields()) {
         lookup.setHead(
             Steps.head(header, new byte[0]).toBuilder().setOmittedLength(header.valueLength()));
       } else {
