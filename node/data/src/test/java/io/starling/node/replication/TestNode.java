@@ -20,11 +20,8 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.shard.Shard;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.node.shard.ShardOutput;
-import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
-import io.starling.storage.entry.Write;
 import io.starling.storage.id.NodeId;
-import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFullException;
@@ -46,6 +43,7 @@ final class TestNode implements ShardOutput {
   final List<ReplicaEvent> events = new ArrayList<>();
   final TreeMap<Integer, SegmentRecord> records = new TreeMap<>();
   final TreeMap<Integer, FlawedStore> stores = new TreeMap<>();
+  private final List<MemoryLog> logs = new ArrayList<>();
   final Shard shard;
   boolean roomToDropCopies = true;
   boolean roomForCopies = true;
@@ -153,7 +151,7 @@ final class TestNode implements ShardOutput {
     FlawedStore store =
         stores.computeIfAbsent(
             segment, unused -> new FlawedStore(key -> shard.foundDamaged(segment, key)));
-    return SegmentCopy.open(segment, store, new NoJournal(), floor);
+    return SegmentCopy.open(segment, store, newLog(), floor);
   }
 
   @Override
@@ -174,7 +172,7 @@ final class TestNode implements ShardOutput {
                   @Override
                   public SegmentCopy adopt(DetachedCopy filled) {
                     stores.put(segment, store);
-                    return filled.attach(segment, store, new NoJournal());
+                    return filled.attach(segment, store, newLog());
                   }
 
                   @Override
@@ -223,23 +221,12 @@ final class TestNode implements ShardOutput {
     return group.services;
   }
 
-  /** Nothing is ever replayed. */
-  private static final class NoJournal implements WriteAheadLog {
-    private long position;
+  private MemoryLog newLog() {
+    logs.add(new MemoryLog());
+    return logs.getLast();
+  }
 
-    @Override
-    public long append(int segment, Write write) {
-      return ++position;
-    }
-
-    @Override
-    public long appendRemoval(int segment, Key key) {
-      return ++position;
-    }
-
-    @Override
-    public long appendReset(int segment) {
-      return ++position;
-    }
+  void fillDisk() {
+    logs.forEach(log -> log.becomeFull(true));
   }
 }

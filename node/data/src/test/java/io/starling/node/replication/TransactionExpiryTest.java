@@ -1,6 +1,7 @@
 package io.starling.node.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.command.Words;
 import io.starling.node.command.reply.Reply;
@@ -73,6 +74,19 @@ class TransactionExpiryTest {
     cluster.aheadMillis[1] = LIFETIME_MILLIS;
     assertEquals("[nil, 0, 1]", exec("GET c; EXISTS {b}h; LPUSH {b}h x"));
     cluster.assertNothingIsLeft();
+  }
+
+  @Test
+  void whatAFullDiskCannotRemoveIsHidden() {
+    assertEquals("1", cluster.show(cluster.plain(0, "HSETEX {b}h PX 500 FIELDS 1 f v")));
+    TestNode primary = cluster.group.awaitPrimary(0);
+    cluster.group.nodes.stream().filter(node -> !node.equals(primary)).forEach(TestNode::fillDisk);
+    cluster.plain(0, "SET {b}refused 1");
+    cluster.group.ticks(3);
+    assertTrue(cluster.show(cluster.plain(0, "SET b 2")).contains("DISKFULL"));
+    cluster.aheadMillis[0] = LIFETIME_MILLIS;
+
+    assertEquals("[nil, 0, 0]", exec("GET a; EXISTS b; EXISTS {b}h"));
   }
 
   @Test

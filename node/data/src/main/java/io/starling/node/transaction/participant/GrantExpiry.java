@@ -150,7 +150,10 @@ final class GrantExpiry {
   }
 
   /** Whether a locked key exists for the transaction. On a full disk, expired keys stay stored. */
-  boolean exists(Key stored, @Nullable EntryHeader header) {
-    return header != null && header.isVisibleAt(lockedAtMillis.getOrDefault(stored, nowMillis));
+  boolean exists(CommandView view, Key stored, @Nullable EntryHeader header) {
+    long atMillis = lockedAtMillis.getOrDefault(stored, nowMillis);
+    return header != null
+        && header.isVisibleAt(atMillis)
+        && view.maintenance().endMillis(stored, header) > atMillis;
   }
 }

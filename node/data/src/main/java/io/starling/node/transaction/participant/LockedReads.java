@@ -72,7 +72,7 @@ final class LockedReads {
   private void addHead(Key stored, int valueBytesMax) {
     EntryHeader header = view.storedEntries().header(stored);
     Locked.Lookup.Builder lookup = Locked.Lookup.newBuilder();
-    if (header != null && grant.expiry().exists(stored, header)) {
+    if (header != null && grant.expiry().exists(view, stored, header)) {
       if (valueBytesMax > 0
           && header.valueLength() > valueBytesMax
           && !header.isPaged()

@@ -306,7 +306,7 @@ public final class Participant {
             grant.watch(),
             key -> {
               Key stored = view.storedKey(key.database(), key.key());
-              return grant.expiry().exists(stored, view.storedEntries().header(stored));
+              return grant.expiry().exists(view, stored, view.storedEntries().header(stored));
             });
   }
 
