@@ -113,7 +113,7 @@ public final class ScalingText {
   }
 
   private static String percent(double change) {
-    return format("%+.0f %%", 100 * change);
+    return Math.abs(change) < 0.005 ? "0 %" : format("%+.0f %%", 100 * change);
   }
 
   @SuppressWarnings("AnnotateFormatMethod") // Error Prone's annotations are not a dependency.
