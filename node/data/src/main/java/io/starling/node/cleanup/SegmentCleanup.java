@@ -38,6 +38,11 @@ public final class SegmentCleanup {
     purge.tick(nowNanos);
     reclaimer.run(budget, nowNanos);
     receipts.run(budget, nowNanos);
+    expire(nowNanos, wallMillis);
+  }
+
+  /** The part of a {@link #tick} that looks for expired keys and fields. */
+  public void expire(long nowNanos, long wallMillis) {
     while (expiry.isDue(nowNanos) && budget.admits(writer.segment(), nowNanos)) {
       budget.spend(expiry.step(nowNanos, wallMillis));
     }

@@ -90,9 +90,9 @@ public final class KeyObservers {
     }
   }
 
-  /** There is no room to store the view's removals. Caches must still drop what has expired. */
-  public void removalRefused(CommandView view) {
-    if (!isTracked() || view.expiredKeys() + view.expiredFields() == 0) {
+  /** There is no room to store removals. Caches must still drop what has expired. */
+  public void removalRefused() {
+    if (!isTracked()) {
       return;
     }
     if (interruptedNanos.isEmpty()

@@ -386,6 +386,9 @@ final class Leader implements Role, FollowerMessages.Listener {
       levelSwitch.tick();
       if (mayWriteRemovals()) {
         cleanup.tick(context.nanos(), context.now().wallMillis());
+      } else if (stream.isTracked() && refusalToServe() == null) {
+        // The removals will be refused, and that invalidates the clients' caches.
+        cleanup.expire(context.nanos(), context.now().wallMillis());
       }
     }
   }

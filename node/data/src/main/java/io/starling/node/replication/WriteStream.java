@@ -272,13 +272,15 @@ final class WriteStream implements RemovalWriter {
         || replica.ownCopy().snapshots().isBacklogged()) {
       return false;
     }
-    boolean passes = !isBlocked() || mayPass(view);
+    boolean passes = !followers.tooManyDisksFull() && (!isBlocked() || mayPass(view));
     if (passes && mustQueue()) {
       queue.addEvictions(view, freedBytes, evictedKeys);
     } else if (passes && sendMaintenance(toWrite(view))) {
       context.keyspace().countRemovals(view.expiredKeys(), evictedKeys);
     } else {
-      Objects.requireNonNull(observers).removalRefused(view);
+      if (replica.ownCopy().census().hasDeadlines()) {
+        Objects.requireNonNull(observers).removalRefused();
+      }
       return false;
     }
     context.keyspace().expiredFields().add(view.expiredFields());

@@ -8,7 +8,10 @@ import io.starling.node.replication.protocol.ReplicaMessage.Append;
 import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.Write;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a serving primary does without being asked. */
 class SegmentCleanupTest {
@@ -137,15 +140,21 @@ class SegmentCleanupTest {
     ensemble.passUntil(() -> ensemble.replica('a').copy().keyCount() == 0);
   }
 
-  @Test
-  void interruptsTheChangeFeedEverySecondWhileExpiryFindsTheDiskFull() {
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "bc"})
+  void interruptsTheChangeFeedEverySecondWhileExpiryFindsTheDiskFull(String fullNodes) {
     String renew = "segment.track " + "1".repeat(32);
     ensemble.submit('a', "HSET h kept 1");
     ensemble.submit('a', "HSETEX h PX 10 FIELDS 1 f v");
     ensemble.submit('a', renew);
-    ensemble.actor('a').log().becomeFull(true);
+    fullNodes.chars().forEach(node -> ensemble.actor((char) node).log().becomeFull(true));
+    ensemble.submit('a', "SET k v");
+    assertEquals("DISKFULL", ensemble.submit('a', "SET k w").toString());
+    IntSupplier published =
+        () -> Integer.parseInt(ensemble.submit('a', renew).toString().split(", ", -1)[1]);
+    int before = published.getAsInt();
     ensemble.pass(3_500);
-    int notices = Integer.parseInt(ensemble.submit('a', renew).toString().split(", ", -1)[1]);
+    int notices = published.getAsInt() - before;
     assertTrue(notices >= 2 && notices <= 4, notices + " notices");
   }
 }
