@@ -3,7 +3,9 @@ package io.starling.chaos.contract;
 import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,19 +33,20 @@ final class SampleData {
   /** Groups the stored keys of a prefix, and splits a segment. */
   static void changeLayout(ContractNode node) throws Exception {
     node.call("/api/cluster/group-add", "{'prefix':'paged:'}");
-    awaitLayout(node);
+    awaitLayout(node, layout -> !layout.get("groups").equals(List.of()));
     node.call("/api/cluster/split", "{'segment':0}");
-    awaitLayout(node);
+    awaitLayout(node, layout -> layout.get("segments").equals(9));
   }
 
-  private static void awaitLayout(ContractNode node) throws Exception {
+  private static void awaitLayout(ContractNode node, Predicate<Map<?, ?>> changed)
+      throws Exception {
     node.await(
         "the layout",
         () ->
-            JSON.std
-                .mapFrom(node.call("/api/cluster/layout", "{}"))
-                .get("tasks")
-                .equals(List.of()));
+            JSON.std.mapFrom(node.call("/api/cluster/layout", "{}")).get("data")
+                    instanceof Map<?, ?> layout
+                && layout.get("tasks").equals(List.of())
+                && changed.test(layout));
   }
 
   /** Every kind of entry: flushed, deleted, expired, expiring, batched, empty and large. */
