@@ -9,6 +9,7 @@ import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
 import io.starling.storage.record.EntryRecord;
 import io.starling.storage.record.Lookup;
+import io.starling.storage.record.RecordLayout;
 import io.starling.storage.segment.DamagedEntryException;
 import io.starling.storage.segment.EntrySize;
 import io.starling.storage.segment.SegmentStore;
@@ -294,13 +295,24 @@ public final class ChronicleSegmentStore implements SegmentStore {
 
   @Override
   public void scan(int slice, EntryVisitor visitor) {
+    scanRecords(slice, /* onlyTombstones= */ false, visitor);
+  }
+
+  @Override
+  public void scanTombstones(int slice, EntryVisitor visitor) {
+    scanRecords(slice, /* onlyTombstones= */ true, visitor);
+  }
+
+  private void scanRecords(int slice, boolean onlyTombstones, EntryVisitor visitor) {
     checkUsable();
     RecordReader record = new RecordReader();
     try {
       SliceCursor at = entries.cursor(slice);
       boolean wanted = true;
       while (wanted && at.next()) {
-        wanted = visited(at, record, visitor);
+        if (!onlyTombstones || RecordLayout.isTombstone(at.byteAt(RecordLayout.FLAGS))) {
+          wanted = visited(at, record, visitor);
+        }
       }
     } catch (InternalError e) {
       throw failed(e);

@@ -1,6 +1,5 @@
 package io.starling.storage.journal;
 
-import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
 import io.starling.storage.entry.Write;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +68,7 @@ public final class StoreReplay implements FileJournal.Visitor {
   public void sweep(int segment) {
     Optional<SegmentStore> store = stores.apply(segment);
     if (store.isPresent() && sweeps.affect(segment)) {
-      removeWhere(store.get(), header -> sweeps.removeAfter(Sweeps.BEFORE_ALL, segment, header));
+      removeSwept(segment, store.get());
     }
   }
 
@@ -176,17 +174,21 @@ public final class StoreReplay implements FileJournal.Visitor {
     }
   }
 
-  private static void removeWhere(SegmentStore store, Predicate<EntryHeader> gone) {
+  private void removeSwept(int segment, SegmentStore store) {
     for (int slice = 0; slice < store.sliceCount(); slice++) {
       List<Key> keys = new ArrayList<>();
-      store.scan(
-          slice,
+      SegmentStore.EntryVisitor collect =
           (key, header, value) -> {
-            if (gone.test(header)) {
+            if (sweeps.removeAfter(Sweeps.BEFORE_ALL, segment, header)) {
               keys.add(key);
             }
             return true;
-          });
+          };
+      if (sweeps.hasFloor(segment)) {
+        store.scan(slice, collect);
+      } else {
+        store.scanTombstones(slice, collect);
+      }
       keys.forEach(store::remove);
     }
   }

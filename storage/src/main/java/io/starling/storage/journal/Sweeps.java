@@ -43,6 +43,10 @@ public final class Sweeps implements FileJournal.Visitor {
     return floors.containsKey(segment) || purges.containsKey(segment);
   }
 
+  boolean hasFloor(int segment) {
+    return floors.containsKey(segment);
+  }
+
   private static void add(Map<Integer, Limits> kind, int segment, long position, Version limit) {
     kind.computeIfAbsent(segment, unused -> new Limits()).add(position, limit);
   }

@@ -81,6 +81,11 @@ public final class SliceCursor implements StoredValue {
     place.readKey(target, targetOffset);
   }
 
+  /** One byte of the entry's value; 0 beyond its end. */
+  public int byteAt(int offset) {
+    return offset < place.valueLength ? MEMORY.readByte(place.valueAddress + offset) : 0;
+  }
+
   @Override
   public int valueLength() {
     return place.valueLength;

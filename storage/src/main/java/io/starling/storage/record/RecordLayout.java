@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  */
 public final class RecordLayout {
   static final int CHECKSUM = 0;
-  static final int FLAGS = 4;
+  public static final int FLAGS = 4;
   static final int EPOCH = 5;
   static final int SEQUENCE = 9;
   static final int VALUE_HASH = 17;
@@ -69,6 +69,12 @@ public final class RecordLayout {
       throw new IllegalArgumentException("unsupported entry flags " + flags);
     }
     return stored;
+  }
+
+  /** Whether this byte at {@link #FLAGS} marks a tombstone. */
+  public static boolean isTombstone(int stored) {
+    return (stored & EntryHeader.TOMBSTONE) != 0
+        && (entryFlags(stored) & EntryHeader.TOMBSTONE) != 0;
   }
 
   /** The inverse of {@link #storedFlags}. */

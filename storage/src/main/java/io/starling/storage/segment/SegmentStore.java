@@ -145,6 +145,11 @@ public interface SegmentStore extends AutoCloseable {
    */
   void scan(int slice, EntryVisitor visitor);
 
+  /** Like {@link #scan}, for the tombstones alone. It need not notice damage in other entries. */
+  default void scanTombstones(int slice, EntryVisitor visitor) {
+    scan(slice, (key, header, value) -> !header.isTombstone() || visitor.visit(key, header, value));
+  }
+
   /** Copies a slice for another thread to read. */
   default SliceImage image(int slice) {
     List<Key> keys = new ArrayList<>();

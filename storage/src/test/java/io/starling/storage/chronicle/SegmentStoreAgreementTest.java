@@ -61,6 +61,15 @@ final class SegmentStoreAgreementTest {
       assertEquals(model.usedBytes(), store.usedBytes());
     }
     assertSameEntries();
+    assertEquals(tombstonesOf(model), tombstonesOf(store));
+  }
+
+  private static TreeSet<Key> tombstonesOf(SegmentStore store) {
+    TreeSet<Key> keys = new TreeSet<>();
+    for (int slice = 0; slice < store.sliceCount(); slice++) {
+      store.scanTombstones(slice, (key, header, value) -> keys.add(key));
+    }
+    return keys;
   }
 
   private void perform(Step step) {
