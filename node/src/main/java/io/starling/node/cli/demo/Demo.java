@@ -125,18 +125,22 @@ public final class Demo implements AutoCloseable {
   }
 
   /** Imports at every member, since backups would take minutes to fetch it from the primary. */
-  private void importHistory(Marketplace market) throws IOException {
+  private void importHistory(Marketplace market) throws IOException, InterruptedException {
     long nowMillis = System.currentTimeMillis();
     for (Marketplace.Shop shop : market.shops()) {
       String history =
           Base64.getEncoder().encodeToString(GeneratedHistory.of(market, shop, nowMillis));
+      Map<String, String> request =
+          Map.of("segment", String.valueOf(shop.segment()), "history", history);
       for (DemoNode node : nodes) {
-        String unused =
-            node.admin()
-                .act(
-                    "history-import",
-                    Map.of("segment", String.valueOf(shop.segment()), "history", history),
-                    null);
+        // On busy processors a node can miss the admin timeout. Importing twice does no harm.
+        ClusterObserver.await(
+            name(node) + " to import history",
+            TIMEOUT,
+            () -> {
+              String unused = node.admin().act("history-import", request, null);
+              return true;
+            });
       }
     }
     narrator.say("Imported %d days of generated load history.".formatted(GeneratedHistory.DAYS));
