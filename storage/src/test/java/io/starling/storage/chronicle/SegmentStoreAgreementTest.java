@@ -17,6 +17,7 @@ import io.starling.storage.segment.SegmentStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import net.jqwik.api.Arbitraries;
@@ -64,8 +65,8 @@ final class SegmentStoreAgreementTest {
     assertEquals(tombstonesOf(model), tombstonesOf(store));
   }
 
-  private static TreeSet<Key> tombstonesOf(SegmentStore store) {
-    TreeSet<Key> keys = new TreeSet<>();
+  private static Set<Key> tombstonesOf(SegmentStore store) {
+    Set<Key> keys = new TreeSet<>();
     for (int slice = 0; slice < store.sliceCount(); slice++) {
       store.scanTombstones(slice, (key, header, value) -> keys.add(key));
     }
