@@ -63,18 +63,11 @@ class SimulationTest {
   void theSameSeedIsTheSameRunWithScaleCubeInAnyThread() throws Exception {
     RunSetup setup = RunSetup.of(2).gossiping(true);
     RunReport here = Simulation.run(setup);
+    assertNull(here.failure());
     FutureTask<RunReport> elsewhere = new FutureTask<>(() -> Simulation.run(setup));
     Thread.ofPlatform().start(elsewhere);
     assertEquals(here, elsewhere.get());
     assertTrue(here.digest() != Simulation.run(2).digest());
-  }
-
-  @Tag("long")
-  @Test
-  void nothingIsViolatedWithScaleCubeByTheFirstSeeds() {
-    LongStream.rangeClosed(1, 10)
-        .mapToObj(seed -> Simulation.run(RunSetup.of(seed).gossiping(true)))
-        .forEach(report -> assertNull(report.failure(), () -> "seed " + report.seed()));
   }
 
   /**
@@ -88,11 +81,12 @@ class SimulationTest {
     assertNull(Simulation.run(RunSetup.of(seed).transferring(true)).failure());
   }
 
+  /** {@code .ci/run} looks for violations in the first 1,000 seeds, and in 200 with ScaleCube. */
   @Tag("long")
   @Test
-  void nothingIsViolatedByTheFirstSeeds() {
+  void theFirstSeedsReachEveryCheck() {
     Set<Observation> missing = EnumSet.allOf(Observation.class);
-    for (long seed = 1; seed <= 120; seed++) {
+    for (long seed = 1; seed <= 120 && !missing.isEmpty(); seed++) {
       RunReport report = Simulation.run(seed);
       assertNull(report.failure(), () -> "seed " + report.seed());
       missing.removeIf(each -> report.reached().get("Observation " + each) > 0);
