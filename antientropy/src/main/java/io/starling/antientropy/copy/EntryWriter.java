@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,28 @@ final class EntryWriter {
     this.entries = entries;
     this.store = entries.store();
     this.journal = journal;
+  }
+
+  /**
+   * See {@link SegmentCopy#restore}. Scans skip damaged entries, so a flush or purge may have
+   * missed some of these. They are removed once they can be read.
+   */
+  boolean restore(List<KeyedEntry> lost, Predicate<EntryHeader> obsolete) {
+    if (!entries.completes(lost)) {
+      return false;
+    }
+    for (KeyedEntry each : lost) {
+      EntryHeader header = each.entry().header();
+      if (obsolete.test(header)) {
+        // First, so that a full journal leaves the entry damaged and the repair is retried.
+        journal.appendRemoval(each.key());
+        entries.put(Lookup.of(each.key(), header), EntryRecord.of(each.key(), each.entry()));
+        entries.remove(each.key());
+      } else {
+        putOne(each, header);
+      }
+    }
+    return true;
   }
 
   /** Writes one entry, whose key holds {@code held}. */

@@ -28,6 +28,14 @@ final class PurgeSweep {
 
   void cancel() {
     ranksLeft = 0;
+    forgetFinished();
+  }
+
+  /** A synchronisation can bring tombstones back from copies that missed the purge. They stay. */
+  void forgetFinished() {
+    if (!isRunning()) {
+      through = Version.ZERO;
+    }
   }
 
   boolean isRunning() {
@@ -36,7 +44,12 @@ final class PurgeSweep {
 
   /** Whether this entry is a tombstone that awaits removal. */
   boolean covers(EntryHeader header) {
-    return isRunning() && header.isTombstone() && !header.version().isAfter(through);
+    return isRunning() && isPurged(header);
+  }
+
+  /** Whether the last sweep, running or finished, applies to this entry. */
+  boolean isPurged(EntryHeader header) {
+    return header.isTombstone() && !header.version().isAfter(through);
   }
 
   /** Sweeps the next slice that has tombstones, and returns the {@link ScanCost}. */

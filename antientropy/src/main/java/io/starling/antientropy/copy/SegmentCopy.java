@@ -196,6 +196,7 @@ public final class SegmentCopy {
 
   /** The same, and forgets other keys in the same record. Either list may be empty. */
   public void replace(List<KeyedEntry> together, List<Key> forgotten) {
+    sweep.forgetFinished();
     writer.replace(together, forgotten);
   }
 
@@ -206,6 +207,7 @@ public final class SegmentCopy {
    * @throws StoreFullException and {@link OutcomeUnknownException} as {@link #apply}
    */
   public void replace(KeyedEntry only, @Nullable EntryHeader held) {
+    sweep.forgetFinished();
     writer.putOne(only, held);
   }
 
@@ -242,11 +244,7 @@ public final class SegmentCopy {
    *     back
    */
   public boolean restore(List<KeyedEntry> lost) {
-    if (!entries.completes(lost)) {
-      return false;
-    }
-    lost.forEach(entry -> replace(entry, entry.entry().header()));
-    return true;
+    return writer.restore(lost, each -> sweep.isPurged(each) || !each.version().isAfter(floor));
   }
 
   /** Sets the floor, even to a lower version, and drops what is at or below it. */

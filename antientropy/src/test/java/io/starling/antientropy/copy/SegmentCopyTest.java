@@ -56,6 +56,56 @@ class SegmentCopyTest {
     assertEquals(1, copy.keyCount());
   }
 
+  @Test
+  void aRepairRemovesOnlyTheTombstonesThatAPurgeMissed() {
+    assertRepairCompletes(
+        new Write.Purge(at(1, 4), at(1, 2)),
+        List.of(
+            Entry.tombstone(at(1, 2), 0), value(at(1, 1), "kept"), Entry.tombstone(at(1, 3), 0)));
+  }
+
+  @Test
+  void aRepairRemovesOnlyTheEntriesThatAFlushMissed() {
+    assertRepairCompletes(
+        new Write.Floor(at(1, 2)), List.of(value(at(1, 1), "flushed"), value(at(1, 3), "kept")));
+  }
+
+  @Test
+  void aRepairKeepsATombstoneThatASynchronisationBroughtBack() {
+    List<KeyedEntry> tombstone = List.of(new KeyedEntry(key(1), Entry.tombstone(at(1, 1), 0)));
+    copy.apply(new Write.Purge(at(1, 2), at(1, 1)));
+    copy.replace(tombstone);
+    store.remove(key(1));
+    assertTrue(copy.restore(tombstone));
+    assertEquals(tombstone.getFirst().entry(), copy.get(key(1)));
+  }
+
+  /** All entries are unreadable during the removal, which covers only the first. */
+  private void assertRepairCompletes(Write removal, List<Entry> entries) {
+    SegmentCopy intact = SegmentCopy.open(7, new FakeStore(), new FakeLog(), Version.ZERO);
+    List<KeyedEntry> lost = new ArrayList<>();
+    for (Entry entry : entries) {
+      Key key = key(lost.size());
+      lost.add(new KeyedEntry(key, entry));
+      intact.apply(put(key, entry));
+      copy.apply(put(key, entry));
+      store.remove(key);
+    }
+    for (SegmentCopy each : List.of(intact, copy)) {
+      each.apply(removal);
+      each.finishPurge();
+    }
+
+    int records = log.size();
+    assertTrue(copy.restore(lost));
+    assertEquals(records + lost.size(), log.size(), "a full journal must not split a repair");
+    assertNull(copy.get(key(0)));
+    assertEquals(intact.root(), copy.root());
+    SegmentCopy restarted = SegmentCopy.open(7, new FakeStore(), new FakeLog(), Version.ZERO);
+    log.replay(0, restarted);
+    assertEquals(intact.root(), restarted.root());
+  }
+
   /** Or the copy would pass for sound, and the other one would read as if it had never been. */
   @Test
   void takesNothingBackWhereMoreIsMissing() {

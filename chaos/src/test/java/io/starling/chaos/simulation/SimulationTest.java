@@ -81,6 +81,12 @@ class SimulationTest {
     assertNull(Simulation.run(RunSetup.of(seed).transferring(true)).failure());
   }
 
+  @Tag("long")
+  @Test
+  void copiesStayEqualWhenAPurgeMeetsADamagedTombstone() {
+    assertNull(Simulation.run(972_720).failure());
+  }
+
   /** {@code .ci/run} looks for violations in the first 1,000 seeds, and in 200 with ScaleCube. */
   @Tag("long")
   @Test
