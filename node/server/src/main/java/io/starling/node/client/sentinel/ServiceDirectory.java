@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +110,11 @@ public final class ServiceDirectory {
       }
     }
     stayingSinceNanos.keySet().retainAll(staying.keySet());
-    return Stream.of(settled, staying).filter(nodes -> !nodes.isEmpty()).findFirst().orElse(all);
+    if (!settled.isEmpty()) {
+      // A node that was named before it settled keeps its names, or they would move twice.
+      staying.keySet().removeIf(id -> !settled.containsKey(id) && !eligible.containsKey(id));
+    }
+    return staying.isEmpty() ? all : staying;
   }
 
   private ClusterNode choose(String name) {

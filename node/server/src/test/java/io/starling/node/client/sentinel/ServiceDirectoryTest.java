@@ -71,6 +71,16 @@ class ServiceDirectoryTest {
   }
 
   @Test
+  void namesStayWhileTheNodesOfANewClusterSettleInTurn() {
+    directory.update(without(null).subList(0, 1), 0);
+    directory.update(without(null), SETTLED / 2);
+    assertEquals(Set.copyOf(NODES), Set.copyOf(nodesOfManyNames(directory)));
+
+    assertEquals(List.of(), directory.update(without(null), SETTLED));
+    assertEquals(List.of(), directory.update(without(null), 2 * SETTLED));
+  }
+
+  @Test
   void aLeavingNodeIsNamedOnlyIfThereIsNoOther() {
     ServiceDirectory.Candidate leaving = new ServiceDirectory.Candidate(NODES.getFirst(), true);
     directory.update(List.of(leaving, without(null).getLast()), 0);
