@@ -91,6 +91,7 @@ public final class RecordRelease {
       // As after a power cut before any page of a store reached the disk: only the journal has the
       // keys.
       Path currentSegments = Files.move(segments, scratch.resolve("current"));
+      addBlankFiles(currentSegments, staleSegments);
       Files.move(staleSegments, segments);
       release.pack("journal-only", node.data);
       Files.move(segments, staleSegments);
@@ -111,6 +112,18 @@ public final class RecordRelease {
       }
     }
     return to;
+  }
+
+  /** A node syncs the directory before the journal, so the files of a new segment exist. */
+  private static void addBlankFiles(Path current, Path stale) throws IOException {
+    try (Stream<Path> files = Files.list(current)) {
+      for (Path file : files.toList()) {
+        Path blank = stale.resolve(file.getFileName());
+        if (!Files.exists(blank)) {
+          Files.write(blank, new byte[Math.toIntExact(Files.size(file))]);
+        }
+      }
+    }
   }
 
   private void interfaces() throws Exception {
