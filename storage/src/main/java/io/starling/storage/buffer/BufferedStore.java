@@ -417,6 +417,9 @@ final class BufferedStore implements SegmentStore {
         clearDue = false;
         return GROUP_BYTES / 4; // It may have created a file.
       }
+      if (map.catchUp()) {
+        return WriteBehind.STEP_BYTES;
+      }
       long resizes = map.resizeCount();
       long usedBefore = map.usedBytes();
       long bytes = drainGroup(Objects.requireNonNull(sealed).buffer(), prefetch);

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  */
 public final class WriteBehind {
   private static final long SEAL_AFTER_NANOS = 500_000_000;
-  private static final long STEP_BYTES = 512 << 10;
+  static final long STEP_BYTES = 512 << 10;
   private static final long NO_ROUND = -1;
   private static final int BULK_DIVISOR = 8;
 

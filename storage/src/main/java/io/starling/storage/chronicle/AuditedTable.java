@@ -47,8 +47,11 @@ record AuditedTable(ChronicleTable table, Findings findings, boolean headRight) 
     boolean headRight = FileHead.check(path, () -> losses.beforeLoss(files.segment()));
     VanillaChronicleMap<byte[], byte[], ?> map = MapFile.open(path);
     try {
-      Findings findings = MapAudit.run(path, map, judge);
-      ChronicleTable table = ChronicleTable.open(files, space, path, map, findings);
+      KeySpread spread = new KeySpread(MapFile.shapeOf(map));
+      Findings findings =
+          MapAudit.run(path, map, judge, (keyHash, chunks) -> spread.add(keyHash, 1, chunks));
+      ChronicleTable table =
+          ChronicleTable.open(files, space, FixedTable.open(path, map, findings, spread));
       return new AuditedTable(table, findings, headRight);
     } catch (IOException | RuntimeException | Error e) {
       map.close();

@@ -378,6 +378,16 @@ public final class ChronicleSegmentStore implements SegmentStore {
     }
   }
 
+  @Override
+  public boolean catchUp() {
+    ValueParts at = parts;
+    try {
+      return isUsable() && (entries.catchUp() || (at != null && at.table().catchUp()));
+    } catch (InternalError e) {
+      throw failed(e);
+    }
+  }
+
   /** Whether a file that a resize has replaced is still on disk. Any thread. */
   public boolean hasReplacedFiles() {
     return tableFiles().anyMatch(TableFile::hasReplacedFile);

@@ -1,17 +1,14 @@
 package io.starling.storage.chronicle;
 
 import io.starling.storage.mapfile.EntryFinder;
-import io.starling.storage.mapfile.Findings;
 import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.mapfile.SliceCursor;
 import io.starling.storage.mapfile.StoredValue;
 import io.starling.storage.record.EntryRecord;
 import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;
-import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import net.openhft.chronicle.map.ChronicleMap;
 import net.openhft.chronicle.map.MapEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +17,11 @@ import org.jspecify.annotations.Nullable;
  * one after it has been emptied.
  *
  * <p>Copying a large table at once would stall its event loop. Its {@link Resize} therefore starts
- * before it is full, and advances with each put and each call of {@link #maintain}. Only if a slice
+ * before it is full, and advances with each put and each call of {@link #maintain}. If puts fill a
+ * slice faster than that, the owner should {@link #catchUp} before it puts more. Only if a slice
  * overflows first is the rest copied at once.
  */
 final class ChronicleTable {
-  private static final int GROWTH_ATTEMPTS_MAX = 8;
-
   /** A table with fewer slices and fewer bytes is copied at once, in a few milliseconds. */
   private static final int GRADUAL_SLICES_MIN = 4;
 
@@ -36,6 +32,9 @@ final class ChronicleTable {
 
   /** Slices fill unevenly; the first may overflow from this fill on. */
   private static final double FULL_AT = 0.82;
+
+  /** One slice may be this much fuller than the whole table before it counts for the whole. */
+  private static final double SLICE_FILL_MARGIN = 0.08;
 
   /** One write puts hundreds of parts, so each may pay for less copying. */
   private static final double PARTS_GROW_AT = 0.68;
@@ -58,6 +57,10 @@ final class ChronicleTable {
   private @Nullable Resize resize;
   private ShrinkPolicy shrinking;
   private boolean growsGradually;
+
+  /** Whether a slice is about to overflow while the resize is under way. */
+  private boolean behind;
+
   private long resizeCount;
 
   /** Rises whenever entries move or vanish other than by a change of their own keys. */
@@ -109,15 +112,9 @@ final class ChronicleTable {
     return published;
   }
 
-  /** Takes over a map whose file was audited. */
-  static ChronicleTable open(
-      TableFiles files,
-      DiskSpace space,
-      Path path,
-      ChronicleMap<byte[], byte[]> map,
-      Findings findings) {
-    return new ChronicleTable(
-        files, space, FixedTable.open(path, map, findings), /* presized= */ false);
+  /** Takes over a table whose file was audited. */
+  static ChronicleTable open(TableFiles files, DiskSpace space, FixedTable table) {
+    return new ChronicleTable(files, space, table, /* presized= */ false);
   }
 
   /** Looks at every entry once and forgets those that are not wanted. */
@@ -183,7 +180,7 @@ final class ChronicleTable {
       putInLarger(key, keyHash, value);
     } else if (resize != null) {
       follow(resize, key, keyHash, value);
-    } else if (growsGradually && table.fill() > growAt()) {
+    } else if (growsGradually && fillAt(keyHash) > growAt()) {
       startGrowth(table.shape().chunks(key.length, value.size()));
     }
     shrinking.observe(table);
@@ -197,7 +194,7 @@ final class ChronicleTable {
   void reserve(int bytes) {
     TableShape shape = table.shape();
     if (resize == null && table.takenBytes() + bytes > shape.capacityBytes()) {
-      growAtOnce(Math.ceilDiv(bytes, shape.chunkSize()), 1);
+      growAtOnce(Math.ceilDiv(bytes, shape.chunkSize()));
     }
   }
 
@@ -216,6 +213,15 @@ final class ChronicleTable {
     return resize != null;
   }
 
+  /** Does one bounded step of a resize that puts have outrun. Returns whether there was one. */
+  boolean catchUp() {
+    if (resize == null || !behind) {
+      return false;
+    }
+    advance(resize, MAINTENANCE_WORK);
+    return true;
+  }
+
   private boolean hasRoomToShrink(long bytes) {
     return space.hasRoomFor(bytes)
         || DiskSpace.of(files.directory(), SHRINK_RESERVE_BYTES).hasRoomFor(bytes);
@@ -225,29 +231,39 @@ final class ChronicleTable {
     if (resize != null && finished(resize) && table.put(key, keyHash, value)) {
       return;
     }
-    int wantedChunks = table.shape().chunks(key.length, value.size());
-    for (int attempt = 1; attempt <= GROWTH_ATTEMPTS_MAX; attempt++) {
-      growAtOnce(wantedChunks, attempt);
-      if (table.put(key, keyHash, value)) {
-        return;
-      }
+    growAtOnce(table.shape().chunks(key.length, value.size()));
+    if (!table.put(key, keyHash, value)) {
+      throw new StoreUnavailableException(
+          "could not allocate an entry of " + value.size() + " bytes in " + file);
     }
-    throw new StoreUnavailableException(
-        "could not allocate an entry of " + value.size() + " bytes in " + file);
   }
 
-  private void growAtOnce(int wantedChunks, int firstAttempt) {
-    long chunks = table.chunkCount() + wantedChunks;
-    for (int attempt = firstAttempt; attempt <= GROWTH_ATTEMPTS_MAX; attempt++) {
-      TableShape larger =
-          table
-              .shape()
-              .grownFor(files.segment(), table.entryCount(), chunks, wantedChunks, attempt);
-      if (finished(startResize(larger, space))) {
-        return;
+  private void growAtOnce(int wantedChunks) {
+    if (!grewAtOnce(wantedChunks)) {
+      table.recount();
+      if (!grewAtOnce(wantedChunks)) {
+        throw new StoreUnavailableException("could not grow " + file);
       }
     }
-    throw new StoreUnavailableException("could not grow " + file);
+  }
+
+  private boolean grewAtOnce(int wantedChunks) {
+    long chunks = table.chunkCount() + wantedChunks;
+    return finished(startResize(grownFor(table.entryCount(), chunks, wantedChunks), space));
+  }
+
+  private TableShape grownFor(long entries, long chunks, int largestChunks) {
+    TableShape planned = table.shape().grownFor(files.segment(), entries, chunks, largestChunks);
+    return table.spread().fit(planned, largestChunks);
+  }
+
+  /**
+   * How full the table is for a key. Single slices do not count while it is unpublished: it was
+   * sized for what it gets, one slice after the other, and no loop waits for it.
+   */
+  private double fillAt(long keyHash) {
+    double slice = published ? table.spread().sliceFill(keyHash, table.shape()) : 0;
+    return Math.max(table.fill(), slice - SLICE_FILL_MARGIN);
   }
 
   private double growAt() {
@@ -258,10 +274,11 @@ final class ChronicleTable {
   private void startGrowth(int largestChunks) {
     long entries = (long) (table.entryCount() / growAt());
     long chunks = (long) (table.chunkCount() / growAt());
-    startResize(table.shape().grownFor(files.segment(), entries, chunks, largestChunks, 1), space);
+    startResize(grownFor(entries, chunks, largestChunks), space);
   }
 
   private Resize startResize(TableShape shape, DiskSpace room) {
+    behind = false;
     resize = new Resize(table, PendingTable.start(files, room, shape));
     return resize;
   }
@@ -281,7 +298,9 @@ final class ChronicleTable {
 
   private void follow(Resize running, byte[] key, long keyHash, HeapBytes value) {
     if (running.put(key, keyHash, value)) {
-      advance(running, running.workFor(key.length + value.size()));
+      double fill = fillAt(keyHash);
+      behind |= fill >= Resize.FILL_LIMIT;
+      advance(running, running.workFor(key.length + value.size(), fill));
     } else {
       postponeResize();
     }
@@ -289,8 +308,7 @@ final class ChronicleTable {
 
   private void advance(Resize running, long work) {
     try {
-      if (!running.advance(work)) {
-        shrinking.didNotFit();
+      if ((behind || running.target().isReady()) && !running.advance(work)) {
         postponeResize();
       } else if (running.isComplete()) {
         moveInto(running.target().get());
@@ -386,7 +404,7 @@ final class ChronicleTable {
   }
 
   int slices() {
-    return table.shape().slices();
+    return table.shape().scanSlices();
   }
 
   /** Before the first entry of a slice; good until the table changes. */

@@ -1,5 +1,6 @@
 package io.starling.storage.chronicle;
 
+import com.dynatrace.hash4j.hashing.Hashing;
 import io.starling.storage.mapfile.EntryFinder;
 import io.starling.storage.mapfile.Findings;
 import io.starling.storage.mapfile.SliceCursor;
@@ -31,6 +32,7 @@ final class FixedTable {
   private final TableShape shape;
   private final HeapBytes keyData = new HeapBytes();
   private final HeapBytes restored = new HeapBytes();
+  private KeySpread spread;
   private long entries;
   private long chunks;
   private long removals;
@@ -40,6 +42,7 @@ final class FixedTable {
     this.map = map;
     this.finder = EntryFinder.of((VanillaChronicleMap<?, ?, ?>) map);
     this.shape = shape;
+    this.spread = new KeySpread(shape);
   }
 
   /**
@@ -54,8 +57,10 @@ final class FixedTable {
   }
 
   /** Takes over a map whose file was audited. */
-  static FixedTable open(Path path, ChronicleMap<byte[], byte[]> map, Findings findings) {
+  static FixedTable open(
+      Path path, ChronicleMap<byte[], byte[]> map, Findings findings, KeySpread spread) {
     FixedTable table = new FixedTable(path, map, MapFile.shapeOf(map));
+    table.spread = spread;
     table.entries = findings.entries();
     table.chunks = findings.chunks();
     return table;
@@ -125,7 +130,7 @@ final class FixedTable {
     return (found
             ? finder.overwrite(value) || resized(key, keyHash, value)
             : added(key, keyHash, value))
-        || putWherever(key, value);
+        || putWherever(key, keyHash, value);
   }
 
   private boolean resized(byte[] key, long keyHash, HeapBytes value) {
@@ -133,7 +138,9 @@ final class FixedTable {
     if (!finder.resize(key, keyHash, value)) {
       return false;
     }
-    chunks += shape.chunks(key.length, value.size()) - held;
+    int more = shape.chunks(key.length, value.size()) - held;
+    chunks += more;
+    spread.add(keyHash, 0, more);
     return true;
   }
 
@@ -141,48 +148,42 @@ final class FixedTable {
     if (!finder.add(key, keyHash, value)) {
       return false;
     }
-    count(key.length, value.size());
+    count(keyHash, key.length, value.size());
     return true;
   }
 
   /** For an entry that is new or grows, after the short search for room has failed. */
-  private boolean putWherever(byte[] keyBytes, HeapBytes value) {
+  private boolean putWherever(byte[] keyBytes, long keyHash, HeapBytes value) {
     HeapBytes key = keyData.set(keyBytes);
     byte[] old;
     try (ExternalMapQueryContext<byte[], byte[], ?> query = map.queryContext(key)) {
       query.updateLock().lock();
       MapEntry<byte[], byte[]> entry = query.entry();
       if (entry == null) {
-        return inserted(query, key, value);
+        return counted(MapFile.inserted(query, value), keyHash, key, value);
       }
       old = entry.value().get();
       remove(entry);
-      discount(key.size(), old.length);
+      discount(keyHash, key.size(), old.length);
     }
-    if (inserted(key, value)) {
+    if (inserted(key, keyHash, value)) {
       return true;
     }
-    if (!inserted(key, restored.set(old))) {
+    if (!inserted(key, keyHash, restored.set(old))) {
       throw new IllegalStateException("could not restore the previous value in " + path);
     }
     return false;
   }
 
-  private boolean inserted(HeapBytes key, HeapBytes value) {
-    if (!MapFile.inserted(map, key, value)) {
-      return false;
-    }
-    count(key.size(), value.size());
-    return true;
+  private boolean inserted(HeapBytes key, long keyHash, HeapBytes value) {
+    return counted(MapFile.inserted(map, key, value), keyHash, key, value);
   }
 
-  private boolean inserted(
-      ExternalMapQueryContext<byte[], byte[], ?> query, HeapBytes key, HeapBytes value) {
-    if (!MapFile.inserted(query, value)) {
-      return false;
+  private boolean counted(boolean inserted, long keyHash, HeapBytes key, HeapBytes value) {
+    if (inserted) {
+      count(keyHash, key.size(), value.size());
     }
-    count(key.size(), value.size());
-    return true;
+    return inserted;
   }
 
   /** Forgets the key. Nothing happens if it is not there. */
@@ -191,7 +192,7 @@ final class FixedTable {
       query.updateLock().lock();
       MapEntry<byte[], byte[]> entry = query.entry();
       if (entry != null) {
-        discount(key.length, entry.value().size());
+        discount(hash(key), key.length, entry.value().size());
         remove(entry);
       }
     }
@@ -206,14 +207,28 @@ final class FixedTable {
   /** Forgets everything; follows nothing that the file says. */
   void clear() {
     finder.clear();
+    resetCounts();
+  }
+
+  private void resetCounts() {
+    spread = new KeySpread(shape);
     entries = 0;
     chunks = 0;
   }
 
+  /** Counts the entries as a copy would find them: damage to a length makes the counts wrong. */
+  void recount() {
+    resetCounts();
+    for (int slice = 0; slice < shape.scanSlices(); slice++) {
+      for (SliceCursor at = cursor(slice); at.next(); ) {
+        count(hash(at.key()), at.keyLength(), at.valueLength());
+      }
+    }
+  }
+
   /** Looks at every entry once and forgets those that are not wanted. */
   void retain(Predicate<MapEntry<byte[], byte[]>> wanted) {
-    entries = 0;
-    chunks = 0;
+    resetCounts();
     for (int slice = 0; slice < shape.slices(); slice++) {
       try (MapSegmentContext<byte[], byte[], ?> context = map.segmentContext(slice)) {
         context.forEachSegmentEntryWhile(entry -> keptOrRemoved(entry, wanted.test(entry)));
@@ -223,16 +238,19 @@ final class FixedTable {
 
   private boolean keptOrRemoved(MapEntry<byte[], byte[]> entry, boolean kept) {
     if (kept) {
-      count(entry.key().size(), entry.value().size());
+      count(hash(entry.key().get()), entry.key().size(), entry.value().size());
     } else {
       remove(entry);
     }
     return true;
   }
 
-  /** Before the first entry of a slice; good until the table changes. */
+  /**
+   * Before the first entry of one of the {@link TableShape#scanSlices}; good until the table
+   * changes.
+   */
   SliceCursor cursor(int slice) {
-    return SliceCursor.of((VanillaChronicleMap<?, ?, ?>) map, slice);
+    return SliceCursor.of((VanillaChronicleMap<?, ?, ?>) map, slice, shape.scanSlices());
   }
 
   /** Bytes that the entries take. */
@@ -247,14 +265,26 @@ final class FixedTable {
         / shape.slices();
   }
 
-  private void count(long keySize, long valueSize) {
-    entries++;
-    chunks += shape.chunks(keySize, valueSize);
+  KeySpread spread() {
+    return spread;
   }
 
-  private void discount(long keySize, long valueSize) {
+  private static long hash(byte[] key) {
+    return Hashing.xxh64().hashBytesToLong(key);
+  }
+
+  private void count(long keyHash, long keySize, long valueSize) {
+    int taken = shape.chunks(keySize, valueSize);
+    spread.add(keyHash, 1, taken);
+    entries++;
+    chunks += taken;
+  }
+
+  private void discount(long keyHash, long keySize, long valueSize) {
+    int taken = shape.chunks(keySize, valueSize);
+    spread.add(keyHash, -1, -taken);
     removals++;
     entries--;
-    chunks -= shape.chunks(keySize, valueSize);
+    chunks -= taken;
   }
 }

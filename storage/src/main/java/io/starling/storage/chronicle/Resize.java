@@ -19,8 +19,11 @@ final class Resize {
   private static final int ENTRY_WORK = 512;
   private static final int SLICE_WORK = 16 << 10;
 
+  /** For each entry that a part of a large slice has room for: its slots are cache misses. */
+  private static final int PART_SLOT_WORK = 64;
+
   /** At about this fill, the fullest slice of a table overflows. */
-  private static final double FILL_LIMIT = 0.87;
+  static final double FILL_LIMIT = 0.87;
 
   /** Bounds of the work that a put contributes, in multiples of its own. */
   private static final double PACE_MIN = 2;
@@ -29,21 +32,29 @@ final class Resize {
 
   private final FixedTable source;
   private final PendingTable target;
+  private final int slices;
+  private final long sliceWork;
   private final HeapBytes copied = new HeapBytes();
   private byte[] buffer = new byte[0];
   private int slice;
   private @Nullable SliceCursor cursor;
   private long removalsBeforeSlice;
   private long credit;
+  private long entriesCopied;
 
   Resize(FixedTable source, PendingTable target) {
     this.source = source;
     this.target = target;
+    TableShape shape = source.shape();
+    this.slices = shape.scanSlices();
+    int parts = slices / shape.slices();
+    this.sliceWork =
+        parts == 1 ? SLICE_WORK : (long) PART_SLOT_WORK * shape.entriesPerSlice() / parts;
   }
 
   /** Whether the target holds everything that the source does. */
   boolean isComplete() {
-    return slice == source.shape().slices();
+    return slice == slices;
   }
 
   PendingTable target() {
@@ -64,15 +75,13 @@ final class Resize {
 
   /** Returns whether the copy has reached the slice of the key. */
   private boolean hasReached(long keyHash) {
-    long changed = keyHash & (source.shape().slices() - 1);
+    long changed = keyHash & (slices - 1);
     return changed < slice || (changed == slice && cursor != null);
   }
 
-  /** The work that a put of this size owes, so that the copy ends before the source is full. */
-  long workFor(long putBytes) {
-    double fill = source.fill();
-    double copiedSlices = slice + (cursor == null ? 0 : cursor.progress());
-    double remaining = fill * (1 - copiedSlices / source.shape().slices());
+  /** The work that a put of this size owes at this fill, so that the copy ends in time. */
+  long workFor(long putBytes, double fill) {
+    double remaining = fill * (1 - (double) entriesCopied / Math.max(1, source.entryCount()));
     double pace = fill < FILL_LIMIT ? remaining / (FILL_LIMIT - fill) : PACE_MAX;
     long averageBytes = source.takenBytes() / Math.max(1, source.entryCount());
     return (long)
@@ -80,14 +89,11 @@ final class Resize {
   }
 
   /**
-   * Copies for about {@code work}, if the target file exists by now.
+   * Copies for about {@code work}. Waits for the target file if that does not exist yet.
    *
    * @throws StoreFullException if the target file could not be created
    */
   boolean advance(long work) {
-    if (!target.isReady()) {
-      return true;
-    }
     credit += work;
     return copy(target.get());
   }
@@ -113,10 +119,11 @@ final class Resize {
       if (cursor.next()) {
         byte[] key = cursor.key();
         credit -= key.length + cursor.valueLength() + ENTRY_WORK;
+        entriesCopied++;
         fits = copyIfAbsent(key, cursor, into);
       } else {
         fits = source.removals() == removalsBeforeSlice || copyMissed(into);
-        credit -= SLICE_WORK;
+        credit -= sliceWork;
 
         cursor = null;
         slice++;

@@ -13,15 +13,11 @@ final class ShrinkPolicy {
 
   private static final long SAVED_BYTES_MIN = 128 << 10;
 
-  /** After a failed attempt, the table is tried again with more slack, up to this factor. */
-  private static final int SLACK_MAX = 8;
-
   private long lifetimePeakChunks;
   private long peakChunks;
   private long peakEntries;
   private long windowStartNanos;
   private boolean started;
-  private int slack = 1;
 
   /**
    * @param presized whether the table was sized for entries that are still to come; it then shrinks
@@ -44,7 +40,7 @@ final class ShrinkPolicy {
   /** Starts the next window, and returns the shape to move into, if any. */
   Optional<TableShape> endWindow(FixedTable table, long nowNanos) {
     lifetimePeakChunks = Math.max(lifetimePeakChunks, peakChunks);
-    TableShape smaller = table.shape().shrunkFor(peakEntries * slack, peakChunks * slack);
+    TableShape smaller = table.spread().fit(table.shape().shrunkFor(peakEntries, peakChunks), 0);
     long savedBytes = table.shape().fileBytes() - smaller.fileBytes();
     boolean shrinks =
         started
@@ -55,10 +51,5 @@ final class ShrinkPolicy {
     peakChunks = table.chunkCount();
     peakEntries = table.entryCount();
     return shrinks ? Optional.of(smaller) : Optional.empty();
-  }
-
-  /** A slice of the target overflowed: entry sizes are uneven. */
-  void didNotFit() {
-    slack = Math.min(SLACK_MAX, 2 * slack);
   }
 }

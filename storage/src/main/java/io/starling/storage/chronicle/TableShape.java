@@ -8,7 +8,8 @@ import io.starling.storage.segment.StoreExtent;
  *
  * <p>A slice, which Chronicle Map calls a segment, finds room by first fit: one of a few thousand
  * entries keeps that fast (a million in one costs 145 microseconds a write), and a thousand keep
- * what each slice costs by itself small.
+ * what each slice costs by itself small. The shapes computed here assume that slices fill evenly;
+ * {@link KeySpread} corrects them where they do not.
  *
  * @param chunkSize bytes of the unit of allocation
  * @param slices a power of two
@@ -57,6 +58,20 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
 
   private static final long EXPECTED_BYTES_MAX = 1L << 40;
   private static final long CHUNKS_PER_SLICE_MAX = 1L << 26;
+
+  /** With its index, a slice must stay below 2 GiB: offsets in it are ints. */
+  private static final long SLICE_BYTES_LIMIT = 1L << 30;
+
+  private static final long SLICE_ENTRIES_LIMIT = 1L << 24;
+
+  /** A slice with room for more entries is scanned in parts. */
+  private static final int SCANNED_ENTRIES_MAX = 8192;
+
+  /** As many as a Merkle tree has leaves: a scan of one leaf then reads no other. */
+  private static final int SCAN_SLICES_OF_LARGE = 1024;
+
+  /** Growth does not reduce the capacity, unless that is more than this many times the content. */
+  private static final int KEPT_CAPACITY_MAX = 4;
 
   /**
    * The shape for a store that is to hold so much: with a quarter more, as slices do not fill
@@ -116,18 +131,17 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
    * @param entries stored now
    * @param chunks taken now, with the entry that did not fit
    * @param largestChunks taken by that entry
-   * @param attempt from 1; more room at each, as a slice may hold more than its share
    */
-  TableShape grownFor(int segment, long entries, long chunks, int largestChunks, int attempt) {
-    int usual = growthPercent(segment);
-    int percent = usual + 50 * (attempt - 1);
+  TableShape grownFor(int segment, long entries, long chunks, int largestChunks) {
+    int percent = growthPercent(segment);
     long wantedEntries = Math.max(ENTRIES_PER_SLICE_MAX / 8, entries * percent / 100);
-    int wantedSlices = slices;
+    int wantedSlices = 1;
     while (wantedEntries / wantedSlices > entriesPerSliceMax()) {
       wantedSlices *= 2;
     }
-    long share = Math.max(chunks, (long) chunksPerSlice * slices * 100 / usual) * percent / 100;
-    long wantedChunks = Math.max(share / wantedSlices, 2L * attempt * largestChunks);
+    long kept = Math.min((long) chunksPerSlice * slices, KEPT_CAPACITY_MAX * chunks);
+    long share = Math.max(chunks * percent / 100, kept);
+    long wantedChunks = Math.max(share / wantedSlices, 2L * largestChunks);
     int wantedPerSlice = rounded(Math.toIntExact(wantedEntries / wantedSlices + 1));
     return new TableShape(
         chunkSize,
@@ -152,6 +166,30 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
     return new TableShape(chunkSize, wantedSlices, Math.min(entriesEach, chunksEach), chunksEach);
   }
 
+  /**
+   * This capacity in another number of slices, each with room for at least so much, as far as a
+   * slice {@linkplain #allowsSlice can have}.
+   */
+  TableShape divided(int count, long entriesEach, long chunksEach) {
+    long entries = Math.max(entriesEach, (long) entriesPerSlice * slices / count);
+    long chunks = Math.max(Math.max(chunksEach, entries), (long) chunksPerSlice * slices / count);
+    return new TableShape(
+        chunkSize,
+        count,
+        rounded((int) Math.min(entries, SLICE_ENTRIES_LIMIT)),
+        rounded((int) Math.min(chunks, SLICE_BYTES_LIMIT / chunkSize)));
+  }
+
+  /** Whether one slice can have room for so much. */
+  boolean allowsSlice(long entries, long chunks) {
+    return entries <= SLICE_ENTRIES_LIMIT && chunks * chunkSize <= SLICE_BYTES_LIMIT;
+  }
+
+  /** The number of slices that scans and copies see: a multiple of {@link #slices}. */
+  int scanSlices() {
+    return entriesPerSlice > SCANNED_ENTRIES_MAX ? Math.max(slices, SCAN_SLICES_OF_LARGE) : slices;
+  }
+
   /** Whether this is the shape of a table of parts of large values. */
   boolean holdsParts() {
     return chunkSize == PARTS.chunkSize;
@@ -162,7 +200,8 @@ record TableShape(int chunkSize, int slices, int entriesPerSlice, int chunksPerS
     return (long) chunkSize * chunksPerSlice * slices;
   }
 
-  private int entriesPerSliceMax() {
+  /** For a slice of the usual size. */
+  int entriesPerSliceMax() {
     return holdsParts() ? PARTS_PER_SLICE_MAX : ENTRIES_PER_SLICE_MAX;
   }
 

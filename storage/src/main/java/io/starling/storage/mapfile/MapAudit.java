@@ -16,12 +16,20 @@ public final class MapAudit {
   private final MapGeometry geometry;
   private final FileChannel file;
   private final EntryJudge judge;
+  private final Counter counter;
   private final FoundEntries found = new FoundEntries();
 
-  private MapAudit(MapGeometry geometry, FileChannel file, EntryJudge judge) {
+  private MapAudit(MapGeometry geometry, FileChannel file, EntryJudge judge, Counter counter) {
     this.geometry = geometry;
     this.file = file;
     this.judge = judge;
+    this.counter = counter;
+  }
+
+  /** Is told of each entry that the map holds after the audit. */
+  @FunctionalInterface
+  public interface Counter {
+    void count(long keyHash, int chunks);
   }
 
   /**
@@ -31,11 +39,12 @@ public final class MapAudit {
    * @throws IOException if the file cannot be read or written
    * @throws InternalError likewise
    */
-  public static Findings run(Path path, VanillaChronicleHash<?, ?, ?, ?> map, EntryJudge judge)
+  public static Findings run(
+      Path path, VanillaChronicleHash<?, ?, ?, ?> map, EntryJudge judge, Counter counter)
       throws IOException {
     try (FileChannel file =
         FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      return new MapAudit(MapGeometry.of(map), file, judge).run();
+      return new MapAudit(MapGeometry.of(map), file, judge, counter).run();
     }
   }
 
@@ -73,6 +82,9 @@ public final class MapAudit {
     long missing = right ? 0 : index.entriesClaimed() - found.count();
     if (!right || found.torn() > 0) {
       index.write(found, walk);
+    }
+    for (int i = 0; i < found.count(); i++) {
+      counter.count(found.keyHash(i), found.taken(i));
     }
     return new Findings(
         found.count(),

@@ -12,10 +12,18 @@ import java.util.Arrays;
 final class SearchHints {
   private static final int SIZE_CLASSES = 24;
   private static final int CHUNKS_PER_CLASS = 8;
-  private static final int SEARCHES_PER_RESET = 128;
+  private static final int SEARCHES_PER_RESET_MIN = 128;
+
+  /** A search after a reset may pass the whole slice, so a large slice is reset less often. */
+  private static final int ENTRIES_PER_SEARCH = 64;
 
   private final int[] starts = new int[SIZE_CLASSES];
+  private final int searchesPerReset;
   private int searches;
+
+  SearchHints(int entriesMax) {
+    this.searchesPerReset = Math.max(SEARCHES_PER_RESET_MIN, entriesMax / ENTRIES_PER_SEARCH);
+  }
 
   /** The chunk from which to look for so many free ones. */
   int start(int chunks) {
@@ -24,7 +32,7 @@ final class SearchHints {
 
   void found(int chunks, int first) {
     starts[sizeClass(chunks)] = first + chunks;
-    if (++searches == SEARCHES_PER_RESET) {
+    if (++searches == searchesPerReset) {
       reset();
     }
   }

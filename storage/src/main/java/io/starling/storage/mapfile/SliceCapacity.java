@@ -117,7 +117,7 @@ final class SliceCapacity {
   private int findFromHint(int slice, long bits, int lowest, int chunks) {
     SearchHints hint = hints[slice];
     if (hint == null) {
-      hint = new SearchHints();
+      hint = new SearchHints(geometry.entriesMax());
       hints[slice] = hint;
     }
     int first = find(bits, Math.max(lowest, hint.start(chunks)), geometry.chunks(), chunks);

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one segment, tombstones included. It grows without being told sizes in advance.
+ * The entries of one segment, tombstones included. It grows without being told sizes in advance,
+ * and takes keys in any order in space proportional to them.
  *
  * <p>Slices: a store is cut into {@link #sliceCount} parts, a power of two that grows and shrinks
  * with the store; a key lies in slice {@code placementHash & (sliceCount - 1)}. A slice is the unit
@@ -189,6 +190,16 @@ public interface SegmentStore extends AutoCloseable {
      * @return false to end the scan early
      */
     boolean visit(Key key, EntryHeader header, Supplier<byte[]> value);
+  }
+
+  /**
+   * Does one bounded step of a resize that must end before much more is put; a put that finds no
+   * room does all that is left at once. Never call it in a scan.
+   *
+   * @return whether there was such work
+   */
+  default boolean catchUp() {
+    return false;
   }
 
   /** How often the entries have moved into another file since the store was opened. */

@@ -46,6 +46,7 @@ class WriteBehindTest implements WriteBehind.Disk {
   private int syncRequests;
   private boolean full;
   private boolean alwaysResizes;
+  private int stepsBehind;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
@@ -202,6 +203,20 @@ class WriteBehindTest implements WriteBehind.Disk {
   }
 
   @Test
+  void aMapThatIsBehindWithAResizeGetsOneStepATurnAndNoChanges() {
+    put(KEY, 1);
+    synced = position;
+    stepsBehind = 2;
+
+    buffer.tick(1_000_000_000);
+    assertEquals(1, stepsBehind);
+    assertEquals(0, mapWrites);
+
+    assertTrue(buffer.flush());
+    assertEquals(model, content(map));
+  }
+
+  @Test
   void aStepCountsTheValuesThatItDeletes() {
     for (int length : new int[] {4 << 10, 0}) {
       syncAndDrain();
@@ -295,6 +310,11 @@ class WriteBehindTest implements WriteBehind.Disk {
 
   /** Has four slices, can be full, and accepts no entry ahead of the journal. */
   private final class CheckedMap implements SegmentStore {
+    @Override
+    public boolean catchUp() {
+      return stepsBehind-- > 0;
+    }
+
     @Override
     public long resizeCount() {
       return alwaysResizes ? mapWrites : 0;

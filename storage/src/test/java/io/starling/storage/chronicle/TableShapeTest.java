@@ -29,7 +29,7 @@ class TableShapeTest {
   }
 
   private static TableShape grown(TableShape shape, int segment, long entries) {
-    return shape.grownFor(segment, entries, entries * CHUNKS_OF_AN_ENTRY, CHUNKS_OF_AN_ENTRY, 1);
+    return shape.grownFor(segment, entries, entries * CHUNKS_OF_AN_ENTRY, CHUNKS_OF_AN_ENTRY);
   }
 
   @Test

@@ -216,11 +216,34 @@ final class EntryFinderTest {
     assertHolds(held);
   }
 
+  @Test
+  void aScanInPartsFindsKeysWhoseSlotsHoldAllOnesOrWrapAround() {
+    MapGeometry geometry = MapGeometry.of((VanillaChronicleMap<?, ?, ?>) map);
+    Map<String, byte[]> held = new TreeMap<>();
+    int zeros = 0;
+    for (int i = 0; held.size() < 12; i++) {
+      String key = "key:" + i;
+      if (geometry.slotKey(hash(key)) == geometry.slotKey(0)) {
+        zeros += (hash(key) & SLICES) == 0 ? 1 : 0;
+        put(held, key, 1);
+      }
+    }
+    assertTrue(zeros > 0 && zeros < held.size(), zeros + " of them stand for zero");
+    assertScansTo(held);
+  }
+
   private void assertScansTo(Map<String, byte[]> held) {
+    for (int parts : new int[] {1, 2, 64}) {
+      assertScansTo(held, SLICES * parts);
+    }
+  }
+
+  private void assertScansTo(Map<String, byte[]> held, int sliceCount) {
     Map<String, byte[]> seen = new TreeMap<>();
-    for (int slice = 0; slice < SLICES; slice++) {
-      SliceCursor at = SliceCursor.of((VanillaChronicleMap<?, ?, ?>) map, slice);
+    for (int slice = 0; slice < sliceCount; slice++) {
+      SliceCursor at = SliceCursor.of((VanillaChronicleMap<?, ?, ?>) map, slice, sliceCount);
       while (at.next()) {
+        assertEquals(slice, Hashing.xxh64().hashBytesToLong(at.key()) & (sliceCount - 1));
         byte[] value = new byte[at.valueLength()];
         at.read(0, value, 0, value.length);
         assertNull(seen.put(new String(at.key(), StandardCharsets.US_ASCII), value));
