@@ -22,6 +22,7 @@ public final class SegmentLayout {
   private final int founding;
   private final int version;
   private final int segmentCount;
+  private final int formedGroups;
   private final @Nullable SlotTable slots;
   private final @Nullable GroupTable groups;
 
@@ -50,6 +51,8 @@ public final class SegmentLayout {
     }
     this.version = state.getVersion();
     this.segmentCount = Math.max(founding, state.getGenerationsCount());
+    this.formedGroups =
+        (int) state.getGroupsList().stream().filter(SegmentLayout::isFormed).count();
     this.slots = state.getRangeEndsCount() == 0 ? null : new SlotTable(state);
     this.groups = state.getGroupsCount() == 0 ? null : new GroupTable(state.getGroupsList());
   }
@@ -73,7 +76,8 @@ public final class SegmentLayout {
   /** For tools that batch keys by their segments. */
   public String toText() {
     return Base64.getEncoder()
-        .encodeToString(state.toBuilder().clearEvents().clearDeclined().build().toByteArray());
+        .encodeToString(
+            state.toBuilder().clearEvents().clearDeclined().clearPostponed().build().toByteArray());
   }
 
   /** All segment numbers of a cluster with so many segments stay below this power of two. */
@@ -137,6 +141,11 @@ public final class SegmentLayout {
   /** Whether the home of a group owns all keys with its prefix. */
   public static boolean isFormed(KeyGroup group) {
     return group.getEndSlot() - group.getFirstSlot() == HashSlot.COUNT;
+  }
+
+  /** How many groups are {@linkplain #isFormed formed}. */
+  public int formedGroups() {
+    return formedGroups;
   }
 
   private static boolean covers(KeyGroup group, int slot) {

@@ -52,6 +52,7 @@ public final class NodeProcess {
   private final PeerView peers;
   private final LeaseWatch leases;
   private final SimulatedServices services;
+  private final NodeQuota quota;
   private final Shard shard;
   private final NodeDispatcher dispatcher;
   private final NodeControl control;
@@ -90,13 +91,14 @@ public final class NodeProcess {
     this.dispatcher = new NodeDispatcher(machine, context, this, incarnation);
     NodeOutput output = new NodeOutput(machine, context, this);
     Sabotage sabotage = context.sabotage();
+    this.quota = new NodeQuota(1, context.character().memory());
     this.shard =
         new Shard(
             new LoopPlace(machine.id(), 0, 1, restarted && sabotage.remembersThatItLent()),
             context.character().replica(),
             sabotage.outputs(machine.id(), output),
             random,
-            new NodeQuota(1, context.character().memory()).ofLoop(0),
+            quota.ofLoop(0),
             now());
     this.control = new NodeControl(machine, context, incarnation, peers, shard, random);
     shard.limitMoves(
@@ -363,6 +365,10 @@ public final class NodeProcess {
   /** The replicas of this process, to look at. */
   public Shard shard() {
     return shard;
+  }
+
+  public NodeQuota quota() {
+    return quota;
   }
 
   /** A replica has adopted a configuration. */

@@ -23,7 +23,7 @@ import io.starling.storage.keyspace.StoredKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -50,7 +50,7 @@ public final class Repartitioning {
   private final SplittableRandom jitter;
   private final long transferBytes;
   private final long pauseNanosMax;
-  private final Map<Integer, SegmentLayout> committed = new TreeMap<>();
+  private final NavigableMap<Integer, SegmentLayout> committed = new TreeMap<>();
   private final List<NodeProcess> ordering = new ArrayList<>();
   private boolean stopped;
 
@@ -126,7 +126,10 @@ public final class Repartitioning {
   }
 
   private LayoutChange draw(SegmentLayout layout, SplittableRandom once) {
-    LayoutOrders orders = new LayoutOrders(layout, 0, "simulated");
+    // Only a memory limit tells automatic orders from an operator's.
+    boolean automatic =
+        !cluster.character().memory().equals(MemoryLimit.NONE) && layout.version() % 2 == 0;
+    LayoutOrders orders = new LayoutOrders(layout, 0, "simulated", automatic);
     List<KeyGroup> groups = layout.state().getGroupsList();
     SegmentLayout.Range range = layout.ranges().get(once.nextInt(layout.ranges().size()));
     if (stopped || LayoutTask.all(layout).size() >= TASKS_MAX) {
@@ -136,9 +139,9 @@ public final class Repartitioning {
       return once.nextInt(groups.size() + 1) == 0
           ? orders.addGroup(
               ByteString.copyFromUtf8(PREFIXES.get(once.nextInt(PREFIXES.size()))),
-              /* learned= */ false)
+              /* learned= */ automatic)
           : orders.removeGroup(
-              groups.get(once.nextInt(groups.size())).getPrefix(), /* declined= */ true);
+              groups.get(once.nextInt(groups.size())).getPrefix(), /* declined= */ !automatic);
     }
     long inUse =
         IntStream.concat(
@@ -179,16 +182,10 @@ public final class Repartitioning {
       return "an order";
     }
     List<LayoutTask> tasks = LayoutTask.all(layoutIn(first));
-    frozen = tasks.stream().allMatch(this::awaitsMemory);
+    frozen = tasks.isEmpty();
     return frozen
         ? null
         : tasks.stream().map(task -> task.title() + " " + obstacles(task)).toList().toString();
-  }
-
-  /** A node can stay at its limit for good. */
-  private boolean awaitsMemory(LayoutTask task) {
-    MemoryLimit limit = cluster.character().memory();
-    return !limit.equals(MemoryLimit.NONE) && obstacles(task).contains(LayoutChange.NO_ROOM);
   }
 
   private List<String> obstacles(LayoutTask task) {
@@ -227,6 +224,11 @@ public final class Repartitioning {
             }
           });
     }
+  }
+
+  /** The latest that is known to have committed. */
+  public SegmentLayout layout() {
+    return committed.isEmpty() ? cluster.character().layout() : committed.lastEntry().getValue();
   }
 
   private SegmentLayout layoutIn(SegmentCopy copy) {

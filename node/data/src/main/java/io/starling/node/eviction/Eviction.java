@@ -50,6 +50,9 @@ public final class Eviction {
 
   private static final long STALL_NANOS = 1_200_000_000;
 
+  /** A node counts as evicting for so long after it was over its limit. */
+  private static final long EVICTING_NANOS = 5_000_000_000L;
+
   /** Writes wait while a backup wants more than this evicted. */
   private static final long REQUESTED_BYTES_MAX = 8L << 20;
 
@@ -87,6 +90,7 @@ public final class Eviction {
   private long excessAtLastTick;
   private long lowestKeylessExcess = Long.MAX_VALUE;
   private long progressAtNanos;
+  private @Nullable Long overLimitAtNanos;
   private boolean stalled;
   private boolean backupIsFarOver;
 
@@ -220,10 +224,10 @@ public final class Eviction {
   public void tick(Collection<EvictableSegment> all, long nowNanos) {
     segments = all;
     budget = BUDGET;
-    evictedSinceTick = 0;
     backupIsFarOver = false;
     use.watch(quota.policy(), quota.entriesExpected(), nowNanos);
     watchProgress(nowNanos);
+    evictedSinceTick = 0;
     if (!evicts()) {
       return;
     }
@@ -258,6 +262,16 @@ public final class Eviction {
     use.reviewProtection(/* stillNeeded= */ farOver && fell, nowNanos);
     stalled = nowNanos - progressAtNanos > STALL_NANOS;
     excessAtLastTick = excess;
+    if (excess > 0 || evictedSinceTick > 0) {
+      overLimitAtNanos = nowNanos;
+    }
+  }
+
+  /** Whether writes have lately taken the node over its limit, and eviction makes room for them. */
+  public boolean isEvicting(long nowNanos) {
+    return overLimitAtNanos != null
+        && nowNanos - overLimitAtNanos < EVICTING_NANOS
+        && canMakeRoom();
   }
 
   /** Whether the policy evicts at all. */

@@ -1,5 +1,6 @@
 package io.starling.node.lease;
 
+import io.starling.node.quota.Headroom;
 import io.starling.node.quota.Shortage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,13 +53,19 @@ public sealed interface LeaseMessage {
    * @param refused segments not granted: another epoch is known, or the member is wedged or
    *     unverified
    * @param shortage why the answering node should be sent no more data; null if it has room
+   * @param headroom what transfers may add to it
    */
   record LeaseAnswer(
-      long nonce, int loop, int loopCount, List<Integer> refused, @Nullable Shortage shortage)
+      long nonce,
+      int loop,
+      int loopCount,
+      List<Integer> refused,
+      @Nullable Shortage shortage,
+      Headroom headroom)
       implements LeaseMessage {
     /** The answer of a node that has room. */
     public LeaseAnswer(long nonce, int loop, int loopCount, List<Integer> refused) {
-      this(nonce, loop, loopCount, refused, null);
+      this(nonce, loop, loopCount, refused, null, Headroom.UNLIMITED);
     }
   }
 

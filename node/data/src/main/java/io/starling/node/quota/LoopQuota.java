@@ -61,6 +61,11 @@ public final class LoopQuota {
     }
   }
 
+  /** The bytes that all loops use. */
+  public long nodeUsedBytes() {
+    return node.usedBytes();
+  }
+
   /** The garbage of all loops. */
   public long nodeGarbageBytes() {
     return node.garbageBytes();

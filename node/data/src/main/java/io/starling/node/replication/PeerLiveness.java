@@ -1,5 +1,6 @@
 package io.starling.node.replication;
 
+import io.starling.node.quota.Headroom;
 import io.starling.node.quota.Shortage;
 import io.starling.storage.id.NodeId;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ public final class PeerLiveness {
   private final TreeMap<NodeId, Long> heardNanos = new TreeMap<>();
   private final TreeSet<NodeId> reachable = new TreeSet<>();
   private final TreeMap<NodeId, Shortage> shortages = new TreeMap<>();
+  private final TreeMap<NodeId, Headroom> headrooms = new TreeMap<>();
 
   /**
    * @param leaseNanos how long a lease lasts: peers that are well say something many times in it
@@ -39,6 +41,15 @@ public final class PeerLiveness {
 
   @Nullable Shortage shortageOf(NodeId peer) {
     return shortages.isEmpty() ? null : shortages.get(peer);
+  }
+
+  /** It outlasts the connection: a member that is away catches up later. */
+  public void setHeadroom(NodeId peer, Headroom headroom) {
+    headrooms.put(peer, headroom);
+  }
+
+  Headroom headroomOf(NodeId peer) {
+    return headrooms.getOrDefault(peer, Headroom.UNKNOWN);
   }
 
   boolean hasShortage() {

@@ -106,6 +106,21 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
   }
 
   @Override
+  public List<NodeId> members() {
+    return replica.configuration().members();
+  }
+
+  @Override
+  public boolean hasHeadroom(long bytes, List<NodeId> sourceMembers) {
+    return space.hasHeadroom(bytes, sourceMembers);
+  }
+
+  @Override
+  public void takeHeadroom(long bytes, List<NodeId> sourceMembers) {
+    space.takeHeadroom(bytes, sourceMembers);
+  }
+
+  @Override
   public long nanos() {
     return context.nanos();
   }

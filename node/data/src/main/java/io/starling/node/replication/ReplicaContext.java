@@ -4,6 +4,7 @@ import io.starling.node.cleanup.CleanupBudget;
 import io.starling.node.eviction.Eviction;
 import io.starling.node.lease.GrantedLeases;
 import io.starling.node.load.HotKeys;
+import io.starling.node.quota.Headroom;
 import io.starling.node.quota.LoopQuota;
 import io.starling.node.quota.Shortage;
 import io.starling.node.replication.protocol.Now;
@@ -231,6 +232,11 @@ public final class ReplicaContext {
       return Shortage.STORE;
     }
     return eviction.hasRoomAsBackup() ? null : Shortage.MEMORY;
+  }
+
+  /** What automatic transfers may add to this node. */
+  public Headroom headroom() {
+    return Headroom.of(quota.limitBytes(), quota.nodeUsedBytes(), eviction.isEvicting(nanos()));
   }
 
   /** This loop's part in keeping the node within its memory limit. */

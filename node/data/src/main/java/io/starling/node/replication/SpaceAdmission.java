@@ -9,6 +9,8 @@ import io.starling.node.keyspace.Footprint;
 import io.starling.node.quota.Shortage;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
+import io.starling.storage.id.NodeId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,29 @@ final class SpaceAdmission {
   /** Why the backups leave no majority with room for more data; null if they do. */
   @Nullable Reply backupsRefusal() {
     return backupsRefusal(followers.spareMembers());
+  }
+
+  /** Whether every member has room to spare for the keys of a transfer. */
+  boolean hasHeadroom(long bytes, List<NodeId> sourceMembers) {
+    PeerLiveness peers = context.peers();
+    return context.headroom().fits(bytes, sourceMembers.contains(context.self()))
+        && backups().stream()
+            .allMatch(
+                node ->
+                    peers.shortageOf(node) == null
+                        && peers.headroomOf(node).fits(bytes, sourceMembers.contains(node)));
+  }
+
+  /** Counts a transfer against the backups until they report again. */
+  void takeHeadroom(long bytes, List<NodeId> sourceMembers) {
+    PeerLiveness peers = context.peers();
+    backups().stream()
+        .filter(node -> !sourceMembers.contains(node))
+        .forEach(node -> peers.setHeadroom(node, peers.headroomOf(node).less(bytes)));
+  }
+
+  private List<NodeId> backups() {
+    return replica.configuration().othersThan(context.self());
   }
 
   /** A member that is away cannot stand in for a full one. */

@@ -102,12 +102,15 @@ final class Heartbeats {
       }
     }
     if (anyHere) {
-      output.send(asker, new LeaseAnswer(nonce, loop, loopCount, refused, context.shortage()));
+      output.send(
+          asker,
+          new LeaseAnswer(nonce, loop, loopCount, refused, context.shortage(), context.headroom()));
     }
   }
 
   private void answered(NodeId grantor, LeaseAnswer answer, long nowNanos) {
     context.peers().reported(grantor, answer.shortage());
+    context.peers().setHeadroom(grantor, answer.headroom());
     requests
         .tookNanos(grantor, answer, nowNanos)
         .ifPresent(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LayoutChange(
     SegmentLayout before, SegmentLayout next, @Nullable Transfer transfer, boolean restores) {
-  /** Why a transfer waits while its target refuses writes that need memory. */
+  /** Why a transfer waits while a member of its target lacks memory or disk space. */
   public static final String NO_ROOM = "the target has no room";
 
   /**

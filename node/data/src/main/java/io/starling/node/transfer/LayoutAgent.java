@@ -44,6 +44,9 @@ public final class LayoutAgent {
 
   private static final int ORDERS_MAX = 64;
 
+  /** A task that has found no room for so long is given up. */
+  private static final Duration ROOM_TIMEOUT = Duration.ofSeconds(30);
+
   /** The node. */
   public interface Host {
     /** Whether this node is the primary of a segment, as far as it knows. */
@@ -69,6 +72,7 @@ public final class LayoutAgent {
   private final RandomGenerator random;
   private final Deque<Order> orders = new ArrayDeque<>();
   private final Map<String, String> obstacles = new TreeMap<>();
+  private final Map<String, Long> noRoomSinceNanos = new TreeMap<>();
   private long retryNanos = RETRY_MIN.toNanos();
   private int turn;
   private boolean busy;
@@ -144,6 +148,7 @@ public final class LayoutAgent {
             .filter(task -> host.leads(task.segments().getFirst()))
             .toList();
     obstacles.keySet().retainAll(own.stream().map(LayoutTask::title).toList());
+    noRoomSinceNanos.keySet().retainAll(obstacles.keySet());
     busy = !orders.isEmpty() || !own.isEmpty();
     if (!orders.isEmpty()) {
       Order order = orders.remove();
@@ -190,7 +195,12 @@ public final class LayoutAgent {
 
   private void begin(SegmentLayout layout, LayoutTask task) {
     LayoutTask.Stretch stretch = task.next();
-    if (stretch.target() == layout.segmentCount()) {
+    long now = driver.nanos();
+    if (now - noRoomSinceNanos.getOrDefault(task.title(), now) > ROOM_TIMEOUT.toNanos()) {
+      advance(
+          task,
+          task.giveUp(new LayoutOrders(layout, driver.wallMillis(), "The target has no room.")));
+    } else if (stretch.target() == layout.segmentCount()) {
       addSegment(layout, task);
     } else if (stretch.movesKeys()) {
       driver.findKeys(
@@ -290,6 +300,9 @@ public final class LayoutAgent {
       return;
     }
     obstacles.put(task.title(), describe(cause));
+    if (cause instanceof Reply.Failure failure && failure.code() == ErrorCode.OOM) {
+      noRoomSinceNanos.putIfAbsent(task.title(), driver.nanos());
+    }
     // Two agents with the same rhythm would keep meeting at segment 0.
     rest(random.nextLong(retryNanos / 2, retryNanos));
     retryNanos = Math.min(RETRY_MAX.toNanos(), 2 * retryNanos);

@@ -1,17 +1,23 @@
 package io.starling.node.transfer;
 
+import com.google.protobuf.ByteString;
 import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transaction.proto.TransactionProto.FindKeys;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.Layout;
 import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
+import io.starling.storage.id.proto.LayoutProto.Postponement;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The next version of a layout, while it is being made. */
 final class LayoutDraft {
   private static final int EVENTS_MAX = 16;
+  private static final int POSTPONED_MAX = 64;
+  private static final Duration POSTPONEMENT_MIN = Duration.ofMinutes(5);
+  private static final Duration POSTPONEMENT_MAX = Duration.ofHours(6);
 
   final Layout.Builder next;
   private final SegmentLayout before;
@@ -49,6 +55,31 @@ final class LayoutDraft {
     if (target < source) {
       next.setDescents(next.getDescents() + 1).setLastDescents(target, next.getDescents());
     }
+  }
+
+  /** Keeps automatic orders away from a prefix: twice as long as before, if that was lately. */
+  void postpone(ByteString prefix, long wallMillis) {
+    List<Postponement> earlier = before.state().getPostponedList();
+    long lengthMillis =
+        earlier.stream()
+            .filter(
+                each ->
+                    each.getPrefix().equals(prefix)
+                        && wallMillis - each.getUntilMillis() < POSTPONEMENT_MAX.toMillis())
+            .mapToLong(each -> Math.min(POSTPONEMENT_MAX.toMillis(), 2 * each.getLengthMillis()))
+            .findFirst()
+            .orElse(POSTPONEMENT_MIN.toMillis());
+    next.clearPostponed()
+        .addPostponed(
+            Postponement.newBuilder()
+                .setPrefix(prefix)
+                .setUntilMillis(wallMillis + lengthMillis)
+                .setLengthMillis(lengthMillis))
+        .addAllPostponed(
+            earlier.stream()
+                .filter(each -> !each.getPrefix().equals(prefix))
+                .limit(POSTPONED_MAX - 1)
+                .toList());
   }
 
   void assign(int firstSlot, int endSlot, int segment) {

@@ -18,8 +18,11 @@ import java.util.stream.IntStream;
 /**
  * Records in a layout what an operator or a rule has decided. No key moves yet: that is the work of
  * a {@link LayoutTask}. Each method throws {@link RefusedException} with the reason if it cannot.
+ *
+ * @param automatic whether a rule orders the splits and merges, which then need room to spare
  */
-public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason) {
+public record LayoutOrders(
+    SegmentLayout layout, long wallMillis, String reason, boolean automatic) {
   public static final int GROUPS_MAX = 256;
   public static final int PREFIX_BYTES_MAX = 128;
   private static final int DECLINED_MAX = 64;
@@ -33,7 +36,40 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
             + " segments keeps its layout");
   }
 
+  /** The orders of an operator. */
+  public LayoutOrders(SegmentLayout layout, long wallMillis, String reason) {
+    this(layout, wallMillis, reason, /* automatic= */ false);
+  }
+
+  public LayoutOrders automatically() {
+    return new LayoutOrders(layout, wallMillis, reason, /* automatic= */ true);
+  }
+
   public LayoutChange addGroup(ByteString prefix, boolean learned) {
+    return addGroups(List.of(prefix), homes().getFirst(), learned);
+  }
+
+  /** Gives several prefixes one home. */
+  public LayoutChange addGroups(List<ByteString> prefixes, int home, boolean learned) {
+    require(!isMerging(home), "segment " + home + " is being merged");
+    LayoutDraft draft = new LayoutDraft(layout);
+    for (ByteString prefix : prefixes) {
+      require(!learned || mayLearn(prefix), "such a group was removed");
+      int index = placeOf(prefix, draft.next.getGroupsList());
+      KeyGroup group =
+          KeyGroup.newBuilder()
+              .setPrefix(prefix)
+              .setHome(home)
+              .setLearned(learned)
+              .setReason(reason)
+              .build();
+      draft.next.addGroups(index, group);
+      recordStart(draft, new LayoutTask.Grouping(layout, group));
+    }
+    return draft.done();
+  }
+
+  private static int placeOf(ByteString prefix, List<KeyGroup> groups) {
     String text = prefix.toString(ISO_8859_1);
     require(
         !text.isEmpty() && text.length() <= PREFIX_BYTES_MAX,
@@ -41,13 +77,9 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
     require(
         !text.contains("{") && !text.contains("}"),
         "a prefix cannot contain braces; it is matched against the hash tag of a key that has one");
-    require(groups().size() < GROUPS_MAX, "there are already " + GROUPS_MAX + " groups");
-    require(
-        !learned
-            || layout.state().getDeclinedList().stream().noneMatch(other -> overlap(prefix, other)),
-        "such a group was removed");
+    require(groups.size() < GROUPS_MAX, "there are already " + GROUPS_MAX + " groups");
     int index = 0;
-    for (KeyGroup other : groups()) {
+    for (KeyGroup other : groups) {
       require(
           !overlap(prefix, other.getPrefix()),
           "the prefix overlaps group "
@@ -58,39 +90,49 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
               ? 1
               : 0;
     }
-    KeyGroup group =
-        KeyGroup.newBuilder()
-            .setPrefix(prefix)
-            .setHome(nextHome())
-            .setLearned(learned)
-            .setReason(reason)
-            .build();
-    LayoutDraft draft = new LayoutDraft(layout);
-    draft.next.addGroups(index, group);
-    return started(draft, new LayoutTask.Grouping(layout, group));
+    return index;
+  }
+
+  /** Whether no operator has removed an overlapping prefix, and it is not postponed. */
+  public boolean mayLearn(ByteString prefix) {
+    return layout.state().getDeclinedList().stream().noneMatch(other -> overlap(prefix, other))
+        && !isPostponed(prefix);
+  }
+
+  /** Whether a learned group with this prefix, or one that encloses it, was lately given up. */
+  public boolean isPostponed(ByteString prefix) {
+    return layout.state().getPostponedList().stream()
+        .anyMatch(
+            each -> prefix.startsWith(each.getPrefix()) && wallMillis < each.getUntilMillis());
   }
 
   private static boolean overlap(ByteString one, ByteString other) {
     return one.startsWith(other) || other.startsWith(one);
   }
 
-  /** The highest of those with the fewest groups: keys that move up make no scan go back. */
-  private int nextHome() {
+  /**
+   * The segments that could be a home, those with the fewest groups first. Among them the highest
+   * comes first: keys that move up make no scan go back.
+   */
+  public List<Integer> homes() {
     return IntStream.range(0, layout.segmentCount())
         .filter(segment -> !isMerging(segment))
         .boxed()
-        .min(Comparator.comparingLong(this::groupsIn).thenComparing(Comparator.reverseOrder()))
-        .orElseThrow();
+        .sorted(Comparator.comparingLong(this::groupsIn).thenComparing(Comparator.reverseOrder()))
+        .toList();
   }
 
   /**
-   * @param declined whether the prefix must not be learned again
+   * Also resumes a removal that was cancelled.
+   *
+   * @param declined whether the prefix must never be learned again, and not just for a while
    */
   public LayoutChange removeGroup(ByteString prefix, boolean declined) {
     int index = groups().stream().map(KeyGroup::getPrefix).toList().indexOf(prefix);
     require(index >= 0, "there is no group " + LayoutTask.quoted(prefix));
-    require(!groups().get(index).getRemoving(), "the group is already being removed");
-    KeyGroup group = groups().get(index).toBuilder().setRemoving(true).setReason(reason).build();
+    KeyGroup old = groups().get(index);
+    require(!old.getRemoving() || old.getSuspended(), "the group is already being removed");
+    KeyGroup group = old.toBuilder().setRemoving(true).clearSuspended().setReason(reason).build();
     LayoutDraft draft = new LayoutDraft(layout);
     draft.next.setGroups(index, group);
     if (declined) {
@@ -103,6 +145,8 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
                   .filter(other -> !other.equals(prefix))
                   .limit(DECLINED_MAX - 1)
                   .toList());
+    } else if (!old.getSuspended()) {
+      draft.postpone(prefix, wallMillis);
     }
     return started(draft, new LayoutTask.Grouping(layout, group));
   }
@@ -133,13 +177,25 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
       require(
           target < SegmentLayout.ELASTIC_SEGMENTS_MAX, "there are already " + target + " segments");
       require(!isBusy(target), "another segment is being created; try again shortly");
+      chooseNextMembers(draft, members);
+    }
+    return started(draft, move(slots, target).setLoadShare((float) loadShare));
+  }
+
+  /** Those of a cancelled split stay. */
+  private void chooseNextMembers(LayoutDraft draft, List<NodeId> members) {
+    if (layout.state().getNextMembersCount() > 0) {
+      draft
+          .next
+          .clearMoves()
+          .addAllMoves(moves().stream().filter(move -> !move.getPlaceholder()).toList());
+    } else {
       require(!members.isEmpty(), "a member of the segment is being drained, or is not known yet");
       members.forEach(
           node ->
               draft.next.addNextMembers(
                   FirstMember.newBuilder().setHigh(node.high()).setLow(node.low())));
     }
-    return started(draft, move(slots, target).setLoadShare((float) loadShare));
   }
 
   /** Gives all slots of a segment to another. It stays as a spare. */
@@ -153,22 +209,51 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
         new LayoutDraft(layout), move(allOf(source), target).setMerges(true).setLoadShare(1));
   }
 
-  /** Ends a split or merge. The slots that have moved stay where they are. */
-  public LayoutChange cancel(int source) {
-    int index = moves().stream().map(SlotMove::getSource).toList().indexOf(source);
-    require(index >= 0, "segment " + source + " is not being split or merged");
-    // A number must never get a second first configuration.
-    require(
-        moves().get(index).getTarget() < layout.segmentCount(),
-        "the new segment is still being created; try again shortly");
+  /**
+   * Ends the split or merge of a segment, or else the forming or removal of a group in it. The
+   * slots that have moved stay where they are, but a group that was being formed is removed.
+   */
+  public LayoutChange cancel(int segment) {
+    LayoutTask task =
+        LayoutTask.all(layout).reversed().stream()
+            .filter(each -> each.segments().getFirst() == segment)
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new RefusedException(
+                        "segment "
+                            + segment
+                            + " is not being split or merged, and no group in it is changing"));
+    return switch (task) {
+      case LayoutTask.Reslotting reslotting -> cancel(reslotting);
+      case LayoutTask.Grouping(SegmentLayout unused, KeyGroup group) ->
+          group.getRemoving()
+              ? suspendRemoval(group)
+              : removeGroup(group.getPrefix(), /* declined= */ true);
+    };
+  }
+
+  /** A new segment keeps its first configuration, since a number must never get a second one. */
+  private LayoutChange cancel(LayoutTask.Reslotting task) {
     LayoutDraft draft = new LayoutDraft(layout);
-    draft.next.removeMoves(index);
-    LayoutTask task = new LayoutTask.Reslotting(layout, moves().get(index));
-    return draft
-        .record(wallMillis, "cancelled: " + task.title(), reason, task.segments())
-        .movedLoad(moves().get(index).getLoadShare() * task.progress())
+    SlotMove move = task.move();
+    draft.next.removeMoves(moves().indexOf(move));
+    if (move.getTarget() == layout.segmentCount()) {
+      draft.next.addMoves(
+          move.toBuilder().setSource(SegmentLayout.ELASTIC_SEGMENTS_MAX - 1).setPlaceholder(true));
+    }
+    return recordCancellation(draft, task)
+        .movedLoad(move.getLoadShare() * task.progress())
         .cancelled()
         .done();
+  }
+
+  LayoutChange suspendRemoval(KeyGroup group) {
+    LayoutDraft draft = new LayoutDraft(layout);
+    draft.next.setGroups(
+        groups().indexOf(group), group.toBuilder().setSuspended(true).setReason(reason));
+    draft.postpone(group.getPrefix(), wallMillis);
+    return recordCancellation(draft, new LayoutTask.Grouping(layout, group)).done();
   }
 
   /** Stores the layout again in a segment that has lost it. */
@@ -185,6 +270,7 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
         .setFirstSlot(slots.first())
         .setEndSlot(slots.end())
         .setSlots(LayoutTask.slotsOf(layout, slots))
+        .setAutomatic(automatic)
         .setReason(reason);
   }
 
@@ -194,7 +280,16 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
   }
 
   private LayoutChange started(LayoutDraft draft, LayoutTask task) {
-    return draft.record(wallMillis, "started: " + task.title(), reason, task.segments()).done();
+    recordStart(draft, task);
+    return draft.done();
+  }
+
+  private void recordStart(LayoutDraft draft, LayoutTask task) {
+    draft.record(wallMillis, "started: " + task.title(), reason, task.segments());
+  }
+
+  private LayoutDraft recordCancellation(LayoutDraft draft, LayoutTask task) {
+    return draft.record(wallMillis, "cancelled: " + task.title(), reason, task.segments());
   }
 
   private static SegmentLayout.Range allOf(int segment) {
@@ -215,6 +310,7 @@ public record LayoutOrders(SegmentLayout layout, long wallMillis, String reason)
   /** Whether it is part of a split or merge. */
   public boolean isBusy(int segment) {
     return moves().stream()
+        .filter(move -> !move.getPlaceholder())
         .anyMatch(move -> move.getSource() == segment || move.getTarget() == segment);
   }
 

@@ -49,7 +49,7 @@ public final class LayoutSurvey {
           segment,
           known,
           reply -> {
-            boolean failed = reply instanceof Reply.Failure;
+            boolean failed = reply instanceof Reply.Failure && !isBeingCreated(segment);
             if (!failed && epoch == epochOfFirst) {
               unanswered.clear(segment);
             }
@@ -63,5 +63,10 @@ public final class LayoutSurvey {
             }
           });
     }
+  }
+
+  /** It may never open. If it was added since, the segment before it tells that too. */
+  private boolean isBeingCreated(int segment) {
+    return segment == known.get().segmentCount() && known.get().state().getNextMembersCount() > 0;
   }
 }

@@ -36,6 +36,9 @@ public sealed interface LayoutTask {
    */
   @Nullable LayoutChange avoid(int slot, long wallMillis);
 
+  /** Ends it, or begins to undo it, because it cannot go on. */
+  LayoutChange giveUp(LayoutOrders orders);
+
   /**
    * Consecutive slots whose keys go from one segment to one other, or stay where they are.
    *
@@ -43,7 +46,11 @@ public sealed interface LayoutTask {
    */
   record Stretch(int source, int target, int endSlot, FindKeys keys) {
     private static Stretch of(
-        SegmentLayout.Range slots, int target, ByteString prefix, int searchEnd) {
+        SegmentLayout.Range slots,
+        int target,
+        ByteString prefix,
+        int searchEnd,
+        boolean automatic) {
       return new Stretch(
           slots.segment(),
           target,
@@ -52,6 +59,7 @@ public sealed interface LayoutTask {
               .setPrefix(prefix)
               .setFirstSlot(slots.first())
               .setEndSlot(searchEnd)
+              .setAutomatic(automatic)
               .build());
     }
 
@@ -71,9 +79,15 @@ public sealed interface LayoutTask {
   static List<LayoutTask> all(SegmentLayout layout) {
     return Stream.<LayoutTask>concat(
             layout.state().getGroupsList().stream()
-                .filter(group -> group.getRemoving() || !SegmentLayout.isFormed(group))
+                .filter(
+                    group ->
+                        group.getRemoving()
+                            ? !group.getSuspended()
+                            : !SegmentLayout.isFormed(group))
                 .map(group -> new Grouping(layout, group)),
-            layout.state().getMovesList().stream().map(move -> new Reslotting(layout, move)))
+            layout.state().getMovesList().stream()
+                .filter(move -> !move.getPlaceholder())
+                .map(move -> new Reslotting(layout, move)))
         .toList();
   }
 
@@ -126,8 +140,20 @@ public sealed interface LayoutTask {
                   layout,
                   wallMillis,
                   "Its keys in slot " + slot + " are too large to move in a short pause.")
-              .removeGroup(group.getPrefix(), /* declined= */ true)
+              .removeGroup(group.getPrefix(), /* declined= */ false)
           : null;
+    }
+
+    @Override
+    public LayoutChange giveUp(LayoutOrders orders) {
+      return group.getRemoving()
+          ? orders.suspendRemoval(group)
+          : orders.removeGroup(group.getPrefix(), /* declined= */ false);
+    }
+
+    /** Whether it was learned, and no operator has removed it. */
+    public boolean isAutomatic() {
+      return group.getLearned() && !layout.state().getDeclinedList().contains(group.getPrefix());
     }
 
     private int position() {
@@ -151,12 +177,14 @@ public sealed interface LayoutTask {
               new SegmentLayout.Range(position(), end, group.getHome()),
               natural.segment(),
               group.getPrefix(),
-              goal())
+              goal(),
+              isAutomatic())
           : Stretch.of(
               new SegmentLayout.Range(position(), end, natural.segment()),
               group.getHome(),
               group.getPrefix(),
-              end);
+              end,
+              isAutomatic());
     }
 
     @Override
@@ -218,6 +246,11 @@ public sealed interface LayoutTask {
       return reach(slot + 1, draft, wallMillis);
     }
 
+    @Override
+    public LayoutChange giveUp(LayoutOrders orders) {
+      return orders.cancel(move.getSource());
+    }
+
     private int slotsFrom(int slot) {
       return slotsOf(layout, new SegmentLayout.Range(slot, move.getEndSlot(), move.getSource()));
     }
@@ -235,7 +268,8 @@ public sealed interface LayoutTask {
               Math.max(own.first(), move.getFirstSlot()), end, move.getSource()),
           move.getTarget(),
           ByteString.EMPTY,
-          end);
+          end,
+          move.getAutomatic());
     }
 
     @Override

@@ -208,6 +208,33 @@ class LayoutLawsTest {
   }
 
   @Example
+  void aCancelledSplitLeavesItsFirstConfigurationToTheNext() {
+    SegmentLayout ordered =
+        orders(new SegmentLayout(2)).split(new SegmentLayout.Range(0, 100, 0), 0.5, MEMBERS).next();
+    SegmentLayout cancelled = orders(ordered).cancel(0).next();
+    LayoutChange again =
+        orders(cancelled)
+            .split(new SegmentLayout.Range(9_000, 9_100, 1), 0.5, List.of(new NodeId(2, 2)));
+
+    assertEquals(List.of(), LayoutTask.all(cancelled));
+    // Release 0.3.0 creates no segment that is the target of a move.
+    assertEquals(2, cancelled.state().getMoves(0).getTarget());
+    assertEquals(ordered.state().getNextMembersList(), again.next().state().getNextMembersList());
+    assertEquals(0, finished(again).state().getMovesCount());
+  }
+
+  @Example
+  void aCancelledRemovalStaysUntilItIsOrderedAgain() {
+    ByteString prefix = ByteString.copyFromUtf8("b:");
+    SegmentLayout grouped = finished(orders(new SegmentLayout(2)).addGroup(prefix, false));
+    SegmentLayout cancelled =
+        orders(orders(grouped).removeGroup(prefix, true).next()).cancel(1).next();
+
+    assertEquals(List.of(), LayoutTask.all(cancelled));
+    assertEquals(0, finished(orders(cancelled).removeGroup(prefix, true)).state().getGroupsCount());
+  }
+
+  @Example
   void aPrefixThatAnOperatorHasRemovedIsNotLearnedAgain() {
     ByteString prefix = ByteString.copyFromUtf8("b:");
     SegmentLayout grouped = finished(orders(new SegmentLayout(2)).addGroup(prefix, true));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,5 +43,21 @@ class LayoutSurveyTest {
     assertEquals(1, known.get().version());
     assertTrue(survey.isComplete(7));
     assertFalse(survey.isComplete(8));
+  }
+
+  @Test
+  void doesNotWaitForASegmentThatIsBeingCreated() {
+    known.learn(
+        new LayoutOrders(known.get(), 0, "")
+            .split(new SegmentLayout.Range(0, 100, 0), 0.5, List.of(new NodeId(1, 1)))
+            .next());
+    LayoutSurvey survey =
+        new LayoutSurvey(
+            (request, reply) -> reply.receive(request.segment() < 2 ? Reply.NIL : DOWN), known);
+
+    survey.run(7, 3, outcomes::add);
+
+    assertEquals(List.of(Reply.OK), outcomes);
+    assertTrue(survey.isComplete(7));
   }
 }

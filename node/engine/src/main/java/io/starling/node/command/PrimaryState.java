@@ -7,6 +7,7 @@ import io.starling.node.command.observe.WaitQueues;
 import io.starling.node.command.observe.WatchTable;
 import io.starling.node.command.reply.Reply;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,19 @@ public interface PrimaryState {
   default boolean areBackupsFull() {
     return false;
   }
+
+  /** The nodes that hold the segment. */
+  default List<NodeId> members() {
+    return List.of();
+  }
+
+  /** Whether every member has room to spare for so many bytes from a segment with those members. */
+  default boolean hasHeadroom(long bytes, List<NodeId> sourceMembers) {
+    return true;
+  }
+
+  /** Such bytes have arrived. */
+  default void takeHeadroom(long bytes, List<NodeId> sourceMembers) {}
 
   /** Whether a request on this key would have to wait for a large one, perhaps for minutes. */
   default boolean isHeldByLargeRequest(DatabaseKey key) {

@@ -58,12 +58,13 @@ public record LayoutReports(PartitionService partition) {
 
   private static LayoutReport.Group describe(KeyGroup group) {
     String formed = SegmentLayout.isFormed(group) ? "formed" : "forming";
+    String removing = group.getSuspended() ? "partial" : "removing";
     return new LayoutReport.Group(
         TextFormat.escapeBytes(group.getPrefix()),
         HexFormat.of().formatHex(group.getPrefix().toByteArray()),
         group.getHome(),
         group.getLearned(),
-        group.getRemoving() ? "removing" : formed,
+        group.getRemoving() ? removing : formed,
         group.getFirstSlot(),
         group.getEndSlot(),
         group.getReason());

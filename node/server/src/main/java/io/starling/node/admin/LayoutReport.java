@@ -32,7 +32,7 @@ public record LayoutReport(
   }
 
   /**
-   * @param state forming, formed or removing
+   * @param state forming, formed, removing, or partial if its removal was cancelled
    * @param firstSlot from which the home owns its keys
    * @param endSlot up to which it does, exclusive
    */

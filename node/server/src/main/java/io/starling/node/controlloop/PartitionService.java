@@ -5,6 +5,7 @@ import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.Controller;
 import io.starling.node.control.balance.Reason;
+import io.starling.node.control.partition.GroupRoom;
 import io.starling.node.control.partition.Partitioner;
 import io.starling.node.control.partition.SplitRule;
 import io.starling.node.load.SegmentLoad;
@@ -168,6 +169,26 @@ public final class PartitionService {
     }
 
     @Override
+    public GroupRoom groupRoom() {
+      double segments = node.configurations().segmentCount();
+      return new GroupRoom(
+          controller.input().statuses().stream()
+              .map(
+                  status ->
+                      new GroupRoom.NodeMemory(
+                          status.nodeId(),
+                          status.report().load().used().memory(),
+                          status.report().load().capacity().memory(),
+                          node.configurations().copiesOf(status.nodeId()) / segments))
+              .toList());
+    }
+
+    @Override
+    public List<NodeId> membersOf(int segment) {
+      return node.configurations().members().getOrDefault(segment, List.of());
+    }
+
+    @Override
     public long wallMillis() {
       return System.currentTimeMillis();
     }
@@ -196,7 +217,7 @@ public final class PartitionService {
     /** One that is refused comes up again while its reason lasts. */
     @Override
     public void order(String reason, Function<LayoutOrders, LayoutChange> change) {
-      var unused = layouts.order(reason, change);
+      var unused = layouts.order(reason, orders -> change.apply(orders.automatically()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.starling.node.lease.LeaseMessage.LeaseRenewal;
 import io.starling.node.lease.LeaseMessage.LeaseRequest;
 import io.starling.node.lease.LeaseMessage.ListUnknown;
 import io.starling.node.lease.LeaseMessage.SegmentEpoch;
+import io.starling.node.quota.Headroom;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,12 @@ public final class LeaseCodec {
             .addAllRefused(answer.refused());
     if (answer.shortage() != null) {
       proto.setShortage(ReplicaCodec.toProto(answer.shortage()));
+    }
+    if (!answer.headroom().equals(Headroom.UNLIMITED)) {
+      proto
+          .getHeadroomBuilder()
+          .setLastingBytes(answer.headroom().lastingBytes())
+          .setBriefBytes(answer.headroom().briefBytes());
     }
     return proto.build();
   }
@@ -116,6 +123,10 @@ public final class LeaseCodec {
         proto.getLoop(),
         proto.getLoopCount(),
         proto.getRefusedList(),
-        proto.hasShortage() ? ReplicaCodec.shortage(proto.getShortage()) : null);
+        proto.hasShortage() ? ReplicaCodec.shortage(proto.getShortage()) : null,
+        proto.hasHeadroom()
+            ? new Headroom(
+                proto.getHeadroom().getLastingBytes(), proto.getHeadroom().getBriefBytes())
+            : Headroom.UNLIMITED);
   }
 }

@@ -25,6 +25,7 @@ import io.starling.node.lease.LeaseMessage.LeaseRenewal;
 import io.starling.node.lease.LeaseMessage.LeaseRequest;
 import io.starling.node.lease.LeaseMessage.ListUnknown;
 import io.starling.node.lease.LeaseMessage.SegmentEpoch;
+import io.starling.node.quota.Headroom;
 import io.starling.node.quota.Shortage;
 import io.starling.node.replication.protocol.Completeness;
 import io.starling.node.replication.protocol.CopyMarks;
@@ -173,10 +174,12 @@ final class WireSamples {
                         Arbitraries.longs(),
                         Arbitraries.integers().between(0, loopCount - 1),
                         segments().list().ofMaxSize(300),
-                        Arbitraries.of(Shortage.values()).injectNull(0.5))
+                        Arbitraries.of(Shortage.values()).injectNull(0.5),
+                        Arbitraries.of(
+                            Headroom.UNLIMITED, new Headroom(0, 0), new Headroom(1, 1L << 40)))
                     .as(
-                        (nonce, loop, refused, shortage) ->
-                            new LeaseAnswer(nonce, loop, loopCount, refused, shortage))));
+                        (nonce, loop, refused, shortage, headroom) ->
+                            new LeaseAnswer(nonce, loop, loopCount, refused, shortage, headroom))));
   }
 
   static Arbitrary<MigrationMessage> migrationMessages() {

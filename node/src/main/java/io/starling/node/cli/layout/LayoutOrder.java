@@ -137,10 +137,11 @@ abstract class LayoutOrder implements Callable<Integer> {
   /** {@code starling layout cancel}. */
   @Command(
       name = "cancel",
-      header = "Stop the split or merge of a segment.",
+      header = "Stop the split, merge or change of a group in a segment.",
       mixinStandardHelpOptions = true,
       sortOptions = false,
-      description = "%nThe slots that have moved stay where they are.",
+      description =
+          "%nThe slots that have moved stay where they are. A group that was being formed is removed.",
       footer = {"%nExamples:", "    starling layout cancel 17", EXIT_CODES})
   static final class Cancel extends LayoutOrder {
     @Parameters(paramLabel = "SEGMENT", description = "Segment number.")

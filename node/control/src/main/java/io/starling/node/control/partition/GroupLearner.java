@@ -2,12 +2,10 @@ package io.starling.node.control.partition;
 
 import com.google.protobuf.ByteString;
 import io.starling.node.sketch.Reservoir;
-import io.starling.node.transfer.LayoutOrders;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.HashSlot;
 import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -16,27 +14,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds a prefix under which transactions keep crossing segments. They must also keep meeting at
+ * Finds the prefixes of transactions that keep crossing segments. They must also keep meeting at
  * one key: then they run one after the other anyway, and lose nothing by sharing an event loop.
  */
 public final class GroupLearner {
   private static final int WINDOW_SECONDS = 10;
   private static final int BUSY_SECONDS_MIN = 8;
-  private static final double PER_SECOND_MIN = 5;
+  private static final double TRANSACTIONS_MIN = 5 * WINDOW_SECONDS;
   private static final double HOT_KEY_SHARE_MIN = 1.0 / 3;
 
-  /** Of a prefix's transactions, so many must need all of it, and not just a longer one. */
-  private static final double EXACT_SHARE_MIN = 0.1;
+  /** Of the transactions, so many must use a prefix. */
+  private static final double PREFIX_SHARE_MIN = 0.05;
 
-  private static final int PREFIXES_MAX = 32;
-  private static final String DELIMITERS = ":._-/|#";
+  private static final int HOT_KEYS_MAX = 32;
 
-  private record Crossing(long second, ByteString prefix, List<Key> keys, int weight) {}
+  private record Crossing(long second, List<ByteString> keys, List<ByteString> stems, int weight) {}
 
   /**
-   * @param hotKey the key that most of its transactions use
+   * @param prefixes should share a home
+   * @param hotKey the key that most of their transactions use
    */
-  public record Candidate(ByteString prefix, Key hotKey, String reason) {}
+  public record Candidate(List<ByteString> prefixes, ByteString hotKey, String reason) {}
 
   private final Deque<Crossing> window = new ArrayDeque<>();
   private long second;
@@ -48,90 +46,84 @@ public final class GroupLearner {
     for (Reservoir.Sample<List<Key>> sample : samples) {
       for (List<Key> used : sample.items()) {
         // Scripts pass an empty name for a key that they do not need.
-        List<Key> keys = used.stream().filter(key -> key.length() > 0).distinct().toList();
-        ByteString prefix = commonPrefix(keys);
-        if (!prefix.isEmpty()) {
-          window.add(new Crossing(second, prefix, keys, sample.weight()));
+        List<ByteString> keys =
+            used.stream()
+                .filter(key -> key.length() > 0)
+                .map(key -> ByteString.copyFrom(key.bytes()))
+                .distinct()
+                .toList();
+        // An application that uses hash tags has chosen its groups itself.
+        if (keys.size() > 1 && used.stream().noneMatch(GroupLearner::hasHashTag)) {
+          window.add(new Crossing(second, keys, KeyStems.of(keys), sample.weight()));
         }
       }
     }
   }
 
-  /**
-   * It ends with a delimiter, or is one of the keys. An application that uses hash tags has chosen
-   * its groups itself.
-   */
-  static ByteString commonPrefix(List<Key> keys) {
-    if (keys.size() < 2
-        || keys.stream().anyMatch(key -> HashSlot.hashedFrom(key.bytes(), 0, key.length()) > 0)) {
-      return ByteString.EMPTY;
-    }
-    byte[] shortest = Collections.min(keys, Comparator.comparingInt(Key::length)).bytes();
-    int length = Math.min(shortest.length, LayoutOrders.PREFIX_BYTES_MAX);
-    for (Key key : keys) {
-      int differs = Arrays.mismatch(shortest, key.bytes());
-      length = differs < 0 ? length : Math.min(length, differs);
-    }
-    boolean whole =
-        length == shortest.length
-            && keys.stream()
-                .allMatch(
-                    key ->
-                        key.length() == shortest.length
-                            || isDelimiter(key.bytes()[shortest.length]));
-    while (!whole && length > 0 && !isDelimiter(shortest[length - 1])) {
-      length--;
-    }
-    return ByteString.copyFrom(shortest, 0, length);
+  private static boolean hasHashTag(Key key) {
+    return HashSlot.hashedFrom(key.bytes(), 0, key.length()) > 0;
   }
 
-  private static boolean isDelimiter(byte character) {
-    return DELIMITERS.indexOf(character) >= 0;
-  }
-
-  /** The shortest prefix comes first. */
+  /** The one with the busiest key comes first. */
   public List<Candidate> candidates() {
-    Map<ByteString, Integer> exact = new LinkedHashMap<>();
-    window.forEach(crossing -> exact.merge(crossing.prefix(), crossing.weight(), Integer::sum));
-    return exact.entrySet().stream()
+    Map<ByteString, Long> uses = new LinkedHashMap<>();
+    for (Crossing each : window) {
+      each.keys().forEach(key -> uses.merge(key, (long) each.weight(), Long::sum));
+    }
+    List<Candidate> found = new ArrayList<>();
+    uses.entrySet().stream()
+        .filter(each -> each.getValue() >= HOT_KEY_SHARE_MIN * TRANSACTIONS_MIN)
         .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-        .limit(PREFIXES_MAX)
-        .flatMap(each -> judge(each.getKey(), each.getValue()).stream())
-        .sorted(Comparator.comparingInt(candidate -> candidate.prefix().size()))
-        .toList();
+        .limit(HOT_KEYS_MAX)
+        .map(Map.Entry::getKey)
+        .forEachOrdered(
+            key -> {
+              if (found.stream().noneMatch(other -> covers(other.prefixes(), key))) {
+                judge(key).ifPresent(found::add);
+              }
+            });
+    return found;
   }
 
-  private Optional<Candidate> judge(ByteString prefix, int exact) {
-    List<Crossing> under =
-        window.stream().filter(crossing -> crossing.prefix().startsWith(prefix)).toList();
-    double count = under.stream().mapToLong(Crossing::weight).sum();
-    if (count < PER_SECOND_MIN * WINDOW_SECONDS
-        || exact < EXACT_SHARE_MIN * count
-        || under.stream().mapToLong(Crossing::second).distinct().count() < BUSY_SECONDS_MIN) {
+  /** Counts the transactions of a key, and all others that share a prefix with those. */
+  private Optional<Candidate> judge(ByteString hotKey) {
+    List<Crossing> own = window.stream().filter(each -> each.keys().contains(hotKey)).toList();
+    List<ByteString> ownPrefixes = prefixesOf(own);
+    List<Crossing> related =
+        window.stream()
+            .filter(each -> each.keys().stream().anyMatch(key -> covers(ownPrefixes, key)))
+            .toList();
+    double count = count(related);
+    double share = count(own) / count;
+    if (count < TRANSACTIONS_MIN
+        || share < HOT_KEY_SHARE_MIN
+        || related.stream().mapToLong(Crossing::second).distinct().count() < BUSY_SECONDS_MIN) {
       return Optional.empty();
     }
-    Map.Entry<Key, Integer> hottest = hottest(under);
-    // A queue under a longer prefix must not vouch for random pairs beside it.
-    int exactUses =
-        hottest(under.stream().filter(each -> each.prefix().equals(prefix)).toList()).getValue();
-    double share = hottest.getValue() / count;
-    return share < HOT_KEY_SHARE_MIN || exactUses < HOT_KEY_SHARE_MIN * exact
+    List<ByteString> prefixes = prefixesOf(related);
+    return prefixes.contains(ByteString.EMPTY) || !covers(prefixes, hotKey)
         ? Optional.empty()
         : Optional.of(
             new Candidate(
-                prefix,
-                hottest.getKey(),
+                prefixes,
+                hotKey,
                 Math.round(count / WINDOW_SECONDS)
-                    + " transactions a second crossed segments under this prefix, and "
+                    + " transactions a second crossed segments, and "
                     + Math.round(100 * share)
                     + "% of them used one key."));
   }
 
-  private static Map.Entry<Key, Integer> hottest(List<Crossing> crossings) {
-    Map<Key, Integer> uses = new LinkedHashMap<>();
-    for (Crossing each : crossings) {
-      each.keys().forEach(key -> uses.merge(key, each.weight(), Integer::sum));
-    }
-    return Collections.max(uses.entrySet(), Map.Entry.comparingByValue());
+  private static List<ByteString> prefixesOf(List<Crossing> crossings) {
+    KeyStems stems = new KeyStems();
+    crossings.forEach(each -> stems.add(each.stems(), each.weight()));
+    return stems.prefixes(PREFIX_SHARE_MIN * count(crossings));
+  }
+
+  private static boolean covers(List<ByteString> prefixes, ByteString key) {
+    return prefixes.stream().anyMatch(key::startsWith);
+  }
+
+  private static double count(List<Crossing> crossings) {
+    return crossings.stream().mapToDouble(Crossing::weight).sum();
   }
 }

@@ -4,17 +4,23 @@ import com.google.protobuf.ByteString;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.observe.DatabaseKey;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.keyspace.CommandView;
+import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.Steps;
+import io.starling.node.transaction.proto.TransactionProto.ExportKeys;
 import io.starling.node.transaction.proto.TransactionProto.KeyBatch;
+import io.starling.node.transaction.proto.TransactionProto.Member;
 import io.starling.node.transaction.proto.TransactionProto.Stage;
 import io.starling.node.transaction.proto.TransactionProto.Stages;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,6 +42,7 @@ final class LayoutLock {
   private final SegmentLayout next;
   private @Nullable KeyExport export;
   private long digest;
+  private long importedBytes;
 
   LayoutLock(CommandView view, ByteString next) {
     this.segment = view.segment();
@@ -75,8 +82,8 @@ final class LayoutLock {
   /**
    * @param stage takes the pages of this segment's log
    */
-  Reply exportBatch(CommandView view, int number, Consumer<Stage> stage) {
-    if (export == null || !export.begin(number)) {
+  Reply exportBatch(CommandView view, ExportKeys step, Consumer<Stage> stage) {
+    if (export == null || !export.begin(step.getBatch())) {
       return StepStatus.LOST.reply();
     }
     KeyExport.Batch batch = export.read(view);
@@ -92,11 +99,36 @@ final class LayoutLock {
             .setDigest(digest)
             .setKeys(batch.keys())
             .setLast(batch.last())
+            .addAllSourceMembers(step.getKeys().getAutomatic() ? membersOf(view) : List.of())
             .build()
             .toByteArray());
   }
 
-  Reply importBatch(KeyBatch batch, Consumer<Stage> stage) {
+  private static List<Member> membersOf(CommandView view) {
+    return view.primary().members().stream()
+        .map(node -> Member.newBuilder().setHigh(node.high()).setLow(node.low()).build())
+        .toList();
+  }
+
+  /** All batches count, since the staged keys take more room once they are applied. */
+  private void requireHeadroom(CommandView view, KeyBatch batch) {
+    importedBytes += batch.getLength() + (long) batch.getKeys() * MovingKeys.ENTRY_BYTES;
+    List<NodeId> sourceMembers =
+        batch.getSourceMembersList().stream()
+            .map(node -> new NodeId(node.getHigh(), node.getLow()))
+            .toList();
+    if (!view.primary().hasHeadroom(importedBytes, sourceMembers)) {
+      throw new RefusedException(ErrorCode.OOM, LayoutChange.NO_ROOM);
+    }
+    if (batch.getLast()) {
+      view.primary().takeHeadroom(importedBytes, sourceMembers);
+    }
+  }
+
+  Reply importBatch(CommandView view, KeyBatch batch, Consumer<Stage> stage) {
+    if (batch.getSourceMembersCount() > 0) {
+      requireHeadroom(view, batch);
+    }
     byte[] bytes;
     try {
       bytes =

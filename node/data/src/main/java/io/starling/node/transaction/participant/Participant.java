@@ -240,12 +240,13 @@ public final class Participant {
     if (heads != null) {
       layout.beginExport(view, heads, export.getStepBytes());
     }
-    return layout.exportBatch(view, export.getBatch(), pages -> addStaged(view, grant, pages));
+    return layout.exportBatch(view, export, pages -> addStaged(view, grant, pages));
   }
 
   private Reply importKeys(CommandView view, Grant grant, KeyBatch batch) {
     renew(grant, batch.getHoldMillis());
-    return required(grant.layout()).importBatch(batch, pages -> addStaged(view, grant, pages));
+    return required(grant.layout())
+        .importBatch(view, batch, pages -> addStaged(view, grant, pages));
   }
 
   private static void installLayout(CommandView view, Grant grant) {

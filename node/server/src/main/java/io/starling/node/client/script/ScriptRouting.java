@@ -31,7 +31,7 @@ final class ScriptRouting {
 
   /**
    * Runs on grouped keys are counted under names of their own: until the group is formed, most
-   * leave.
+   * leave. They may also need other groups of its home, so each new one starts the count again.
    */
   private static final String IN_GROUP = " in a group";
 
@@ -75,7 +75,11 @@ final class ScriptRouting {
     } else if (isGrouped(layout, firstKey) && !locality.staysLocal(name, firstKey)) {
       boolean formed = SegmentLayout.isFormed(Objects.requireNonNull(layout.groupOf(firstKey)));
       runInGroup(
-          connection, command, name + (formed ? IN_GROUP : IN_PARTIAL_GROUP), arguments, reply);
+          connection,
+          command,
+          name + (formed ? IN_GROUP + layout.formedGroups() : IN_PARTIAL_GROUP),
+          arguments,
+          reply);
     } else {
       connection.route(
           command,
