@@ -490,6 +490,13 @@
                 </transformers>
                 <filters>
                   <filter>
+                    <!-- The storage module replaces this class, which does not load on JDK 26. -->
+                    <artifact>net.openhft:chronicle-map</artifact>
+                    <excludes>
+                      <exclude>net/openhft/chronicle/hash/impl/util/CleanerUtils.class</exclude>
+                    </excludes>
+                  </filter>
+                  <filter>
                     <artifact>*:*</artifact>
                     <excludes>
                       <exclude>META-INF/*.SF</exclude>

@@ -9,6 +9,8 @@
 # A cache is used with `-XX:AOTCache=FILE $cache_options`, if `supports_cache`.
 
 java_min=21
+# The release that the tests and benchmarks run on.
+java_tested=25
 
 # The JVM ignores a cache that another JDK made, or with other options, and need not log that. It does not check that the
 # processor can run the machine code in a cache (JDK-8388703), so none is stored or used: an image moves between machines.
@@ -33,9 +35,8 @@ read_feature() {
   feature=${feature:-0}
 }
 
-# Sets `jdk` and `jdk_feature`: JAVA_HOME if it will do, otherwise the newest one found.
+# Sets `jdk` and `jdk_feature`: JAVA_HOME if it will do, otherwise the best one found.
 find_jdk() {
-  jdk='' jdk_feature=0
   if [ -n "${JAVA_HOME:-}" ]; then
     read_feature "$JAVA_HOME"
     if [ "$feature" -ge "$java_min" ]; then
@@ -43,13 +44,27 @@ find_jdk() {
       return
     fi
   fi
-  for candidate in \
+  choose_jdk \
     "$(java_home_of_path)" /usr/lib/jvm/* /usr/java/* /opt/* /opt/java/* /usr/local/openjdk* \
     "${HOME:-/nonexistent}"/.sdkman/candidates/java/* "${HOME:-/nonexistent}"/.jdks/* \
-    /Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
+    /Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
+}
+
+# The same among the given folders: the tested release, or else the nearest older one that will do, or else the nearest
+# newer one. A new release may remove JDK internals that the storage library uses.
+choose_jdk() {
+  jdk='' jdk_feature=0 best_rank=0
+  for candidate; do
     read_feature "$candidate"
-    if [ "$feature" -gt "$jdk_feature" ]; then
-      jdk=$candidate jdk_feature=$feature
+    if [ "$feature" -gt "$java_tested" ]; then
+      rank=$((1000 - feature))
+    elif [ "$feature" -ge "$java_min" ]; then
+      rank=$((1000 + feature))
+    else
+      rank=$feature
+    fi
+    if [ "$rank" -gt "$best_rank" ]; then
+      jdk=$candidate jdk_feature=$feature best_rank=$rank
     fi
   done
 }
@@ -64,10 +79,10 @@ require_jdk() {
   find_jdk
   if [ "$jdk_feature" -lt "$java_min" ]; then
     say "No JDK $java_min or later was found (newest: ${jdk:-none})."
-    say "Install one, for example:"
-    say "  Debian 13, Ubuntu   apt-get install openjdk-21-jdk-headless"
-    say "  Fedora, RHEL        dnf install java-21-openjdk-devel"
-    say "  macOS               brew install openjdk"
+    say "Install one, preferably $java_tested. For example:"
+    say "  Debian 13, Ubuntu   apt-get install openjdk-$java_tested-jdk-headless"
+    say "  Fedora, RHEL        dnf install java-$java_tested-openjdk-devel"
+    say "  macOS               brew install --cask temurin@$java_tested"
     say "  anywhere            https://adoptium.net (Temurin), then set JAVA_HOME to its folder"
     say "A runtime (JRE) is not enough: it must contain bin/javac."
     exit 1

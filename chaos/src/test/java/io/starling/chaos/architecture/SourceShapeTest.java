@@ -45,6 +45,9 @@ class SourceShapeTest {
   void noNameSaysThatTheWordWasNotFound() {
     List<Path> hollow =
         SourceTree.files().stream()
+            // A replacement for a library's class cannot choose its name.
+            .filter(
+                file -> !file.endsWith("net/openhft/chronicle/hash/impl/util/CleanerUtils.java"))
             .filter(file -> HOLLOW_NAME.matcher(file.toString()).matches())
             .toList();
     assertEquals(List.of(), hollow);

@@ -3,6 +3,7 @@ package io.starling.node.cli;
 import io.starling.node.input.InputException;
 import io.starling.node.server.StartRefusedException;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
@@ -55,5 +56,16 @@ final class PlainFailures implements IParameterExceptionHandler, IExecutionExcep
     }
     err.flush();
     return ExitCode.SOFTWARE;
+  }
+
+  /** Reports an error, which the parser does not pass to its handlers. */
+  static void report(Error fatal, PrintStream err) {
+    fatal.printStackTrace(err);
+    err.println("Fatal error on Java " + Runtime.version() + ": " + fatal);
+    if (fatal instanceof LinkageError) {
+      err.println(
+          "The installation is damaged, or this JDK is not supported."
+              + " Set JAVA_HOME to one that docs/operate/platforms.md lists.");
+    }
   }
 }

@@ -57,7 +57,15 @@ public final class Starling implements Runnable {
     // Building the parsers of all commands is a large part of a small import, or of a restart.
     String first = arguments.length > 0 ? arguments[0] : "";
     boolean alone = first.equals("import") || first.equals("node");
-    System.exit(commandLine(name -> !alone || name.equals(first)).execute(arguments));
+    int exitCode = CommandLine.ExitCode.SOFTWARE;
+    try {
+      exitCode = commandLine(name -> !alone || name.equals(first)).execute(arguments);
+    } catch (Error fatal) {
+      PlainFailures.report(fatal, System.err);
+    } finally {
+      // Without this, the threads of a node that has half started would keep the process alive.
+      System.exit(exitCode);
+    }
   }
 
   /** The parser with every command that is on the class path. */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Something that a loop is to do, while another thread waits for it. */
 public final class Turn {
   private final CountDownLatch done = new CountDownLatch(1);
-  private final AtomicReference<@Nullable RuntimeException> failure = new AtomicReference<>();
+  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
   private Turn() {}
 
@@ -27,7 +27,7 @@ public final class Turn {
   private void take(Runnable task) {
     try {
       task.run();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       failure.set(e);
     } finally {
       done.countDown();
@@ -73,9 +73,12 @@ public final class Turn {
   }
 
   private void rethrow() {
-    RuntimeException thrown = failure.get();
-    if (thrown != null) {
-      throw thrown;
+    Throwable thrown = failure.get();
+    if (thrown instanceof Error error) {
+      throw error;
+    }
+    if (thrown instanceof RuntimeException exception) {
+      throw exception;
     }
   }
 }

@@ -4,6 +4,7 @@ import io.starling.node.platform.OldGarbage;
 import io.starling.node.platform.Scheduling;
 import io.starling.node.platform.Umask;
 import io.starling.node.settings.NodeSettings;
+import io.starling.storage.chronicle.ChronicleRuntime;
 import java.util.Optional;
 
 /** Checks and tunes this process, and starts a {@link Node} in it. */
@@ -14,6 +15,7 @@ public final class NodeProcessLauncher {
   public static RunningNode start(NodeSettings settings) throws StartRefusedException {
     Prerequisites.check();
     Prerequisites.chooseNativeDirectory(settings.data().directory());
+    ChronicleRuntime.chooseUnmapping();
     Umask.excludeOthers();
     Optional<Scheduling> scheduling = Scheduling.ofThisProcess();
     scheduling.ifPresent(Scheduling::lowerCompiler);

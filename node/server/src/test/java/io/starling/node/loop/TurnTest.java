@@ -49,6 +49,19 @@ class TurnTest {
     assertEquals(failure, assertThrows(RuntimeException.class, () -> turn.awaitAtMost(1)));
   }
 
+  @Test
+  void throwsAnErrorOfTheLoopToo() {
+    List<Runnable> tasks = new ArrayList<>();
+    Turn turn =
+        Turn.in(
+            tasks::add,
+            () -> {
+              throw new NoClassDefFoundError("as the test wants it");
+            });
+    tasks.forEach(Runnable::run);
+    assertThrows(NoClassDefFoundError.class, () -> turn.await(1, this::never));
+  }
+
   private void never() {
     assertTrue(false, "it was done at once");
   }
