@@ -152,12 +152,6 @@ public final class TimeLapseCommand extends ScenarioCommand {
     }
   }
 
-  private void require(boolean holds, String what) {
-    if (!holds) {
-      throw usageError(what);
-    }
-  }
-
   private static Load fromMidnight(Load recorded) {
     long dayMillis = 1_000L * PlayedLoad.DAY_SECONDS;
     long early = Math.floorMod(-recorded.startMillis(), dayMillis) / recorded.stepMillis();

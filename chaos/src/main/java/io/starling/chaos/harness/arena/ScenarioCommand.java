@@ -1,7 +1,9 @@
 package io.starling.chaos.harness.arena;
 
+import io.starling.chaos.harness.process.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Stack;
@@ -37,6 +39,30 @@ public abstract class ScenarioCommand implements Callable<Integer> {
     return report.print(spec, verdict);
   }
 
+  /** A run that puts its data and logs in a directory. */
+  protected interface DirectoryRun<V extends Verdict> {
+    V in(Path directory) throws IOException, InterruptedException;
+  }
+
+  /** Keeps the directory, and says where it is, if that is asked for or the run does not pass. */
+  protected final <V extends Verdict> V inTemporaryDirectory(
+      String prefix, boolean keep, DirectoryRun<V> run) throws IOException, InterruptedException {
+    TemporaryDirectory directory = TemporaryDirectory.create(prefix);
+    boolean passed = false;
+    try {
+      V result = run.in(directory.path());
+      passed = result.held();
+      return result;
+    } finally {
+      if (passed && !keep) {
+        directory.close();
+      } else {
+        directory.keep();
+        progress().println("Data and logs are in " + directory.path());
+      }
+    }
+  }
+
   /** Rejects arguments between {@code chaos} and a subcommand, because they would be ignored. */
   static final class NameComesFirst implements IParameterPreprocessor {
     @Override
@@ -56,6 +82,12 @@ public abstract class ScenarioCommand implements Callable<Integer> {
 
   protected final ParameterException usageError(String message) {
     return new ParameterException(spec.commandLine(), message);
+  }
+
+  protected final void require(boolean valid, String message) {
+    if (!valid) {
+      throw usageError(message);
+    }
   }
 
   /**

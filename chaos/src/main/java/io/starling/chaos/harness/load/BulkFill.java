@@ -7,11 +7,9 @@ import io.starling.node.bench.Bench;
 import io.starling.storage.id.HashSlot;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -35,38 +33,8 @@ public final class BulkFill {
 
   private BulkFill() {}
 
-  private interface BatchAction {
-    void accept(UnifiedJedis client, byte[][] pairs) throws IOException, InterruptedException;
-  }
-
   /** Returns when every key has been acknowledged. The servers must speak Redis Cluster. */
   public static void run(ClusterUnderTest servers, int keys, int valueBytes)
-      throws IOException, InterruptedException {
-    forEachBatch(servers, keys, valueBytes, BulkFill::write);
-  }
-
-  /** Reads back what {@link #run} stored, and counts the keys that are missing or differ. */
-  public static long countWrong(ClusterUnderTest servers, int keys, int valueBytes)
-      throws IOException, InterruptedException {
-    AtomicLong wrong = new AtomicLong();
-    forEachBatch(
-        servers,
-        keys,
-        valueBytes,
-        (client, pairs) -> {
-          byte[][] names = new byte[pairs.length / 2][];
-          Arrays.setAll(names, i -> pairs[2 * i]);
-          List<byte[]> values = client.mget(names);
-          wrong.addAndGet(
-              IntStream.range(0, names.length)
-                  .filter(i -> !Arrays.equals(pairs[2 * i + 1], values.get(i)))
-                  .count());
-        });
-    return wrong.get();
-  }
-
-  private static void forEachBatch(
-      ClusterUnderTest servers, int keys, int valueBytes, BatchAction action)
       throws IOException, InterruptedException {
     List<IntStream.Builder> bySlot =
         Stream.generate(IntStream::builder).limit(HashSlot.COUNT).toList();
@@ -92,7 +60,7 @@ public final class BulkFill {
             int slot = task % THREADS * (HashSlot.COUNT / THREADS) + task / THREADS;
             int[] numbers = bySlot.get(slot).build().toArray();
             for (int from = 0; from < numbers.length; from += BATCH_KEYS) {
-              action.accept(client, batch(numbers, from, valueBytes));
+              write(client, batch(numbers, from, valueBytes));
             }
           });
     }

@@ -1,121 +1,74 @@
 package io.starling.chaos.scenario.scaling;
 
-import io.starling.chaos.harness.process.Address;
-import io.starling.chaos.harness.process.ClusterUnderTest;
-import io.starling.chaos.harness.process.HostCommand;
-import io.starling.chaos.harness.process.OwnProgram;
-import io.starling.chaos.harness.process.ProcessorLimit;
-import io.starling.chaos.harness.process.ServerProcess;
-import io.starling.chaos.harness.process.ServerUnderTest;
+import io.starling.chaos.harness.arena.QuotaCluster;
 import io.starling.chaos.harness.process.StarlingNode;
-import io.starling.node.admin.AdminClient;
-import io.starling.node.settings.HostAndPort;
+import io.starling.chaos.harness.traffic.ClosedLoop;
+import io.starling.chaos.harness.traffic.PipelinedClient;
+import io.starling.chaos.harness.traffic.VersionedKeys;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Three nodes and a spare, each in its own cgroup. Their settings are the defaults, except for
- * times.
- */
+/** Three nodes, a spare and their client. The settings are the defaults, except for times. */
 final class ReplayCluster implements AutoCloseable {
   static final int NODES_MAX = 4;
+  static final double WRITE_SHARE = 0.05;
 
-  /** The quota while loading and checking. The JVM sizes itself as it does for any smaller one. */
-  static final double SETUP_CORES = 1;
+  private static final int VALUE_BYTES = 100;
 
   /**
-   * What a JVM under the quota needs to start and warm up. Unlike the trace, this is not sped up.
+   * What a node under the quota needs to start, warm itself up and take its roles. Unlike the
+   * trace, this is not sped up. The advice adds the time to copy the data.
    */
-  private static final Duration LEAD = Duration.ofSeconds(30);
-
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration LEAD = Duration.ofSeconds(60);
 
   private final Path directory;
-  private final List<ServerUnderTest> nodes;
-  private final ClusterUnderTest cluster;
-  private final List<ProcessorLimit> quotas = new ArrayList<>();
+  private final QuotaCluster nodes;
+  private final PipelinedClient client;
   private @Nullable AutoscalerProcess autoscaler;
 
-  ReplayCluster(Path directory, Duration forecastHorizon) throws IOException, InterruptedException {
+  ReplayCluster(Path directory, int keys, Duration forecastHorizon)
+      throws IOException, InterruptedException {
     this.directory = directory;
-    StarlingNode.Program program =
-        StarlingNode.Program.own()
-            .withFlags(
-                List.of(
-                    "--scale-lead-time=" + LEAD.toSeconds() + "s",
-                    "--forecast-horizon=" + forecastHorizon.toSeconds() + "s"));
-    nodes = StarlingNode.servers(program, Collections.nCopies(NODES_MAX, "127.0.0.1"), directory);
-    cluster = ClusterUnderTest.start(nodes, /* first= */ 0, null, TIMEOUT);
+    List<String> flags =
+        List.of(
+            "--scale-lead-time=" + LEAD.toSeconds() + "s",
+            "--forecast-horizon=" + forecastHorizon.toSeconds() + "s");
+    nodes = new QuotaCluster(directory, NODES_MAX, flags);
+    client =
+        new PipelinedClient(nodes.seed(), new VersionedKeys(IntStream.range(0, keys), VALUE_BYTES));
   }
 
-  /** Starts all nodes but the spare. */
+  /** Starts all nodes but the spare, and stores the keys. */
   void start() throws IOException, InterruptedException {
-    for (ServerProcess process : cluster.processes()) {
-      String name = "starling-" + ProcessHandle.current().pid() + "-" + process.server().name();
-      quotas.add(ProcessorLimit.create(name, SETUP_CORES));
-      process.machine().limit(quotas.getLast());
-    }
-    for (ServerProcess process : cluster.processes().subList(0, NODES_MAX - 1)) {
-      cluster.join(process, TIMEOUT);
-    }
-    cluster.awaitReady(TIMEOUT);
+    nodes.start(NODES_MAX - 1);
+    ClosedLoop.fill(client);
   }
 
-  ClusterUnderTest servers() {
-    return cluster;
+  /** The spare is the last. */
+  QuotaCluster nodes() {
+    return nodes;
   }
 
-  AdminClient admin() {
-    Address first = StarlingNode.admin(nodes.getFirst());
-    return new AdminClient(new HostAndPort(first.host(), first.port()));
+  PipelinedClient client() {
+    return client;
   }
 
   int spareAdminPort() {
-    return StarlingNode.admin(nodes.getLast()).port();
-  }
-
-  void setQuota(double cores) throws IOException {
-    for (ProcessorLimit quota : quotas) {
-      quota.change(cores);
-    }
-  }
-
-  /** The CPU time of each node so far. The spare is the last. */
-  long[] cpuMillis() throws IOException {
-    long[] millis = new long[NODES_MAX];
-    for (int node = 0; node < NODES_MAX; node++) {
-      millis[node] = quotas.get(node).cpuMillis();
-    }
-    return millis;
-  }
-
-  /** Runs {@code starling history import} on a series of request rates. */
-  void importHistory(String csv) throws IOException {
-    Path file = Files.writeString(directory.resolve("history.csv"), csv);
-    List<String> command =
-        new ArrayList<>(List.of(OwnProgram.java().toString(), "-XX:TieredStopAtLevel=1"));
-    command.addAll(OwnProgram.entry());
-    command.addAll(
-        List.of(
-            "history", "import", file.toString(), "--total=rate", "--admin=" + admin().address()));
-    Files.writeString(
-        directory.resolve("import.log"), HostCommand.run(TIMEOUT, command.toArray(String[]::new)));
+    return StarlingNode.admin(nodes.nodes().getLast()).port();
   }
 
   void startAutoscaler() throws IOException {
     autoscaler =
         new AutoscalerProcess(
             directory,
-            nodes.getFirst(),
-            nodes.getLast(),
-            quotas.getLast().prefix(),
+            nodes.nodes().getFirst(),
+            nodes.nodes().getLast(),
+            nodes.quotaPrefix(NODES_MAX - 1),
             "--max=" + NODES_MAX,
             "--interval=2s");
   }
@@ -129,12 +82,11 @@ final class ReplayCluster implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (cluster) {
+    try (nodes;
+        client) {
       if (autoscaler != null) {
         autoscaler.close();
       }
-    } finally {
-      quotas.forEach(ProcessorLimit::close);
     }
   }
 }

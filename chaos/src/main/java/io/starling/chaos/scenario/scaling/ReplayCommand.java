@@ -1,20 +1,19 @@
 package io.starling.chaos.scenario.scaling;
 
+import io.starling.chaos.harness.arena.QuotaCluster;
 import io.starling.chaos.harness.arena.ScenarioCommand;
-import io.starling.chaos.harness.process.ProcessorLimit;
-import io.starling.chaos.harness.process.TemporaryDirectory;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.Span;
 import io.starling.node.cli.TableOptions;
 import io.starling.node.cli.series.Load;
 import io.starling.node.cli.series.LoadOptions;
+import io.starling.node.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,15 +27,17 @@ import picocli.CommandLine.Parameters;
     name = "replay",
     header = "Replay the busiest hours of a trace, with and without autoscaling.",
     description = {
-      "%nRuns one cluster per policy, in turn, for about five minutes each. Every node has a"
+      "%nRuns one cluster per policy, in turn, for about six minutes each. Every node has a"
           + " cgroup CPU quota (requires root) and default settings, except for times. The replay"
-          + " runs from three hours before the highest sample until half an hour after it.",
+          + " runs from 150 minutes before the highest sample until 15 minutes after it.",
       "%nPolicies: static (three nodes), reactive (`starling autoscale` may add a fourth; no history),"
           + " predictive (the same, with the earlier days imported as history).",
-      "%nExits with 0 only if no write was lost, the static cluster was overloaded, and the"
+      "%nExits with 0 only if no write was lost, the static cluster failed requests, and the"
           + " predictive one filled a node before the peak."
     })
 public final class ReplayCommand extends ScenarioCommand {
+  private static final int DRY_RUN_PEAK_RATE = 28_000;
+
   @Parameters(paramLabel = "FILE", description = "Total load over more than a day: CSV or .gz.")
   private Path file = Path.of("");
 
@@ -51,13 +52,15 @@ public final class ReplayCommand extends ScenarioCommand {
       names = "--speed",
       paramLabel = "TIMES",
       description = "Replay speed, 1 to 3600. Default: ${DEFAULT-VALUE}.")
-  private int speed = 72;
+  private int speed = 36;
 
   @Option(
       names = "--peak-rate",
       paramLabel = "N",
-      description = "Requests per second at the peak. Default: ${DEFAULT-VALUE}.")
-  private int peakRate = 28_000;
+      description =
+          "Requests per second at the peak. Default: 1.2 times what three nodes are measured to"
+              + " serve, or 28000 with --dry-run.")
+  private @Nullable Integer peakRate;
 
   @Option(
       names = "--keys",
@@ -75,7 +78,15 @@ public final class ReplayCommand extends ScenarioCommand {
       names = "--warm-up",
       paramLabel = "SECONDS",
       description = "Unmeasured replay of the preceding load. Default: ${DEFAULT-VALUE}.")
-  private int warmUpSeconds = 60;
+  private int warmUpSeconds = 45;
+
+  @Option(
+      names = "--resume",
+      paramLabel = "REPORT",
+      description =
+          "Add to the --json output of an earlier run with the same trace and options: use its peak"
+              + " rate, and run only the policies that it lacks.")
+  private @Nullable Path resumed;
 
   @Option(names = "--keep", description = "Keep data and logs even if the run passes.")
   private boolean keep;
@@ -104,12 +115,17 @@ public final class ReplayCommand extends ScenarioCommand {
   @Override
   public Integer call() throws IOException, InterruptedException, CommandFailedException {
     require(speed >= 1 && speed <= 3_600, "--speed must be from 1 to 3600");
-    require(peakRate >= 100 && peakRate <= 1_000_000, "--peak-rate must be from 100 to 1000000");
+    require(
+        peakRate == null || (peakRate >= 100 && peakRate <= 1_000_000),
+        "--peak-rate must be from 100 to 1000000");
     require(keys >= 1 && keys <= 50_000_000, "--keys must be from 1 to 50000000");
     require(cores >= 0.5 && cores <= 4, "--cores must be from 0.5 to 4");
     require(warmUpSeconds >= 1 && warmUpSeconds <= 3_600, "--warm-up must be from 1 to 3600");
     require(!policies.isEmpty(), "--policy needs at least one name");
-    ReplayTrace trace = readTrace();
+    Load load = readLoad();
+    ReplayReport earlier = resumed == null ? null : readReport(resumed);
+    Integer rate = earlier == null ? peakRate : Integer.valueOf(earlier.peakRate());
+    ReplayTrace trace = trace(load, Objects.requireNonNullElse(rate, DRY_RUN_PEAK_RATE));
     if (dryRun) {
       List<Long> rates =
           IntStream.rangeClosed(0, trace.seconds())
@@ -123,54 +139,82 @@ public final class ReplayCommand extends ScenarioCommand {
               .collect(Collectors.joining("\n", "second,rate\n", "")));
       return 0;
     }
-    Optional<String> obstacle = ProcessorLimit.obstacle();
-    if (obstacle.isPresent()) {
-      throw new CommandFailedException("cannot set CPU quotas on this machine: " + obstacle.get());
+    List<ReplayPolicy> missing =
+        policies.stream().distinct().filter(each -> earlier == null || !earlier.has(each)).toList();
+    if (earlier != null && missing.isEmpty()) {
+      return print(earlier);
     }
+    QuotaCluster.requireQuotas();
     return print(
-        run(new ReplayRun.Plan(trace, keys, cores / ReplayCluster.NODES_MAX, warmUpSeconds)));
+        inTemporaryDirectory(
+            "starling-replay",
+            keep,
+            directory ->
+                run(
+                    load,
+                    earlier == null ? begin(trace, directory) : earlier,
+                    missing,
+                    directory)));
   }
 
-  private ReplayReport run(ReplayRun.Plan plan) throws IOException, InterruptedException {
-    TemporaryDirectory directory = TemporaryDirectory.create("starling-replay");
-    boolean passed = false;
-    try {
-      List<ReplayReport.Row> rows = new ArrayList<>();
-      for (ReplayPolicy policy : policies.stream().distinct().toList()) {
-        rows.add(
-            new ReplayRun(plan, policy, progress())
-                .run(Files.createDirectory(directory.path().resolve(policy.toString()))));
-      }
-      ReplayReport result =
-          new ReplayReport(plan.trace().seconds(), plan.trace().peakSecond(), rows);
-      passed = result.held();
-      return result;
-    } finally {
-      if (passed && !keep) {
-        directory.close();
-      } else {
-        directory.keep();
-        progress().println("Data and logs are in " + directory.path());
-      }
+  private ReplaySettings settings() {
+    return new ReplaySettings(speed, keys, cores, warmUpSeconds);
+  }
+
+  /** A report without policies. The times of a trace do not depend on its rate. */
+  private ReplayReport begin(ReplayTrace trace, Path directory)
+      throws IOException, InterruptedException {
+    int rate =
+        peakRate == null
+            ? PeakRate.measure(
+                Files.createDirectory(directory.resolve("capacity")), settings(), progress())
+            : peakRate;
+    return new ReplayReport(trace.seconds(), trace.peakSecond(), rate, settings(), List.of());
+  }
+
+  private ReplayReport run(
+      Load load, ReplayReport begun, List<ReplayPolicy> missing, Path directory)
+      throws IOException, InterruptedException {
+    ReplayTrace trace = new ReplayTrace(load, speed, begun.peakRate());
+    ReplayReport result = begun;
+    for (ReplayPolicy policy : missing) {
+      Path own = Files.createDirectory(directory.resolve(policy.toString()));
+      result = result.with(new ReplayRun(trace, settings(), policy, progress()).run(own));
     }
+    return result;
   }
 
-  private ReplayTrace readTrace() throws IOException, CommandFailedException {
+  private ReplayReport readReport(Path json) throws IOException, CommandFailedException {
+    byte[] text = Files.readAllBytes(json);
+    ReplayReport earlier;
+    try {
+      earlier = Objects.requireNonNull(Json.read(ReplayReport.class, text));
+    } catch (IOException | RuntimeException malformed) {
+      throw new CommandFailedException(json + ": not the --json output of `chaos replay`");
+    }
+    require(
+        settings().equals(earlier.settings()),
+        "--resume needs the --speed, --keys, --cores and --warm-up of the earlier run");
+    require(
+        peakRate == null || peakRate == earlier.peakRate(),
+        "--peak-rate differs from that of the earlier run, " + earlier.peakRate());
+    return earlier;
+  }
+
+  private Load readLoad() throws IOException, CommandFailedException {
     List<Load> loads = LoadOptions.of(format, column, step, null).read(file);
     if (loads.size() != 1) {
       throw new CommandFailedException(
           file + ": expected one series of total load, found " + loads.size());
     }
-    try {
-      return new ReplayTrace(loads.getFirst(), speed, peakRate);
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailedException(file + ": " + e.getMessage());
-    }
+    return loads.getFirst();
   }
 
-  private void require(boolean valid, String message) {
-    if (!valid) {
-      throw usageError(message);
+  private ReplayTrace trace(Load load, int rate) throws CommandFailedException {
+    try {
+      return new ReplayTrace(load, speed, rate);
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailedException(file + ": " + e.getMessage());
     }
   }
 }

@@ -1,19 +1,27 @@
 package io.starling.chaos.scenario.scaling;
 
 import io.starling.chaos.harness.arena.Verdict;
+import io.starling.chaos.harness.traffic.SecondReport;
+import io.starling.chaos.harness.traffic.Timeline;
 import io.starling.node.text.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The result of {@code chaos replay}. Times are seconds from the start of the measurement. */
-public record ReplayReport(int seconds, int peakSecond, List<Row> policies) implements Verdict {
+/**
+ * The result of {@code chaos replay}. Times are seconds from the start of the measurement.
+ *
+ * @param peakRate requests per second
+ */
+public record ReplayReport(
+    int seconds, int peakSecond, int peakRate, ReplaySettings settings, List<Row> policies)
+    implements Verdict {
   /**
    * One cluster.
    *
    * @param orderedSecond null if no node was ordered
    * @param filledSecond null if no node was filled
-   * @param lostKeys preloaded or acknowledged, and missing or wrong at the end
+   * @param lostKeys were seen without an acknowledged write, or with a value never written
    */
   public record Row(
       String policy,
@@ -26,10 +34,21 @@ public record ReplayReport(int seconds, int peakSecond, List<Row> policies) impl
       @Nullable Integer orderedSecond,
       @Nullable Integer filledSecond,
       long acknowledgedWrites,
-      long lostKeys) {}
+      long lostKeys,
+      List<SecondReport> timeline) {}
 
   public ReplayReport {
     policies = List.copyOf(policies);
+  }
+
+  boolean has(ReplayPolicy policy) {
+    return policies.stream().anyMatch(row -> row.policy().equals(policy.toString()));
+  }
+
+  ReplayReport with(Row row) {
+    List<Row> all = new ArrayList<>(policies);
+    all.add(row);
+    return new ReplayReport(seconds, peakSecond, peakRate, settings, all);
   }
 
   @Override
@@ -46,8 +65,11 @@ public record ReplayReport(int seconds, int peakSecond, List<Row> policies) impl
       if (row.acknowledgedWrites() == 0) {
         failures.add(row.policy() + ": no write was acknowledged");
       }
-      if (row.policy().equals(ReplayPolicy.STATIC.toString()) && row.overloadedSeconds() == 0) {
-        failures.add("static: the cluster was never overloaded; raise --peak-rate");
+      if (row.policy().equals(ReplayPolicy.STATIC.toString()) && row.failed() == 0) {
+        failures.add("static: the cluster failed no request; raise --peak-rate");
+      }
+      if (!new Timeline(row.timeline()).clientKeptUp()) {
+        failures.add(row.policy() + ": the client lacked CPU time; lower --cores");
       }
       if (row.policy().equals(ReplayPolicy.PREDICTIVE.toString())
           && (row.filledSecond() == null || row.filledSecond() >= peakSecond)) {
@@ -89,9 +111,13 @@ public record ReplayReport(int seconds, int peakSecond, List<Row> policies) impl
     List<String> lines = new ArrayList<>();
     lines.add(table.toString());
     lines.add(
-        "%d s with the peak at %d s. Overloaded: a serving node used over %d %% of its quota. Slow: p99 over %d ms."
+        "%d s with a peak of %,d requests/s at %d s. Overloaded: a serving node used over %d %% of its quota. Slow: p99 over %d ms."
             .formatted(
-                seconds, peakSecond, ReplayScore.OVERLOADED_PERCENT, ReplayScore.SLOW_MILLIS));
+                seconds,
+                peakRate,
+                peakSecond,
+                ReplayScore.OVERLOADED_PERCENT,
+                SecondReport.SLOW_MILLIS));
     lines.addAll(failures());
     lines.add(result());
     return String.join("\n", lines);

@@ -1,8 +1,12 @@
 package io.starling.chaos.scenario.scaling;
 
-import io.starling.chaos.harness.load.BulkFill;
-import io.starling.chaos.harness.load.Latencies;
+import io.starling.chaos.harness.arena.QuotaCluster;
 import io.starling.chaos.harness.load.PacedLoad;
+import io.starling.chaos.harness.traffic.ClosedLoop;
+import io.starling.chaos.harness.traffic.LoadScore;
+import io.starling.chaos.harness.traffic.OpenLoop;
+import io.starling.chaos.harness.traffic.SecondReport;
+import io.starling.chaos.harness.traffic.Traffic;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -11,26 +15,32 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 
-/** Replays a trace to one cluster. */
+/** Replays a trace to one cluster. The trace has no keys, so all are equally popular. */
 final class ReplayRun {
   /** The quota applies for the last part of the warm-up, so that the nodes have measured it. */
   private static final int QUOTA_SECONDS = 10;
 
   private static final int PROGRESS_SECONDS = 5;
 
-  /** What all policies share. The quota is that of one node. */
-  record Plan(ReplayTrace trace, int keys, double quotaCores, int warmUpSeconds) {}
-
-  private final Plan plan;
+  private final ReplayTrace trace;
+  private final ReplaySettings settings;
   private final ReplayPolicy policy;
   private final PrintWriter progress;
   private final ReplayScore score = new ReplayScore();
-  private long startNanos;
+  private final LoadScore requests = new LoadScore();
 
-  ReplayRun(Plan plan, ReplayPolicy policy, PrintWriter progress) {
-    this.plan = plan;
+  /** By the second. The requests of a second end later, so they are added when they have. */
+  private final List<Sample> samples = new ArrayList<>();
+
+  private int scoredSeconds;
+
+  private record Sample(List<Integer> cpuPercents, SpareWatch.State spare) {}
+
+  ReplayRun(ReplayTrace trace, ReplaySettings settings, ReplayPolicy policy, PrintWriter progress) {
+    this.trace = trace;
+    this.settings = settings;
     this.policy = policy;
     this.progress = progress;
   }
@@ -38,101 +48,87 @@ final class ReplayRun {
   ReplayReport.Row run(Path directory) throws IOException, InterruptedException {
     Duration horizon =
         policy == ReplayPolicy.PREDICTIVE
-            ? Duration.ofHours(1).dividedBy(plan.trace().speed())
+            ? Duration.ofHours(1).dividedBy(settings.speed())
             : Duration.ZERO;
-    try (ReplayCluster cluster = new ReplayCluster(directory, horizon)) {
-      progress.printf("%s: starting three nodes with %,d keys.%n", policy, plan.keys());
+    Traffic traffic =
+        new Traffic(
+            second -> trace.rate(second - settings.warmUpSeconds()),
+            ReplayCluster.WRITE_SHARE,
+            random -> random.nextInt(settings.keys()));
+    try (ReplayCluster cluster = new ReplayCluster(directory, settings.keys(), horizon)) {
+      progress.printf("%s: starting three nodes with %,d keys.%n", policy, settings.keys());
       cluster.start();
-      BulkFill.run(cluster.servers(), plan.keys(), ReplayLoad.VALUE_BYTES);
-      startNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(plan.warmUpSeconds());
-      long lost;
-      long acknowledged;
-      try (ReplayLoad load =
-              new ReplayLoad(cluster.servers(), plan.trace(), plan.keys(), startNanos);
+      try (OpenLoop load = OpenLoop.start(cluster.client(), traffic);
           PacedLoad polling = new PacedLoad()) {
         SpareWatch watch = new SpareWatch(cluster);
         polling.start(0, watch);
-        load.start();
-        warmUp(cluster);
+        warmUp(cluster, load);
         measure(cluster, load, watch);
         polling.finish();
-        progress.println("Reading all keys back.");
-        cluster.setQuota(ReplayCluster.SETUP_CORES);
-        lost = load.finishAndCountLost();
-        acknowledged = load.acknowledged();
       }
-      lost += BulkFill.countWrong(cluster.servers(), plan.keys(), ReplayLoad.VALUE_BYTES);
-      return score.row(policy, acknowledged, lost);
+      requests
+          .failures()
+          .forEach((code, count) -> progress.printf("%,d failed: %s%n", count, code));
+      progress.println("Reading all keys back.");
+      cluster.nodes().setQuota(QuotaCluster.SETUP_CORES);
+      int lost = ClosedLoop.countLost(cluster.client());
+      long writes = cluster.client().keys().acknowledgedWrites() - settings.keys();
+      return score.row(policy, requests, writes, lost);
     }
   }
 
-  private void warmUp(ReplayCluster cluster) throws IOException, InterruptedException {
+  private void warmUp(ReplayCluster cluster, OpenLoop load)
+      throws IOException, InterruptedException {
+    int seconds = settings.warmUpSeconds();
     progress.printf(
-        "Warming up for %d s. The peak comes %d s after that.%n",
-        plan.warmUpSeconds(), plan.trace().peakSecond());
+        "Warming up for %d s. The peak comes %d s after that.%n", seconds, trace.peakSecond());
     if (policy == ReplayPolicy.PREDICTIVE) {
-      Instant start =
-          Instant.now().plusNanos(startNanos - System.nanoTime()).truncatedTo(ChronoUnit.SECONDS);
-      cluster.importHistory(plan.trace().history(start, -plan.warmUpSeconds()));
+      Instant start = Instant.now().plus(load.until(seconds)).truncatedTo(ChronoUnit.SECONDS);
+      cluster.nodes().importHistory(trace.history(start, -seconds), "--total=rate");
     }
-    if (System.nanoTime() - startNanos > 0) {
+    if (load.until(seconds).isNegative()) {
       throw new IOException("the set-up outlasted the warm-up: raise --warm-up");
     }
-    sleepUntil(-QUOTA_SECONDS);
-    cluster.setQuota(plan.quotaCores());
-    sleepUntil(0);
+    load.sleepUntil(seconds - QUOTA_SECONDS);
+    cluster.nodes().setQuota(settings.quotaCores());
+    load.sleepUntil(seconds);
     if (policy != ReplayPolicy.STATIC) {
       cluster.startAutoscaler();
     }
   }
 
-  private void measure(ReplayCluster cluster, ReplayLoad load, SpareWatch watch)
+  private void measure(ReplayCluster cluster, OpenLoop load, SpareWatch watch)
       throws IOException, InterruptedException {
-    Latencies unused = load.endSecond();
-    long[] before = cluster.cpuMillis();
-    long beforeNanos = System.nanoTime();
-    for (int second = 1; second <= plan.trace().seconds(); second++) {
-      sleepUntil(second);
-      long[] used = cluster.cpuMillis();
-      long nowNanos = System.nanoTime();
-      double quotaMillis = plan.quotaCores() * (nowNanos - beforeNanos) / 1e6;
-      List<Long> percents = new ArrayList<>();
-      for (int node = 0; node < used.length; node++) {
-        percents.add(Math.round(100 * (used[node] - before[node]) / quotaMillis));
+    List<Integer> unused = cluster.nodes().sampleCpuPercents();
+    for (int second = 1; second <= trace.seconds(); second++) {
+      load.sleepUntil(settings.warmUpSeconds() + second);
+      Sample sample = new Sample(cluster.nodes().sampleCpuPercents(), watch.state());
+      samples.add(sample);
+      score.add(sample.cpuPercents(), sample.spare());
+      Optional<String> order = score.isOrdered() ? Optional.empty() : cluster.order();
+      if (order.isPresent()) {
+        score.ordered();
+        progress.println(order.get());
       }
-      before = used;
-      beforeNanos = nowNanos;
-      Latencies latencies = load.endSecond();
-      SpareWatch.State spare = watch.state();
-      score.add(latencies, percents, spare);
-      for (var error : latencies.errors().entrySet()) {
-        progress.printf(
-            "%3d s: %,d failed with %s%n", second, error.getValue(), error.getKey().code());
-      }
-      if (!score.isOrdered()) {
-        cluster
-            .order()
-            .ifPresent(
-                line -> {
-                  score.ordered();
-                  progress.println(line);
-                });
-      }
-      if (second % PROGRESS_SECONDS == 0) {
-        progress.printf(
-            "%3d s: %,6d requests/s, p99 %4.0f ms, CPU %% %s, new node %d copies and %d primaries, advice %s%n",
-            second,
-            latencies.count(),
-            latencies.millis(99),
-            percents,
-            spare.copies(),
-            spare.primaries(),
-            spare.advice());
-      }
+      scoreUntil(Math.min(second, load.completeSeconds() - settings.warmUpSeconds()), load);
     }
+    scoreUntil(trace.seconds(), load);
   }
 
-  private void sleepUntil(int second) throws InterruptedException {
-    TimeUnit.NANOSECONDS.sleep(startNanos + TimeUnit.SECONDS.toNanos(second) - System.nanoTime());
+  private void scoreUntil(int end, OpenLoop load) throws IOException, InterruptedException {
+    for (; scoredSeconds < end; scoredSeconds++) {
+      Sample sample = samples.get(scoredSeconds);
+      SecondReport second =
+          requests.add(
+              scoredSeconds,
+              load.result(settings.warmUpSeconds() + scoredSeconds),
+              sample.cpuPercents());
+      if (scoredSeconds % PROGRESS_SECONDS == 0) {
+        SpareWatch.State spare = sample.spare();
+        progress.printf(
+            "%s, new node %d copies and %d primaries, advice %s%n",
+            second.text(), spare.copies(), spare.primaries(), spare.advice());
+      }
+    }
   }
 }

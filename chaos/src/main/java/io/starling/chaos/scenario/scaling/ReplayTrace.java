@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
  * the measurement; earlier load has negative times. Immutable.
  */
 final class ReplayTrace {
-  private static final int BEFORE_PEAK_SECONDS = 3 * 3_600;
-  private static final int AFTER_PEAK_SECONDS = 1_800;
+  private static final int BEFORE_PEAK_SECONDS = 150 * 60;
+  private static final int AFTER_PEAK_SECONDS = 15 * 60;
   private static final int DAY_SECONDS = 86_400;
   private static final int HISTORY_DAYS_MAX = 56;
   private static final int HISTORY_STEP_SECONDS = 5;
@@ -45,10 +45,6 @@ final class ReplayTrace {
     }
     startOfReplay = peakAt - BEFORE_PEAK_SECONDS;
     scale = peakRate / highest;
-  }
-
-  int speed() {
-    return speed;
   }
 
   int peakSecond() {

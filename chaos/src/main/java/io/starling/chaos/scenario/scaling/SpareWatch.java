@@ -36,7 +36,7 @@ final class SpareWatch implements PacedLoad.Sender {
   private volatile State state = new State(0, 0, 0, 0, "none");
 
   SpareWatch(ReplayCluster cluster) {
-    admin = cluster.admin();
+    admin = cluster.nodes().admin();
     sparePort = cluster.spareAdminPort();
   }
 

@@ -1,0 +1,67 @@
+package io.starling.chaos.scenario.hotspot;
+
+import io.starling.chaos.harness.traffic.Timeline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The phases of one cluster.
+ *
+ * @param quotaCores of each node
+ * @param even the control with the hot rate on all keys
+ * @param off the control with the hot spot
+ * @param phases those with moves
+ * @param lostKeys were seen without an acknowledged write, or with a value never written
+ */
+public record ClusterReport(
+    int nodes,
+    double quotaCores,
+    int hotSegments,
+    HotSpotRates rates,
+    PhaseReport even,
+    PhaseReport off,
+    List<PhaseReport> phases,
+    long acknowledgedWrites,
+    int lostKeys) {
+  /** The seconds of a control that may go the other way, as it begins or by noise. */
+  private static final int EXCEPTIONS_MAX = 2;
+
+  public ClusterReport {
+    phases = List.copyOf(phases);
+  }
+
+  List<PhaseReport> all() {
+    return Stream.concat(Stream.of(off, even), phases.stream()).toList();
+  }
+
+  /** Why these phases say nothing about balancing. */
+  List<String> invalidities() {
+    List<String> reasons = new ArrayList<>();
+    if (even.slowSeconds() > EXCEPTIONS_MAX) {
+      reasons.add(even.phase() + ": the evenly spread load was slow; lower --overload or --cores");
+    }
+    if (off.seconds() - off.slowSeconds() > EXCEPTIONS_MAX) {
+      reasons.add(off.phase() + ": the hot spot was not slow without moves; raise --overload");
+    }
+    for (PhaseReport phase : all()) {
+      if (!new Timeline(phase.timeline()).clientKeptUp()) {
+        reasons.add(phase.phase() + ": the client lacked CPU time; lower --cores");
+      }
+    }
+    return reasons;
+  }
+
+  List<String> failures() {
+    List<String> failures = new ArrayList<>();
+    if (lostKeys > 0) {
+      failures.add(nodes + " nodes: acknowledged writes were lost");
+    }
+    for (PhaseReport phase : phases) {
+      if (phase.reliefSeconds() == null) {
+        failures.add(phase.phase() + ": the hot spot was not relieved");
+      }
+    }
+    return failures;
+  }
+}

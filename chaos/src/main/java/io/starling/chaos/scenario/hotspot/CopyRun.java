@@ -1,0 +1,82 @@
+package io.starling.chaos.scenario.hotspot;
+
+import io.starling.chaos.harness.traffic.ClosedLoop;
+import io.starling.chaos.harness.traffic.PipelinedClient;
+import io.starling.chaos.harness.traffic.VersionedKeys;
+import io.starling.node.admin.SegmentReport;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The hot spot that only copying relieves: mostly writes, on segments that the same three of five
+ * nodes hold and lead in equal numbers.
+ */
+final class CopyRun {
+  static final int NODES = 5;
+
+  /** Five nodes serve less than 5/3 of what three do, since their batches are smaller. */
+  static final double OVERLOAD = 1.1;
+
+  private static final int WRITE_PERCENT = 90;
+  private static final int SEGMENTS_PER_MEMBER = 7;
+
+  /** Storing the data warms the write path too. */
+  private static final int WARM_UP_SECONDS = 8;
+
+  private static final int SECONDS = 50;
+  private static final int BULK_VALUE_BYTES = 2_000;
+
+  private final HotSpotCluster cluster;
+  private final int segmentMegabytes;
+
+  /**
+   * @param segmentMegabytes the data that each hot segment gets in addition to the requested keys
+   */
+  CopyRun(HotSpotCluster cluster, int segmentMegabytes) {
+    this.cluster = cluster;
+    this.segmentMegabytes = segmentMegabytes;
+  }
+
+  ClusterReport run() throws IOException, InterruptedException {
+    cluster.prepare(WRITE_PERCENT, WARM_UP_SECONDS);
+    List<SegmentReport> segments = cluster.placement().sharedEvenly(SEGMENTS_PER_MEMBER);
+    cluster
+        .progress()
+        .printf("Storing %d MB in each of %d segments.%n", segmentMegabytes, segments.size());
+    try (PipelinedClient bulk = new PipelinedClient(cluster.nodes().seed(), bulkKeys(segments))) {
+      ClosedLoop.fill(bulk);
+      Controls controls = Controls.play(cluster, Phase.COPYING + "-", segments, WRITE_PERCENT);
+      HotSpotRates rates = controls.rates();
+      PhaseReport copying;
+      try (PhasePlayer player = new PhasePlayer(cluster, rates)) {
+        copying =
+            player.play(
+                Phase.COPYING.toString(), segments, PhasePlayer.Timing.unannounced(SECONDS));
+      }
+      int lost = cluster.countLost() + ClosedLoop.countLost(bulk);
+      long writes = cluster.client().keys().acknowledgedWrites() + bulk.keys().acknowledgedWrites();
+      return new ClusterReport(
+          NODES,
+          cluster.quotaCores(),
+          segments.size(),
+          rates,
+          controls.even(),
+          controls.off(),
+          List.of(copying),
+          writes,
+          lost);
+    }
+  }
+
+  /** Their numbers follow those of the requested keys. */
+  private VersionedKeys bulkKeys(List<SegmentReport> segments) {
+    BitSet slots = Placement.slots(segments);
+    return new VersionedKeys(
+        IntStream.range(cluster.client().keys().count(), Integer.MAX_VALUE)
+            .filter(number -> slots.get(VersionedKeys.slotOfNumber(number)))
+            .limit(1_000_000L * segmentMegabytes * segments.size() / BULK_VALUE_BYTES),
+        BULK_VALUE_BYTES);
+  }
+}

@@ -1,0 +1,152 @@
+package io.starling.chaos.scenario.hotspot;
+
+import io.starling.chaos.harness.arena.Operator;
+import io.starling.chaos.harness.arena.QuotaCluster;
+import io.starling.chaos.harness.process.ServerProcess;
+import io.starling.chaos.harness.traffic.ClosedLoop;
+import io.starling.chaos.harness.traffic.OpenLoop;
+import io.starling.chaos.harness.traffic.PipelinedClient;
+import io.starling.chaos.harness.traffic.Traffic;
+import io.starling.node.admin.SegmentReport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** Prepares default nodes for hot spots, and does what their operator would. */
+final class HotSpotCluster {
+  private static final int CAPACITY_SECONDS = 10;
+  private static final int SPREAD_SECONDS_MAX = 45;
+
+  /** Of an even share. Placement weighs load, so it may settle below the first of the two. */
+  private static final double SHARE_WANTED = 0.85;
+
+  private static final double SHARE_MIN = 0.5;
+  private static final int CALM_SECONDS = 1;
+
+  private final QuotaCluster nodes;
+  private final PipelinedClient client;
+  private final Settings settings;
+
+  /**
+   * What the command line chooses.
+   *
+   * @param overload the hot rate as a multiple of the measured capacity
+   */
+  record Settings(double quotaCores, double overload, PrintWriter progress) {}
+
+  HotSpotCluster(QuotaCluster nodes, PipelinedClient client, Settings settings) {
+    this.nodes = nodes;
+    this.client = client;
+    this.settings = settings;
+  }
+
+  QuotaCluster nodes() {
+    return nodes;
+  }
+
+  PipelinedClient client() {
+    return client;
+  }
+
+  double quotaCores() {
+    return settings.quotaCores();
+  }
+
+  PrintWriter progress() {
+    return settings.progress();
+  }
+
+  /** Fills the nodes, warms them up until every one has its share, and pauses moves. */
+  void prepare(int writePercent, int warmUpSeconds) throws IOException, InterruptedException {
+    int count = nodes.nodes().size();
+    int keys = client.keys().count();
+    progress().printf("Storing %,d keys, and warming up for %d s.%n", keys, warmUpSeconds);
+    ClosedLoop.fill(client);
+    Traffic traffic = Traffic.warmUp(writePercent / 100.0, keys);
+    try (OpenLoop load = OpenLoop.start(client, traffic)) {
+      load.sleepUntil(warmUpSeconds);
+      for (int waited = 0;
+          waited < SPREAD_SECONDS_MAX && !placement().isSpreadOver(count, SHARE_WANTED);
+          waited++) {
+        load.sleepUntil(load.nextSecond());
+      }
+      if (!placement().isSpreadOver(count, SHARE_MIN)) {
+        throw new IOException("the new cluster did not spread its segments over all nodes");
+      }
+      pauseMoves(true);
+      load.sleepUntil(load.nextSecond() + CALM_SECONDS);
+    }
+  }
+
+  /** Applies the quota, and measures what the primaries of these segments can serve of them. */
+  int measureCapacity(List<SegmentReport> segments, int writePercent) throws IOException {
+    nodes.setQuota(settings.quotaCores());
+    int[] keys = keysOf(segments);
+    Traffic traffic =
+        new Traffic(second -> 0, writePercent / 100.0, random -> keys[random.nextInt(keys.length)]);
+    int primaries = (int) segments.stream().map(SegmentReport::primary).distinct().count();
+    return ClosedLoop.capacity(client, traffic, primaries, CAPACITY_SECONDS);
+  }
+
+  HotSpotRates ratesFor(int capacity, int writePercent) {
+    progress().printf("The nodes of the hot spot can serve %,d requests/s.%n", capacity);
+    return HotSpotRates.of(capacity, settings.overload(), writePercent);
+  }
+
+  int[] keysOf(List<SegmentReport> segments) throws IOException {
+    if (segments.isEmpty()) {
+      throw new IOException("no segment is placed as the hot spot needs");
+    }
+    return client.keys().inSlots(Placement.slots(segments)::get);
+  }
+
+  Placement placement() throws IOException {
+    return new Placement(nodes.admin().status(/* withSegments= */ true).segments());
+  }
+
+  /** The bytes that all nodes have copied for moves so far. */
+  long shippedBytes() throws IOException {
+    long sum = 0;
+    for (ServerProcess node : nodes.members()) {
+      double bytes = Operator.metric(node, "starling_moves_shipped_bytes_total");
+      if (bytes < 0) {
+        throw new IOException(node.server().name() + " does not report its metrics");
+      }
+      sum += (long) bytes;
+    }
+    return sum;
+  }
+
+  void pauseMoves(boolean paused) throws IOException {
+    act(paused ? "cluster/pause-moves" : "cluster/resume-moves", Map.of());
+  }
+
+  /** An event has one range of slots, so each segment gets its own. */
+  void announce(List<SegmentReport> segments, Instant from, Instant to, double factor)
+      throws IOException {
+    for (SegmentReport segment : segments) {
+      act(
+          "event-add",
+          Map.of(
+              "name", "hot-spot-" + segment.segment(),
+              "from", Long.toString(from.toEpochMilli()),
+              "to", Long.toString(to.toEpochMilli()),
+              "factor", Double.toString(factor),
+              "first-slot", Integer.toString(segment.firstSlot()),
+              "last-slot", Integer.toString(segment.lastSlot())));
+    }
+  }
+
+  private void act(String action, Map<String, String> parameters) throws IOException {
+    String unused = nodes.admin().act(action, parameters, null);
+  }
+
+  /** Lifts the quota, reads all keys back, and counts those that were ever wrong. */
+  int countLost() throws IOException {
+    progress().println("Reading all keys back.");
+    nodes.setQuota(QuotaCluster.SETUP_CORES);
+    return ClosedLoop.countLost(client);
+  }
+}

@@ -1,0 +1,128 @@
+package io.starling.chaos.scenario.hotspot;
+
+import io.starling.chaos.harness.arena.QuotaCluster;
+import io.starling.chaos.harness.arena.ScenarioCommand;
+import io.starling.chaos.harness.traffic.PipelinedClient;
+import io.starling.chaos.harness.traffic.VersionedKeys;
+import io.starling.node.cli.CommandFailedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code starling chaos hot-spot}. */
+@Command(
+    name = "hot-spot",
+    header = "Measure how soon balancing relieves an overloaded node.",
+    description = {
+      "%nRuns nodes with default settings and cgroup CPU quotas (requires root), measures what"
+          + " they can serve, and overloads some of them. All phases take about eight minutes.",
+      "%nPhases: off (moves are paused), reacting (no warning), announced (an event, 15 s ahead),"
+          + " learned (an hourly job in imported history), copying (writes that only moving"
+          + " copies can spread).",
+      "%nA run is valid if the hot spot is slow with moves off, and the same rate on all keys is"
+          + " not. Exits with 0 only if it is valid, every hot spot was relieved, and no"
+          + " acknowledged write was lost."
+    })
+public final class HotSpotCommand extends ScenarioCommand {
+  private static final int KEYS = 200_000;
+  private static final int VALUE_BYTES = 200;
+
+  @Option(
+      names = "--phase",
+      paramLabel = "NAME",
+      split = ",",
+      description = "Any of ${COMPLETION-CANDIDATES}. Default: all.")
+  private List<Phase> phases = List.of(Phase.values());
+
+  @Option(
+      names = "--cores",
+      paramLabel = "N",
+      description = "CPU quota of a cluster's nodes together, 0.5 to 4. Default: ${DEFAULT-VALUE}.")
+  private double cores = 1.4;
+
+  @Option(
+      names = "--overload",
+      paramLabel = "TIMES",
+      description =
+          "Rate of a hot spot, as a multiple of what its nodes can serve; 1 to 4. Default: "
+              + RoleRun.OVERLOAD
+              + ", and "
+              + CopyRun.OVERLOAD
+              + " in the phase copying.")
+  private @Nullable Double overload;
+
+  @Option(
+      names = "--segment-size",
+      paramLabel = "MB",
+      description = "Data of each hot segment in the phase copying. Default: ${DEFAULT-VALUE}.")
+  private int segmentMegabytes = 16;
+
+  @Option(
+      names = "--csv",
+      paramLabel = "FILE",
+      description = "Write the requests and latency of each second to this file.")
+  private @Nullable Path csv;
+
+  @Option(names = "--keep", description = "Keep data and logs even if the run passes.")
+  private boolean keep;
+
+  private interface Run {
+    ClusterReport on(HotSpotCluster cluster) throws IOException, InterruptedException;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException, CommandFailedException {
+    require(cores >= 0.5 && cores <= 4, "--cores must be from 0.5 to 4");
+    require(overload == null || (overload >= 1 && overload <= 4), "--overload must be from 1 to 4");
+    require(
+        segmentMegabytes >= 1 && segmentMegabytes <= 500, "--segment-size must be from 1 to 500");
+    require(!phases.isEmpty(), "--phase needs at least one name");
+    QuotaCluster.requireQuotas();
+    if (csv != null) {
+      // A path that cannot be written must not cost a whole run.
+      Files.writeString(csv, "");
+    }
+    HotSpotReport result = inTemporaryDirectory("starling-hot-spot", keep, this::runAll);
+    if (csv != null) {
+      Files.writeString(csv, result.csv());
+    }
+    return print(result);
+  }
+
+  private HotSpotReport runAll(Path directory) throws IOException, InterruptedException {
+    Set<Phase> chosen = EnumSet.copyOf(phases);
+    List<ClusterReport> clusters = new ArrayList<>();
+    if (!chosen.equals(EnumSet.of(Phase.COPYING))) {
+      Run roles = cluster -> new RoleRun(cluster).run(chosen);
+      clusters.add(run(directory.resolve("roles"), RoleRun.NODES, RoleRun.OVERLOAD, roles));
+    }
+    if (chosen.contains(Phase.COPYING)) {
+      Run copies = cluster -> new CopyRun(cluster, segmentMegabytes).run();
+      clusters.add(run(directory.resolve("copies"), CopyRun.NODES, CopyRun.OVERLOAD, copies));
+    }
+    return HotSpotReport.of(clusters);
+  }
+
+  private ClusterReport run(Path directory, int count, double defaultOverload, Run run)
+      throws IOException, InterruptedException {
+    progress().printf("Starting %d nodes.%n", count);
+    VersionedKeys keys = new VersionedKeys(IntStream.range(0, KEYS), VALUE_BYTES);
+    var settings =
+        new HotSpotCluster.Settings(
+            cores / count, Objects.requireNonNullElse(overload, defaultOverload), progress());
+    try (QuotaCluster nodes = new QuotaCluster(Files.createDirectory(directory), count, List.of());
+        PipelinedClient client = new PipelinedClient(nodes.seed(), keys)) {
+      nodes.start(count);
+      return run.on(new HotSpotCluster(nodes, client, settings));
+    }
+  }
+}
