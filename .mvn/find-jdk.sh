@@ -124,10 +124,6 @@ choose_jvm_options() {
       # It goes by what this process does, not by what the rehearsal did (JEP 515): that made starts a tenth shorter, and
       # pipelined reads a twelfth slower for good.
       options="$options -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
-      # It also compiles the branches and types that it has not seen yet. Otherwise the first handover or overload would
-      # discard the compiled request path, just when it is needed most. With that alone, exceptions would lose their traces.
-      options="$options -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0 -XX:-UseTypeSpeculation"
-      options="$options -XX:-OmitStackTraceInFastThrow"
       # No full collection, which can outlast a lease, to free compiled code, unless the code cache is nearly full.
       options="$options -XX:SweeperThreshold=100"
       # Large requests enlarge the heap. A young generation that grew with it would take a good part of a lease to copy.
