@@ -108,6 +108,11 @@ public final class SegmentLayout {
     return segment < state.getGenerationsCount() ? state.getGenerations(segment) : 0;
   }
 
+  /** No later descent's target has lost keys since, so its keys are still there. */
+  public int lastRelayedDescent() {
+    return state.getRelayedAsOf() == version ? state.getLastRelayedDescent() : state.getDescents();
+  }
+
   /** The segment that owns the keys of a hash slot, apart from grouped ones. */
   public int segmentOfSlot(int slot) {
     return slots == null ? slot * founding / HashSlot.COUNT : slots.segmentOf(slot);

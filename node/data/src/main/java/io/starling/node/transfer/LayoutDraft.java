@@ -26,6 +26,7 @@ final class LayoutDraft {
   LayoutDraft(SegmentLayout before) {
     this.before = before;
     this.next = before.state().toBuilder().setVersion(before.version() + 1);
+    next.setLastRelayedDescent(before.lastRelayedDescent()).setRelayedAsOf(next.getVersion());
     while (next.getGenerationsCount() < before.segmentCount()) {
       append();
     }
@@ -52,6 +53,8 @@ final class LayoutDraft {
     transfer = new LayoutChange.Transfer(source, target, keys);
     renew(source).renew(target);
     next.setGainedAt(target, next.getVersion());
+    next.setLastRelayedDescent(
+        Math.max(next.getLastRelayedDescent(), next.getLastDescents(source)));
     if (target < source) {
       next.setDescents(next.getDescents() + 1).setLastDescents(target, next.getDescents());
     }

@@ -8,35 +8,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.starling.node.command.argument.RefusedException;
-import io.starling.node.command.keyspace.ScanCursor;
 import io.starling.node.transaction.LayoutChange;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.KeyGroup;
-import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 
 class LayoutLawsTest {
   private static final List<NodeId> MEMBERS = List.of(new NodeId(1, 1));
   private static final List<String> PREFIXES = List.of("a", "a:", "b:", "c:1", "d");
-  private static final List<String> KEYS =
+  static final List<String> KEYS =
       IntStream.range(0, 200).mapToObj(i -> "abcde".charAt(i % 5) + ":" + i).toList();
 
-  private static LayoutOrders orders(SegmentLayout layout) {
+  static LayoutOrders orders(SegmentLayout layout) {
     return new LayoutOrders(layout, 0, "test");
   }
 
-  private static int owner(SegmentLayout layout, String key) {
+  static int owner(SegmentLayout layout, String key) {
     return layout.segmentOfKey(key.getBytes(UTF_8));
   }
 
@@ -50,7 +44,7 @@ class LayoutLawsTest {
             Math.min(next.endSlot(), next.keys().getFirstSlot() + 1 + random.nextInt(6_000)), 0);
   }
 
-  private static LayoutChange anyChange(SegmentLayout layout, Random random) {
+  static LayoutChange anyChange(SegmentLayout layout, Random random) {
     if (!LayoutTask.all(layout).isEmpty() && random.nextInt(4) > 0) {
       return step(layout, random);
     }
@@ -75,7 +69,7 @@ class LayoutLawsTest {
     }
   }
 
-  private static SegmentLayout finished(LayoutChange order) {
+  static SegmentLayout finished(LayoutChange order) {
     SegmentLayout layout = order.next();
     Random random = new Random(1);
     for (int steps = 0; !LayoutTask.all(layout).isEmpty(); steps++) {
@@ -109,48 +103,6 @@ class LayoutLawsTest {
     assertTrue(change.participants().containsAll(List.of(0, transfer.source(), transfer.target())));
     assertTrue(slot >= transfer.keys().getFirstSlot() && slot < transfer.keys().getEndSlot());
     assertTrue(key.startsWith(transfer.keys().getPrefix().toStringUtf8()));
-  }
-
-  @Property(tries = 100)
-  void aScanMeetsEveryKeyWhateverChangesBetweenItsCalls(@ForAll long seed) {
-    Random random = new Random(seed);
-    SegmentLayout layout = new SegmentLayout(4);
-    Set<String> unseen = new TreeSet<>(KEYS);
-    String cursor = "0";
-    for (int calls = 0; calls == 0 || !cursor.equals("0"); calls++) {
-      for (int i = 0; calls < 20 && i < 4; i++) {
-        layout = anyChange(layout, random).next();
-      }
-      SegmentLayout now = layout;
-      int segment = ScanCursor.parse(cursor.getBytes(UTF_8), now).orElseThrow().segment();
-      unseen.removeIf(key -> owner(now, key) == segment);
-      cursor = segment + 1 == now.segmentCount() ? "0" : new ScanCursor(segment + 1, 0).format(now);
-      assertTrue(Long.parseLong(cursor) < 1L << 53);
-    }
-    assertEquals(Set.of(), unseen);
-  }
-
-  @Property
-  void aScanGoesBackOnlyForLaterDescentsHoweverManyThereAre(
-      @ForAll @IntRange(max = 100_000_000) int before,
-      @ForAll @IntRange(min = 1, max = 8_000_000) int between) {
-    ScanCursor cursor = new ScanCursor(3, 1L << 31);
-    byte[] text = cursor.format(withDescents(before, before)).getBytes(UTF_8);
-
-    assertEquals(
-        Optional.of(cursor), ScanCursor.parse(text, withDescents(before + between, before)));
-    assertEquals(
-        Optional.of(new ScanCursor(1, 0)),
-        ScanCursor.parse(text, withDescents(before + between, before + 1)));
-  }
-
-  private static SegmentLayout withDescents(int all, int lastToSegmentOne) {
-    return new SegmentLayout(
-        Layout.newBuilder()
-            .setFoundingSegments(8)
-            .setDescents(all)
-            .addAllLastDescents(List.of(0, lastToSegmentOne))
-            .build());
   }
 
   @Property(tries = 20)

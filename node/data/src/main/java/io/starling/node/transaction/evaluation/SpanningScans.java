@@ -82,15 +82,12 @@ record SpanningScans(
     ScanOptions asked = ScanOptions.parse(arguments, 2, SCAN_COUNT_DEFAULT);
     ScanOptions options = new ScanOptions(SCAN_STEP_KEYS, asked.pattern(), asked.type());
     List<Key> found = new ArrayList<>();
-    for (int steps = 0;
-        cursor.segment() < segments() && Math.max(steps, found.size()) < asked.count();
-        steps++) {
-      long place = step(cursor.segment(), cursor.place(), options, found);
-      cursor = new ScanCursor(cursor.segment() + (place == 0 ? 1 : 0), place);
+    for (int steps = 0; cursor != null && Math.max(steps, found.size()) < asked.count(); steps++) {
+      long place = step(cursor.segment(), cursor.placeToAsk(reads.layout()), options, found);
+      cursor = cursor.after(place, reads.layout());
     }
     return Reply.array(
-        Reply.Bulk.of(cursor.segment() < segments() ? cursor.format(reads.layout()) : "0"),
-        toReply(view, found));
+        Reply.Bulk.of(cursor == null ? "0" : cursor.format(reads.layout())), toReply(view, found));
   }
 
   /** Visits the first segment twice, since it starts in the middle of it. */

@@ -6,29 +6,46 @@ import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Where a SCAN over many segments goes on. The place is one in the keyspace, so it is still right
- * after another member became primary.
+ * Where a SCAN over many segments goes on (docs/design/transfers.md#scans). The place is one in the
+ * keyspace, so it is still right after another member became primary.
  *
  * <p>As text it is a number below 2^53, which every client keeps: from the top, a stamp, the
  * segment, and the place. Zero is the beginning, and the end. The stamp is 0 until the layout has a
- * descent. From then on the stamp and the unused low bits of the place hold their count.
+ * descent. From then on the stamp and the unused low bits of the place hold the count of descents,
+ * lowered by one window for each later pass. Release 0.3.0 takes that for an older count, and goes
+ * back at once.
  *
  * @param place 0 to {@link SegmentView#CURSOR_LIMIT} - 1
+ * @param descents only a later descent can have moved a key behind the cursor unseen
  */
-public record ScanCursor(int segment, long place) {
-  public static final ScanCursor START = new ScanCursor(0, 0);
+public record ScanCursor(int segment, long place, Pass pass, long descents) {
+  public static final ScanCursor START = new ScanCursor(0, 0, Pass.ONLY, 0);
 
   private static final int STAMPS = (1 << 11) - 1;
 
-  /** Descents are counted modulo this. So many take days. */
-  private static final int DESCENTS_PERIOD = STAMPS * ScanOrder.STOP_WIDTH;
+  /** Descents are counted modulo this. */
+  private static final int PERIOD = STAMPS * ScanOrder.STOP_WIDTH;
 
-  /**
-   * Reads what {@link #format} wrote; empty if it is no number. If keys have moved to a segment
-   * that the scan has reached, it goes back there.
-   */
+  /** The counts of one pass. The latest count is in the middle, since a node may lag behind. */
+  private static final int WINDOW = PERIOD / 3;
+
+  private static final long LAST_PLACE = SegmentView.CURSOR_LIMIT - 1;
+
+  /** A walk through the segments in ascending order. */
+  public enum Pass {
+    /** No key has moved behind the cursor. */
+    ONLY,
+    /** Keys have, so a second pass will follow. */
+    FIRST,
+    /** Reads only the segments that have received a descent. */
+    SECOND
+  }
+
+  /** Reads what {@link #format} wrote, and updates it to a layout; empty if it is no number. */
   public static Optional<ScanCursor> parse(byte[] text, SegmentLayout layout) {
     long number;
     try {
@@ -39,33 +56,101 @@ public record ScanCursor(int segment, long place) {
     long high = Long.divideUnsigned(number, SegmentView.CURSOR_LIMIT);
     int capacity = SegmentLayout.capacityFor(layout.segmentCount());
     int segment = (int) (high % capacity);
-    Layout state = layout.state();
     long stamp = high / capacity;
     long place = Long.remainderUnsigned(number, SegmentView.CURSOR_LIMIT);
+    if (stamp == 0) {
+      return Optional.of(new ScanCursor(segment, place, Pass.ONLY, 0).under(layout));
+    }
+    long latest = layout.state().getDescents();
     long counted = stamp + STAMPS * (place % ScanOrder.STOP_WIDTH);
-    long seen =
-        stamp == 0
-            ? 0
-            : state.getDescents()
-                - (long) Math.floorMod(state.getDescents() - counted, DESCENTS_PERIOD);
-    for (int lower = 0; lower <= segment && lower < state.getLastDescentsCount(); lower++) {
-      if (state.getLastDescents(lower) > Math.max(0, seen)) {
-        return Optional.of(new ScanCursor(lower, 0));
+    int age = Math.floorMod(latest + WINDOW / 2 - counted, PERIOD) % (3 * WINDOW);
+    long descents = Math.max(0, latest + WINDOW / 2 - age % WINDOW);
+    return Optional.of(
+        new ScanCursor(segment, ScanOrder.stopOf(place), Pass.values()[age / WINDOW], descents)
+            .under(layout));
+  }
+
+  /** Takes account of the transfers up to a layout. The other methods need that. */
+  public ScanCursor under(SegmentLayout layout) {
+    long latest = layout.state().getDescents();
+    if (segment >= layout.segmentCount()) {
+      // The last segment is always asked, because it tells if another one was added.
+      return new ScanCursor(layout.segmentCount() - 1, LAST_PLACE, pass, descents).under(layout);
+    }
+    if (pass == Pass.ONLY) {
+      return lowestRefilled(layout) < (place == 0 ? segment : segment + 1)
+          ? new ScanCursor(segment, place, Pass.FIRST, descents).under(layout)
+          : new ScanCursor(segment, place, pass, Math.max(descents, latest));
+    }
+    boolean leavesWindow = latest - descents > WINDOW / 4;
+    return leavesWindow || (pass == Pass.SECOND && layout.lastRelayedDescent() > descents)
+        ? new ScanCursor(Math.min(segment, lowestRefilled(layout)), 0, Pass.FIRST, latest)
+        : this;
+  }
+
+  /**
+   * Where to ask the segment. One that a second pass need not read is asked for its last place,
+   * because its refusal would show that the layout is outdated.
+   */
+  public long placeToAsk(SegmentLayout layout) {
+    return pass == Pass.SECOND && !isRefilled(segment, layout) ? LAST_PLACE : place;
+  }
+
+  /**
+   * The cursor after the segment's answer; null at the end of the scan.
+   *
+   * @param nextPlace 0 at the end of the segment
+   */
+  public @Nullable ScanCursor after(long nextPlace, SegmentLayout layout) {
+    if (nextPlace != 0) {
+      return new ScanCursor(segment, nextPlace, pass, descents);
+    }
+    if (segment + 1 < layout.segmentCount()) {
+      return new ScanCursor(segment + 1, 0, pass, descents);
+    }
+    if (pass != Pass.FIRST) {
+      return null;
+    }
+    return layout.lastRelayedDescent() > descents
+        ? new ScanCursor(lowestRefilled(layout), 0, Pass.FIRST, layout.state().getDescents())
+        : new ScanCursor(0, 0, Pass.SECOND, descents);
+  }
+
+  /** This cursor, or the next one in a segment that is wanted; null if the scan ends before. */
+  public @Nullable ScanCursor within(IntPredicate wanted, SegmentLayout layout) {
+    ScanCursor next = this;
+    while (next != null && !wanted.test(next.segment)) {
+      next = next.after(0, layout);
+    }
+    return next;
+  }
+
+  private boolean isRefilled(int number, SegmentLayout layout) {
+    Layout state = layout.state();
+    return number < state.getLastDescentsCount() && state.getLastDescents(number) > descents;
+  }
+
+  /** The number of segments if none has received a later descent. */
+  private int lowestRefilled(SegmentLayout layout) {
+    for (int lowest = 0; lowest < layout.state().getLastDescentsCount(); lowest++) {
+      if (isRefilled(lowest, layout)) {
+        return lowest;
       }
     }
-    // The last segment is always asked, because it tells if another one was added.
-    return Optional.of(
-        segment < layout.segmentCount()
-            ? new ScanCursor(segment, stamp == 0 ? place : ScanOrder.stopOf(place))
-            : new ScanCursor(layout.segmentCount() - 1, SegmentView.CURSOR_LIMIT - 1));
+    return layout.segmentCount();
   }
 
   public String format(SegmentLayout layout) {
-    int descents = equals(START) ? 0 : layout.state().getDescents();
-    if (descents == 0) {
+    if (pass == Pass.ONLY && descents == 0) {
       return Long.toString(segment * SegmentView.CURSOR_LIMIT + place);
     }
-    long counted = (descents - 1L) % DESCENTS_PERIOD;
+    long windows =
+        switch (pass) {
+          case ONLY -> 0;
+          case FIRST -> 1;
+          case SECOND -> 2;
+        };
+    long counted = Math.floorMod(descents - 1 - windows * WINDOW, PERIOD);
     long high = (1 + counted % STAMPS) * SegmentLayout.capacityFor(layout.segmentCount()) + segment;
     return Long.toString(
         high * SegmentView.CURSOR_LIMIT + ScanOrder.stopOf(place) + counted / STAMPS);

@@ -1,5 +1,8 @@
 package io.starling.node.client.keys;
 
+import io.starling.node.command.ClientContext;
+import io.starling.node.command.Misrouted;
+import io.starling.node.command.keyspace.ScanCursor;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.reply.ReplyBuffer;
@@ -7,18 +10,31 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import io.starling.node.transaction.KeyIndex;
 import io.starling.node.transaction.RequestMemory;
+import io.starling.node.transfer.LayoutTask;
+import io.starling.storage.entry.Key;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.SegmentLayout;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * KEYS: walks through all segments a page at a time. RESP wants the number of keys before the first
  * of them, so they are collected. Many of them need a share of the {@link RequestMemory}; if that
  * cannot grow, the search gives it up, queues for more, and starts again.
+ *
+ * <p>During transfers it goes the way of a SCAN, and drops the keys that it meets twice.
  */
 final class KeysSearch {
   /** So much may be collected without a share. */
   private static final long FREE_BYTES = 4L << 20;
+
+  /** What the index of distinct keys takes for each, besides the name. */
+  private static final int INDEX_OVERHEAD_BYTES = 48;
 
   private static final byte[] SCAN = WholeKeyspace.ascii("segment.scan");
   private static final byte[] MATCH = WholeKeyspace.ascii("MATCH");
@@ -26,63 +42,127 @@ final class KeysSearch {
   private static final byte[] PAGE_SIZE = WholeKeyspace.ascii("1000");
 
   private final SegmentRouter router;
-  private final int[] segments;
+  private final KnownLayout layouts;
+  private final IntPredicate covers;
+  private final byte[] pattern;
   private final Levels levels;
+  private final ClientContext context;
   private final Caller caller;
   private final RequestMemory memory;
   private final ReplyReceiver reply;
+
+  /** Roles may move meanwhile, so a segment stays once it was covered. */
+  private final BitSet segments = new BitSet();
+
+  private SegmentLayout layout;
+  private ScanCursor at = ScanCursor.START;
   private ReplyBuffer found = new ReplyBuffer();
+
+  /** Null as long as no transfer is expected. */
+  private @Nullable KeyIndex distinct;
+
+  private long distinctBytes;
   private long shareBytes;
-  private int at;
 
   KeysSearch(
       SegmentRouter router,
-      int[] segments,
+      KnownLayout layouts,
+      IntPredicate covers,
+      byte[] pattern,
       Caller caller,
       RequestMemory memory,
       ReplyReceiver reply) {
     this.caller = caller;
     this.memory = memory;
     this.router = router;
-    this.segments = segments;
+    this.layouts = layouts;
+    this.layout = layouts.get();
+    this.covers = covers;
+    this.pattern = pattern;
     this.levels = caller.levels();
+    this.context = caller.context();
     this.reply = reply;
   }
 
-  void start(byte[] pattern) {
-    if (segments.length == 0) {
-      finish(Reply.EMPTY_ARRAY);
-    } else {
-      new SegmentWalk(router, answer -> after(answer, pattern)).start(question(0, pattern));
+  void start() {
+    start(/* expectsTransfers= */ !LayoutTask.all(layout).isEmpty());
+  }
+
+  private void start(boolean expectsTransfers) {
+    at = ScanCursor.START;
+    found = new ReplyBuffer();
+    distinct = expectsTransfers ? new KeyIndex() : null;
+    distinctBytes = 0;
+    walk();
+  }
+
+  /** Goes on by the latest layout. */
+  private void walk() {
+    layout = layouts.get();
+    IntStream.range(0, layout.segmentCount()).filter(covers).forEach(segments::set);
+    SegmentRequest first = questionAt(at.under(layout));
+    if (first != null) {
+      new SegmentWalk(router, this::after).start(first);
     }
   }
 
-  private SegmentRequest question(long place, byte[] pattern) {
-    byte[] cursor = WholeKeyspace.ascii(Long.toString(place));
-    List<byte[]> arguments = List.of(SCAN, cursor, MATCH, pattern, COUNT, PAGE_SIZE);
-    return new SegmentRequest(segments[at], arguments, levels);
+  /** Null if the search has ended. */
+  private @Nullable SegmentRequest questionAt(@Nullable ScanCursor cursor) {
+    ScanCursor next = cursor == null ? null : cursor.within(segments::get, layout);
+    if (next == null) {
+      finish(new Reply.Array(found.toList()));
+      return null;
+    }
+    at = next;
+    byte[] place = WholeKeyspace.ascii(Long.toString(at.placeToAsk(layout)));
+    List<byte[]> arguments = List.of(SCAN, place, MATCH, pattern, COUNT, PAGE_SIZE);
+    return new SegmentRequest(at.segment(), arguments, levels)
+        .in(context.routedBy(layout.version()));
   }
 
-  private @Nullable SegmentRequest after(Reply answer, byte[] pattern) {
+  private @Nullable SegmentRequest after(Reply answer) {
+    if (Misrouted.isStale(answer)) {
+      router.refreshLayout(at.segment(), layouts, ignored -> reroute());
+      return null;
+    }
     if (!(answer instanceof Reply.Array array)) {
       finish(answer);
       return null;
     }
     SegmentPage page = SegmentPage.of(array);
-    page.keys().forEach(found::add);
-    long bytes = found.heapBytes();
-    if (bytes > Math.max(FREE_BYTES, shareBytes) && !growShare(bytes, pattern)) {
+    page.keys().forEach(this::add);
+    long bytes = found.heapBytes() + distinctBytes;
+    if (bytes > Math.max(FREE_BYTES, shareBytes) && !growShare(bytes)) {
       return null;
     }
-    if (page.isLast() && ++at == segments.length) {
-      finish(new Reply.Array(found.toList()));
-      return null;
+    return questionAt(at.after(page.nextPlace(), layout));
+  }
+
+  /** Each further walk needs a later layout, which bounds their number. */
+  private void reroute() {
+    if (layouts.get().version() == layout.version()) {
+      finish(Misrouted.STALE);
+    } else if (distinct == null) {
+      start(/* expectsTransfers= */ true);
+    } else {
+      walk();
     }
-    return question(page.nextPlace(), pattern);
+  }
+
+  private void add(Reply key) {
+    if (distinct != null) {
+      byte[] name = ((Reply.Bulk) key).bytes();
+      int known = distinct.size();
+      if (distinct.add(0, Key.of(name)) < known) {
+        return;
+      }
+      distinctBytes += name.length + INDEX_OVERHEAD_BYTES;
+    }
+    found.add(key);
   }
 
   /** Returns false if this walk ends, with an error or to start again. */
-  private boolean growShare(long bytes, byte[] pattern) {
+  private boolean growShare(long bytes) {
     if (bytes > memory.bytesMax()) {
       finish(
           Reply.failure(
@@ -97,12 +177,14 @@ final class KeysSearch {
       return true;
     }
     memory.release(shareBytes);
+    boolean expectsTransfers = distinct != null;
     found = new ReplyBuffer();
+    distinct = null;
     // Segments hold about equally many keys.
-    shareBytes =
-        Math.min(memory.bytesMax(), Math.max(2 * bytes, bytes / (at + 1) * segments.length));
-    at = 0;
-    memory.acquire(shareBytes, () -> caller.runLater(() -> start(pattern)));
+    long expected =
+        bytes / segments.get(0, at.segment() + 1).cardinality() * segments.cardinality();
+    shareBytes = Math.min(memory.bytesMax(), Math.max(2 * bytes, expected));
+    memory.acquire(shareBytes, () -> caller.runLater(() -> start(expectsTransfers)));
     return false;
   }
 

@@ -1,5 +1,6 @@
 package io.starling.node.client.keys;
 
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.keyspace.ScanCursor;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.Levels;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One SCAN: goes on from a cursor until enough keys are found, through several segments where they
  * hold few. An error of a segment is the answer; the client asks again with the cursor it has, so
- * no key is missed.
+ * no key is missed. A refusal because of a transfer ends the call early instead, since a long call
+ * might never fit between two transfers.
  */
 final class ScanStep {
   /**
@@ -54,7 +56,7 @@ final class ScanStep {
   }
 
   void from(ScanCursor cursor, ReplyReceiver reply) {
-    ScanCursor start = segments.length == 0 ? null : nearest(cursor);
+    ScanCursor start = nearest(cursor);
     if (start == null) {
       reply.receive(answer(ScanCursor.START));
     } else {
@@ -63,20 +65,17 @@ final class ScanStep {
   }
 
   /** The cursor itself, or the next segment that this port covers; null behind the last. */
-  private @Nullable ScanCursor nearest(ScanCursor cursor) {
-    int at = Arrays.binarySearch(segments, cursor.segment());
-    if (at >= 0) {
-      return cursor;
-    }
-    int next = -at - 1;
-    return next < segments.length ? new ScanCursor(segments[next], 0) : null;
+  private @Nullable ScanCursor nearest(@Nullable ScanCursor cursor) {
+    return cursor == null
+        ? null
+        : cursor.within(segment -> Arrays.binarySearch(segments, segment) >= 0, layout);
   }
 
   private SegmentRequest question(ScanCursor cursor) {
     questions++;
     List<byte[]> question = new ArrayList<>(arguments);
     question.set(0, SCAN);
-    question.set(1, WholeKeyspace.ascii(Long.toString(cursor.place())));
+    question.set(1, WholeKeyspace.ascii(Long.toString(cursor.placeToAsk(layout))));
     return new SegmentRequest(cursor.segment(), question, levels);
   }
 
@@ -111,16 +110,13 @@ final class ScanStep {
     @Override
     public @Nullable SegmentRequest after(Reply answer) {
       if (!(answer instanceof Reply.Array array)) {
-        reply.receive(answer);
+        reply.receive(Misrouted.isStale(answer) && questions > 1 ? answer(at) : answer);
         return null;
       }
       SegmentPage page = SegmentPage.of(array);
       found.addAll(page.keys());
       partialAnswers += page.isLast() ? 0 : 1;
-      ScanCursor next =
-          page.isLast()
-              ? nearest(new ScanCursor(at.segment() + 1, 0))
-              : new ScanCursor(at.segment(), page.nextPlace());
+      ScanCursor next = nearest(at.after(page.nextPlace(), layout));
       if (next == null) {
         reply.receive(answer(ScanCursor.START));
         return null;

@@ -23,13 +23,14 @@ import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.SegmentLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /** Commands about all keys: a series of internal requests to the segments that the port covers. */
 public final class WholeKeyspace {
-  private static final int PLAIN_PASSES_MAX = 4;
   private static final byte[] COUNT = ascii("segment.count");
   private static final byte[] SYNC = ascii("segment.sync");
   private static final byte[] FLUSH = ascii("segment.flush");
@@ -65,61 +66,24 @@ public final class WholeKeyspace {
 
   /** Answers a command that is evaluated by every segment. */
   public void submit(Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    submit(command, arguments, caller, reply, 1);
-  }
-
-  private void submit(
-      Command command, List<byte[]> arguments, Caller caller, ReplyReceiver reply, int passes) {
-    var kind = ((ExecutionScope.ByEverySegment) command.scope()).sweep();
-
-    Runnable again = () -> submit(command, arguments, caller, reply, passes + 1);
-    // A long pass might never fit between two transfers, and keys can slip behind a flush.
-    ReplyReceiver flushed =
-        answer ->
-            reply.receive(
-                answer instanceof Reply.Failure failure ? PartFailures.partial(failure) : answer);
-    Pass pass =
-        switch (kind) {
-          case SCAN, RANDOM_KEY, SWAP_DATABASES -> new Pass(caller.context(), reply, again);
-          case KEYS, COUNT ->
-              new Pass(
-                  caller.context(),
-                  reply,
-                  () ->
-                      (passes >= PLAIN_PASSES_MAX && coversAll()
-                              ? atomically(arguments, caller, reply)
-                              : again)
-                          .run());
-          case FLUSH_DATABASE, FLUSH_ALL ->
-              new Pass(
-                  caller.context(),
-                  answer -> (Misrouted.isStale(answer) ? flushed : reply).receive(answer),
-                  atomically(arguments, caller, flushed));
-        };
+    Runnable again = () -> submit(command, arguments, caller, reply);
     Runnable answer =
-        switch (kind) {
-          case SCAN -> () -> scan(arguments, caller, pass);
+        switch (((ExecutionScope.ByEverySegment) command.scope()).sweep()) {
+          case SCAN -> () -> scan(arguments, caller, new Pass(caller.context(), reply, again));
           case KEYS ->
-              () ->
-                  new KeysSearch(pass, pass.segments(routing::covers), caller, memory, pass)
-                      .start(arguments.get(1));
-          case RANDOM_KEY ->
-              () ->
-                  new RandomKeySearch(pass, pass.segments(routing::covers), caller.levels(), pass)
-                      .start(random);
-          case COUNT -> () -> count(caller, pass);
-          case FLUSH_DATABASE -> () -> flush(FLUSH, arguments, caller, pass);
+              new KeysSearch(
+                      router, layouts, routing::covers, arguments.get(1), caller, memory, reply)
+                  ::start;
+          case RANDOM_KEY -> () -> randomKey(caller, new Pass(caller.context(), reply, again));
+          case COUNT -> () -> count(caller.context(), caller.levels(), new TreeMap<>(), reply);
+          case FLUSH_DATABASE -> () -> flush(FLUSH, arguments, caller, reply);
           // Level 1 has one database, and its primaries know only the flush of one.
           case FLUSH_ALL ->
-              () -> flush(level.hasDataTypes() ? FLUSH_ALL : FLUSH, arguments, caller, pass);
+              () -> flush(level.hasDataTypes() ? FLUSH_ALL : FLUSH, arguments, caller, reply);
           // The plain port runs it as a transaction, and the cluster port refuses it.
           case SWAP_DATABASES -> () -> reply.receive(CommandErrors.unknownCommand(arguments));
         };
     answer.run();
-  }
-
-  private boolean coversAll() {
-    return IntStream.range(0, layouts.get().segmentCount()).allMatch(routing::covers);
   }
 
   private Runnable atomically(List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
@@ -166,32 +130,69 @@ public final class WholeKeyspace {
             () -> pass.receive(Reply.failure(ErrorCode.ERR, "invalid cursor")));
   }
 
-  private void count(Caller caller, Pass pass) {
-    pass.sweep(
-        COUNT,
-        routing::covers,
-        caller,
-        (failures, sum) ->
-            pass.receive(failures.any() ? failures.merged(false) : Reply.number(sum)));
+  private void randomKey(Caller caller, Pass pass) {
+    new RandomKeySearch(pass, pass.segments(routing::covers), caller.levels(), pass).start(random);
+  }
+
+  /** A segment's keys, by a version of the layout. */
+  private record Count(long keys, int layoutVersion) {}
+
+  /** After a transfer, only the segments that have gained or lost keys are counted again. */
+  private void count(
+      ClientContext context, Levels levels, Map<Integer, Count> counts, ReplyReceiver reply) {
+    Pass pass = new Pass(context, reply, () -> count(context, levels, counts, reply));
+    counts
+        .entrySet()
+        .removeIf(each -> pass.layout.generation(each.getKey()) > each.getValue().layoutVersion());
+    SegmentRouter noting =
+        (request, receiver) ->
+            pass.submit(
+                request,
+                answer -> {
+                  if (answer instanceof Reply.Number(long keys)) {
+                    counts.put(request.segment(), new Count(keys, pass.layout.version()));
+                  }
+                  receiver.receive(answer);
+                });
+    long counted = counts.values().stream().mapToLong(Count::keys).sum();
+    new SegmentSweep(
+            noting,
+            pass.segments(segment -> routing.covers(segment) && !counts.containsKey(segment)),
+            new SegmentRequest(0, List.of(COUNT), levels),
+            (failures, sum) ->
+                pass.receive(failures.any() ? failures.merged(false) : Reply.number(counted + sum)))
+        .start();
   }
 
   /**
    * Flushes the whole cluster on either port: a client may not know every primary, and roles move
    * while it asks them.
    */
-  private void flush(byte[] internalCommand, List<byte[]> arguments, Caller caller, Pass pass) {
+  private void flush(
+      byte[] internalCommand, List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
+    ReplyReceiver flushed =
+        answer ->
+            reply.receive(
+                answer instanceof Reply.Failure failure ? PartFailures.partial(failure) : answer);
+    // Keys can slip behind a flush, so it is repeated as a transaction.
+    Pass pass =
+        new Pass(
+            caller.context(),
+            answer -> (Misrouted.isStale(answer) ? flushed : reply).receive(answer),
+            atomically(arguments, caller, flushed));
     try {
       Databases.checkFlushMode(arguments);
     } catch (RefusedException refused) {
       pass.receive(Reply.failure(refused.code(), refused.text()));
       return;
     }
-    pass.sweep(
-        internalCommand,
-        segment -> true,
-        caller,
-        (failures, sum) ->
-            pass.receive(failures.any() ? failures.merged(!failures.areStale()) : Reply.OK));
+    new SegmentSweep(
+            pass,
+            pass.segments(segment -> true),
+            new SegmentRequest(0, List.of(internalCommand), caller.levels()),
+            (failures, sum) ->
+                pass.receive(failures.any() ? failures.merged(!failures.areStale()) : Reply.OK))
+        .start();
   }
 
   /** The requests of one command by one layout. Each further pass needs a later one. */
@@ -210,15 +211,6 @@ public final class WholeKeyspace {
 
     int[] segments(IntPredicate wanted) {
       return IntStream.range(0, layout.segmentCount()).filter(wanted).toArray();
-    }
-
-    void sweep(byte[] command, IntPredicate wanted, Caller caller, SegmentSweep.Outcome outcome) {
-      new SegmentSweep(
-              this,
-              segments(wanted),
-              new SegmentRequest(0, List.of(command), caller.levels()),
-              outcome)
-          .start();
     }
 
     @Override
