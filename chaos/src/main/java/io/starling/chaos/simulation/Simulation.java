@@ -84,6 +84,9 @@ public final class Simulation {
     SplittableRandom random = new SplittableRandom(setup.seed());
     SplittableRandom casting = random.split();
     RunCharacter drawn = RunCharacter.draw(casting);
+    if (setup.transfers() && !drawn.large().isTiny() && casting.nextBoolean()) {
+      drawn = drawn.with(LargeCharacter.SHORT_STEPS);
+    }
     this.cluster =
         new Cluster(
             setup.large() ? drawn.with(LargeCharacter.drawTiny(casting)) : drawn,

@@ -40,6 +40,7 @@ public enum Invariant {
   I37("a large request leaves no staged file and no share of memory behind"),
   I38("every key is stored by its one owner, and every change of the layout ends"),
   I39("no older key survives an acknowledged flush"),
+  I40("a key that nobody changes reads the same, and is listed and counted once, during transfers"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

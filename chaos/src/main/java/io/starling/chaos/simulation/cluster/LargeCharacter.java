@@ -21,6 +21,14 @@ public record LargeCharacter(
   static final LargeCharacter USUAL =
       new LargeCharacter(TurnLimits.DEFAULT, WorkerSettings.DEFAULT, LIMITS, 1L << 30);
 
+  /** The same, but a transfer of a few keys takes several steps to copy and to apply them. */
+  public static final LargeCharacter SHORT_STEPS =
+      new LargeCharacter(
+          TurnLimits.DEFAULT,
+          new WorkerSettings(1_024, 1 << 20, 16, 4 << 20, 16L << 20),
+          LIMITS,
+          1L << 30);
+
   /** Limits so small that most requests are large, stage their changes, and queue for memory. */
   public static LargeCharacter drawTiny(RandomGenerator random) {
     return new LargeCharacter(
@@ -41,6 +49,6 @@ public record LargeCharacter(
   }
 
   public boolean isTiny() {
-    return !equals(USUAL);
+    return !equals(USUAL) && !equals(SHORT_STEPS);
   }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedConnection {
 
-  /** No other kind of client uses or flushes this database, or the next two. */
+  /** No other kind of client uses or flushes this database, or the next three. */
   public static final int DATABASE = 5;
 
   /** What a client selects when it connects. */

@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.planted;
 
+import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.node.command.SegmentView;
 import io.starling.node.command.reply.Reply;
@@ -12,6 +13,7 @@ import io.starling.node.transaction.proto.TransactionProto.Step;
 import io.starling.node.transaction.proto.TransactionProto.Step.KindCase;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.Layout;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -70,6 +72,19 @@ final class BrokenTransfers {
                 .forEach(segment -> next.setLastDescents(segment, 0));
             step.getLockBuilder().setNextLayout(next.build().toByteString());
           }
+        });
+  }
+
+  /** A read finds only the keys that the target has applied, although it has stored the layout. */
+  static Sabotage readsPastTheLog() {
+    return new BrokenLocks(
+        (primary, request) -> {
+          SegmentCopy copy = Objects.requireNonNull(primary.copy());
+          return !request.mayWrite()
+              && request.firstKey() != null
+              && Staging.hasLogUnderIntent(copy)
+              && copy.census().databases().generation(request.segment())
+                  == request.context().layoutVersion();
         });
   }
 

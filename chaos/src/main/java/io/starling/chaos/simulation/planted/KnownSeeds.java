@@ -19,15 +19,14 @@ public final class KnownSeeds {
           MERGE_BELIEVES_ALL,
           IMMORTAL_STAGED_FILE ->
           OptionalLong.of(2);
-      case SPOKEN_BEFORE_THE_SYNC, HIDDEN_GAP, UNREWOUND_SCAN -> OptionalLong.of(3);
+      case SPOKEN_BEFORE_THE_SYNC, HIDDEN_GAP -> OptionalLong.of(3);
       case UNSYNCED_SWITCH, FORGOTTEN_EPOCH -> OptionalLong.of(4);
-      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNRECORDED_LOG, OUTDATED_LOCK ->
-          OptionalLong.of(5);
-      case REORDERED_QUEUE, SKIPPED_SEGMENT, UNGROUPED_TAG -> OptionalLong.of(6);
+      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNRECORDED_LOG -> OptionalLong.of(5);
+      case REORDERED_QUEUE, SKIPPED_SEGMENT -> OptionalLong.of(6);
       case EXPIRED_STAGED_FILE -> OptionalLong.of(9);
       case HALVED_DEADLINE -> OptionalLong.of(10);
+      case OUTDATED_LOCK, UNGROUPED_TAG -> OptionalLong.of(11);
       case IGNORED_WATCH -> OptionalLong.of(12);
-      case INTENT_WITHOUT_LAYOUT -> OptionalLong.of(13);
       case FORGOTTEN_MOVE -> OptionalLong.of(14);
       case UNLOCKED_LOG -> OptionalLong.of(18);
       case WORD_OF_ANOTHER -> OptionalLong.of(28);

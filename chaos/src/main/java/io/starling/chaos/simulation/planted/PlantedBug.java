@@ -358,18 +358,14 @@ public enum PlantedBug {
       List.of(I4, I34, Invariant.I38),
       "the source of a transfer keeps its keys",
       BrokenTransfers::keepsExportedKeys),
-  INTENT_WITHOUT_LAYOUT(
-      List.of(I4, Invariant.I38),
-      "a new primary finishes a transfer without its layout",
-      BrokenTransfers::preparesWithoutLayout),
-  UNREWOUND_SCAN(
-      List.of(I34),
-      "SCAN does not go back to a segment that has gained keys",
-      BrokenTransfers::hidesDescents),
   TRANSFER_WITHOUT_VOTE(
       List.of(I20, I22, Invariant.I38),
       "a transfer commits although a participant has not prepared",
       BrokenTransfers::ignoresVotes),
+  INTENT_WITHOUT_LAYOUT(
+      List.of(I4, I20, I22, Invariant.I38),
+      "a new primary finishes a transfer without its layout",
+      BrokenTransfers::preparesWithoutLayout),
   TRANSFER_PASSES_INTENT(
       List.of(I20, I22, Invariant.I38),
       "a transfer does not wait for the transactions of its source",
@@ -393,7 +389,14 @@ public enum PlantedBug {
       List.of(I26),
       "a connection uses a new layout before its refused requests are routed again",
       BrokenRerouting::adoptsInFlight),
-
+  UNREWOUND_SCAN(
+      List.of(I34, Invariant.I40),
+      "SCAN does not go back to a segment that has gained keys",
+      BrokenTransfers::hidesDescents),
+  UNREAD_LOG(
+      List.of(Invariant.I40),
+      "the target of a transfer answers reads without the keys in its log",
+      BrokenTransfers::readsPastTheLog),
   FLUSHED_LAYOUT(
       List.of(Invariant.I38, I26, I21),
       "a flush erases the segment's layout",

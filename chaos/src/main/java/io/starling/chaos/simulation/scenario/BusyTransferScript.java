@@ -38,7 +38,7 @@ final class BusyTransferScript {
         new ConnectionWorkloads(
             cluster,
             random.split(),
-            List.of(Invariant.I26, Invariant.I31, Invariant.I34, Invariant.I39));
+            List.of(Invariant.I26, Invariant.I31, Invariant.I34, Invariant.I39, Invariant.I40));
     connections.start();
     cluster.peerQueues().losePops(random.split());
     Repartitioning repartitioning = new Repartitioning(cluster, random.split());

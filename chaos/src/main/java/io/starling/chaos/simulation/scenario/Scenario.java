@@ -256,7 +256,11 @@ public enum Scenario {
 
   private RunCharacter drawForTransactions(RandomGenerator random) {
     RunCharacter drawn = TransactionScripts.drawCharacter(machines, random);
-    return this == SNAPSHOTS_OF_LARGE_COMMITS ? drawn.with(LargeCharacter.drawTiny(random)) : drawn;
+    return switch (this) {
+      case SNAPSHOTS_OF_LARGE_COMMITS -> drawn.with(LargeCharacter.drawTiny(random));
+      case BUSY_TRANSFERS -> drawn.with(LargeCharacter.SHORT_STEPS);
+      default -> drawn;
+    };
   }
 
   /** Whether its clients run transactions across segments instead of string commands. */

@@ -39,7 +39,7 @@ public final class ConnectionWorkloads {
     this.cluster = cluster;
     this.random = random;
     for (WorkloadKind kind : WorkloadKind.values()) {
-      if (kind == WorkloadKind.FLUSHES && !transfers) {
+      if ((kind == WorkloadKind.FLUSHES || kind == WorkloadKind.STABLE_KEYS) && !transfers) {
         continue;
       }
       SplittableRandom own = random.split();

@@ -19,7 +19,9 @@ enum WorkloadKind {
   SCRIPTED_TRANSFERS,
   SNAPSHOTS_OF_TRANSFERS,
   /** Only in runs with transfers. The string workload flushes in the others. */
-  FLUSHES;
+  FLUSHES,
+  /** Only in runs with transfers. */
+  STABLE_KEYS;
 
   ConnectionWorkload create(ConnectionWorkload.Setup setup) {
     return switch (this) {
@@ -32,6 +34,7 @@ enum WorkloadKind {
       case BLOCKING_QUEUES -> new BlockingQueues(setup);
       case KEY_PRIORITY -> new KeyPriority(setup);
       case FLUSHES -> new Flushes(setup);
+      case STABLE_KEYS -> new StableKeys(setup);
       case SCANS -> new Scans(setup);
       case SCRIPTED_TRANSFERS -> new ScriptedTransfers(setup);
       case SNAPSHOTS_OF_TRANSFERS -> new SnapshotsOfTransfers(setup);
@@ -50,6 +53,7 @@ enum WorkloadKind {
       case BLOCKING_QUEUES -> List.of(Invariant.I31, Invariant.I32);
       case KEY_PRIORITY -> List.of(Invariant.I32, Invariant.I33);
       case FLUSHES -> List.of(Invariant.I39);
+      case STABLE_KEYS -> List.of(Invariant.I40);
       case SCANS -> List.of(Invariant.I34);
       case SCRIPTED_TRANSFERS -> List.of(Invariant.I35);
       case SNAPSHOTS_OF_TRANSFERS -> List.of(Invariant.I36);
@@ -65,6 +69,7 @@ enum WorkloadKind {
     return !character.memory().evicts()
         && switch (this) {
           case FLUSHES,
+              STABLE_KEYS,
               PIPELINED_LISTS,
               BLOCKING_QUEUES,
               SCANS,

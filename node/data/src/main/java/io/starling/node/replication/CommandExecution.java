@@ -138,7 +138,7 @@ final class CommandExecution {
       return Outcome.DAMAGED;
     }
 
-    if (wait != null && wait.isStopped()) {
+    if (wait != null && wait.endEvaluation()) {
       locks.queue().add(wait);
       return Outcome.TAKEN;
     }

@@ -153,7 +153,7 @@ final class SegmentLocks implements LockQueue.Server {
   }
 
   boolean hasLargeGrant() {
-    return table.hasLargeGrant();
+    return table.hasLargeLocks();
   }
 
   boolean isStepOfLarge(SegmentRequest request) {
@@ -192,7 +192,7 @@ final class SegmentLocks implements LockQueue.Server {
     if (step) {
       view.takeStepsWith(message -> participant.evaluate(view, message, wait));
     } else {
-      view.guardWith(wait);
+      wait.guard(view);
     }
     return wait;
   }

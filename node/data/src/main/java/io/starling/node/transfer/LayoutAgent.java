@@ -7,6 +7,7 @@ import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.LargeLock;
+import io.starling.node.tracking.FeedSubscriptions;
 import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.Steps;
@@ -38,6 +39,10 @@ public final class LayoutAgent {
   private static final Duration ORDER_TIMEOUT = Duration.ofSeconds(8);
   private static final Duration RETRY_MIN = Duration.ofMillis(10);
   private static final Duration RETRY_MAX = Duration.ofSeconds(2);
+
+  /** Nodes that subscribe to a new segment before it has keys need not invalidate any cache. */
+  private static final Duration NEW_SEGMENT_REST =
+      FeedSubscriptions.RENEWAL.multipliedBy(3).dividedBy(2);
 
   /** Applying the keys takes about as long as copying them did. Then clients get as much time. */
   private static final int REST_FACTOR = 2;
@@ -273,7 +278,10 @@ public final class LayoutAgent {
           if (reply instanceof Reply.Number) {
             obstacles.remove(task.title());
             retryNanos = RETRY_MIN.toNanos();
-            rest(Math.min(RETRY_MAX.toNanos(), REST_FACTOR * (driver.nanos() - began)));
+            rest(
+                change.next().segmentCount() > change.before().segmentCount()
+                    ? NEW_SEGMENT_REST.toNanos()
+                    : Math.min(RETRY_MAX.toNanos(), REST_FACTOR * (driver.nanos() - began)));
           } else {
             hindered(task, reply);
           }

@@ -96,6 +96,9 @@ public final class TransactionGroup implements CommandServices {
   /** The segment in which a live import holds expiry. */
   int held = -1;
 
+  /** While it is null, the driver forgets every layout that it learns. */
+  KnownLayout known;
+
   private int evaluating;
 
   /** Changes the replies to the driver's lock steps. */
@@ -185,7 +188,7 @@ public final class TransactionGroup implements CommandServices {
 
   @Override
   public KnownLayout layouts() {
-    return new KnownLayout(layout);
+    return known == null ? new KnownLayout(layout) : known;
   }
 
   @Override
@@ -245,6 +248,16 @@ public final class TransactionGroup implements CommandServices {
     driver.run(
         new Transaction(arguments, ClientContext.DEFAULT, WriteLevel.QUORUM, watches),
         (reply, segments) -> result.complete(reply));
+    return result;
+  }
+
+  /** Starts a request of its own connection, as routed by a layout. */
+  CompletableFuture<Reply> routed(SegmentLayout by, int segment, String command) {
+    CompletableFuture<Reply> result = new CompletableFuture<>();
+    submit(
+        new SegmentRequest(segment, Words.of(command.split(" ")), Levels.DEFAULT)
+            .in(ClientContext.DEFAULT.routedBy(by.version())),
+        result::complete);
     return result;
   }
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Overlay {
   private final SegmentCopy copy;
-  private final List<ChangeSet> queued;
+  private List<ChangeSet> queued;
   private final ChangeSet own = new ChangeSet();
   private final RequestBudget budget;
   private List<Key> touched = List.of();
@@ -41,6 +41,11 @@ final class Overlay {
 
   ChangeSet own() {
     return own;
+  }
+
+  void assume(ChangeSet changes) {
+    queued = new ArrayList<>(queued);
+    queued.add(changes);
   }
 
   RequestBudget budget() {

@@ -33,6 +33,19 @@ public final class StoredEntries {
     return entries.header(stored);
   }
 
+  /** A part of the value of an entry that exists. */
+  public byte[] range(Key stored, int from, int to) {
+    return entries.range(stored, from, to);
+  }
+
+  /**
+   * Shows this view changes as if they were queued, also those added to the set later. Its own
+   * changes must then be discarded.
+   */
+  public void assume(ChangeSet changes) {
+    entries.assume(changes);
+  }
+
   /** Frees no pages. */
   public void put(Key stored, Change change) {
     entries.put(stored, change);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The clients that have read each key, by segment. A key that leaves this table is invalidated. */
 final class KeyReaders {
@@ -69,18 +70,27 @@ final class KeyReaders {
     }
   }
 
-  void invalidateSegment(int segment) {
-    Map<Key, Set<TrackedClient>> keys = segments.remove(segment);
+  /** Invalidates those keys of a segment that pass a test. */
+  void invalidate(int segment, Predicate<Key> which) {
+    Map<Key, Set<TrackedClient>> keys = segments.get(segment);
     if (keys == null) {
       return;
     }
     Map<TrackedClient, List<Key>> byReader = new LinkedHashMap<>();
-    keys.forEach(
-        (key, readers) -> {
-          count(key, readers, -1);
-          readers.forEach(
-              reader -> byReader.computeIfAbsent(reader, unused -> new ArrayList<>()).add(key));
-        });
+    for (var entries = keys.entrySet().iterator(); entries.hasNext(); ) {
+      Map.Entry<Key, Set<TrackedClient>> entry = entries.next();
+      Key key = entry.getKey();
+      if (which.test(key)) {
+        count(key, entry.getValue(), -1);
+        for (TrackedClient reader : entry.getValue()) {
+          byReader.computeIfAbsent(reader, unused -> new ArrayList<>()).add(key);
+        }
+        entries.remove();
+      }
+    }
+    if (keys.isEmpty()) {
+      segments.remove(segment);
+    }
     byReader.forEach(
         (reader, read) -> {
           for (int from = 0; from < read.size(); from += KEYS_PER_MESSAGE) {

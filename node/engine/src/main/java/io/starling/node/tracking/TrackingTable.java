@@ -101,7 +101,7 @@ public final class TrackingTable {
 
   /** Any key of the segment may have changed. */
   void invalidateSegment(int segment) {
-    keys.invalidateSegment(segment);
+    keys.invalidate(segment, key -> true);
     for (TrackedClient client : clients.values()) {
       if (client.hasUnlistedKeys()) {
         client.flush(TrackedClient.GAP);
@@ -109,16 +109,33 @@ public final class TrackingTable {
     }
   }
 
-  /** Keys that were listed under their old segment would miss the interruptions of the new one. */
-  void tick(SegmentLayout latest) {
-    if (latest.version() != layout.version()) {
-      for (int segment = 0; segment < layout.segmentCount(); segment++) {
-        if (latest.generation(segment) != layout.generation(segment)) {
-          invalidateSegment(segment);
-        }
-      }
-      layout = latest;
+  /**
+   * Invalidates the keys that have another owner by a later layout. Listed under their old segment,
+   * they would miss the gaps of the new one.
+   */
+  void follow(SegmentLayout latest) {
+    if (latest.version() == layout.version()) {
+      return;
     }
+    for (int segment = 0; segment < layout.segmentCount(); segment++) {
+      int listed = segment;
+      if (latest.generation(segment) != layout.generation(segment)) {
+        keys.invalidate(segment, key -> latest.segmentOfKey(key.bytes()) != listed);
+      }
+    }
+    layout = latest;
+  }
+
+  /** Invalidates the listed keys of the segments that have gained some after a version. */
+  void invalidateGainsAfter(int version) {
+    for (int segment = 0; segment < layout.state().getGainedAtCount(); segment++) {
+      if (layout.state().getGainedAt(segment) > version) {
+        keys.invalidate(segment, key -> true);
+      }
+    }
+  }
+
+  void tick() {
     clients.values().forEach(TrackedClient::tick);
   }
 }

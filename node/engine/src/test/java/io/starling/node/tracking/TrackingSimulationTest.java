@@ -10,19 +10,21 @@ import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Caching clients of one node, and primaries that write, fail over and move. Notices, renewals and
- * replies are delayed independently, and the first two may be lost.
+ * Caching clients of one node, and primaries that write, fail over, move and transfer keys.
+ * Notices, renewals and replies are delayed independently, and the first two may be lost.
  */
 class TrackingSimulationTest {
   private static final int SEEDS = Integer.getInteger("starling.tracking.seeds", 150);
@@ -42,7 +44,8 @@ class TrackingSimulationTest {
     SEQUENCE_IGNORED,
     SILENCE_IGNORED,
     NO_REPEAT_AFTER_GAP,
-    NO_REPEAT_AFTER_READ
+    NO_REPEAT_AFTER_READ,
+    LAYOUT_IGNORED
   }
 
   @Test
@@ -89,6 +92,10 @@ class TrackingSimulationTest {
     private final boolean faulty;
     private final boolean lossy;
     private final int keysMax;
+    private final Set<Key> existing = new LinkedHashSet<>();
+    private final boolean transfers;
+    private SegmentLayout actual = LAYOUT;
+    private SegmentLayout known = LAYOUT;
     private long nowMillis;
     private long tickets;
     private long staleMillisMax;
@@ -99,6 +106,7 @@ class TrackingSimulationTest {
       this.bug = bug;
       this.faulty = seed % 4 != 0;
       this.lossy = seed % 2 != 0;
+      this.transfers = seed % 3 == 0;
       this.keysMax = seed % 5 == 0 ? 8 : KEYS;
     }
 
@@ -158,10 +166,14 @@ class TrackingSimulationTest {
           () -> {
             long epoch = feeds[segment].epoch();
             long sequence = isCut(segment) ? 0 : feeds[segment].subscribe(NODE);
+            SegmentLayout latest = actual;
+            int stored = latest.generation(segment);
             Runnable renewed =
-                () ->
-                    subscriptions.renewed(
-                        segment, epoch, bug == Bug.SEQUENCE_IGNORED ? 0 : sequence);
+                () -> {
+                  subscriptions.renewed(
+                      segment, epoch, bug == Bug.SEQUENCE_IGNORED ? 0 : sequence, stored);
+                  known = stored > known.version() ? latest : known;
+                };
             send(
                 segment,
                 renewed,
@@ -172,7 +184,7 @@ class TrackingSimulationTest {
     }
 
     private void tick() {
-      subscriptions.tick(LAYOUT, nanos());
+      subscriptions.tick(bug == Bug.LAYOUT_IGNORED ? LAYOUT : known, nanos());
       assertTrue(table.counts().keys() <= keysMax);
       for (Client client : clients) {
         client.repeat();
@@ -189,7 +201,7 @@ class TrackingSimulationTest {
 
     private void act() {
       Key key = Key.of("k" + random.nextInt(KEYS));
-      int segment = LAYOUT.segmentOfKey(key.bytes());
+      int segment = owner(key);
       Client client = clients.get(random.nextInt(clients.size()));
       int choice = random.nextInt(1_000);
       if (choice < 3 && faulty) {
@@ -200,18 +212,44 @@ class TrackingSimulationTest {
         feeds[segment].interrupt();
         open(segment, feeds[segment].epoch() + 1);
       } else if (choice < 60) {
-        write(segment, key, 0);
+        write(key, 0);
       } else if (choice < 80 && !isCut(segment)) {
-        client.request(() -> write(segment, key, client.tracked.id()), () -> client.wrote(key));
+        client.request(() -> write(key, client.tracked.id()), () -> client.wrote(key));
+      } else if (choice >= 985 && transfers) {
+        transfer();
       } else if (client.cache.containsKey(key)) {
         hits++;
       } else if (!isCut(segment)) {
-        client.read(segment, key);
+        client.read(key);
       }
     }
 
-    private void write(int segment, Key key, long tracker) {
+    private int owner(Key key) {
+      return actual.segmentOfKey(key.bytes());
+    }
+
+    /** The slots of segment 1 go to segment 2, or back. Both report those keys that exist. */
+    private void transfer() {
+      SegmentLayout before = actual;
+      actual = Layouts.withQuarterIn(3 - before.segmentOfSlot(Layouts.QUARTER), before);
+      for (Key key : existing) {
+        if (before.segmentOfKey(key.bytes()) != owner(key)) {
+          report(before.segmentOfKey(key.bytes()), key, 0);
+          report(owner(key), key, 0);
+        }
+      }
+    }
+
+    /** Creates or deletes a key. */
+    private void write(Key key, long tracker) {
       Optional.ofNullable(values.remove(key)).ifPresent(old -> old.replacedMillis = nowMillis);
+      if (!existing.remove(key)) {
+        existing.add(key);
+      }
+      report(owner(key), key, tracker);
+    }
+
+    private void report(int segment, Key key, long tracker) {
       if (feeds[segment].hasSubscribers()) {
         feeds[segment].publish(ChangeNotice.Kind.CHANGED, tracker, List.of(key));
       }
@@ -289,7 +327,7 @@ class TrackingSimulationTest {
         }
       }
 
-      void read(int segment, Key key) {
+      void read(Key key) {
         boolean byScript = tracked.id() == 3;
         if (byScript) {
           tracked.noteScript();
@@ -303,9 +341,10 @@ class TrackingSimulationTest {
         Value[] seen = new Value[1];
         request(
             () -> {
+              known = actual.generation(owner(key)) > known.version() ? actual : known;
               seen[0] = values.computeIfAbsent(key, unused -> new Value());
               if (byScript && bug != Bug.SCRIPT_READS_IGNORED) {
-                feeds[segment].publish(ChangeNotice.Kind.READ, tracked.id(), List.of(key));
+                feeds[owner(key)].publish(ChangeNotice.Kind.READ, tracked.id(), List.of(key));
               }
             },
             () -> receive(key, seen[0]));

@@ -127,6 +127,25 @@ final class Grant {
     return layout;
   }
 
+  /** Whether it only orders a change of the layout that concerns other segments. */
+  boolean isBystander() {
+    return layout != null && !layout.changesGeneration() && !hasLog;
+  }
+
+  /**
+   * Whether this segment has the latest values of the keys that a transfer locks: the source until
+   * it is prepared, and the target once it knows of the commit.
+   */
+  boolean admitsReads() {
+    return layout != null
+        && (layout.exports() ? intent == null : layout.hasStagedLog() && layout.isInstalled());
+  }
+
+  /** A fence lasts only where its keys stay. */
+  boolean admitsFences() {
+    return isBystander() || (layout != null && layout.isInstalled());
+  }
+
   void changes(LayoutLock lock) {
     layout = lock;
   }

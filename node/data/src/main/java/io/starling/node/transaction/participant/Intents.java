@@ -119,7 +119,7 @@ final class Intents {
     return !changes.hasLog() || !staging.hasLog();
   }
 
-  private static void applyPart(CommandView view, Staging staging, Changes changes) {
+  static void applyPart(CommandView view, Staging staging, Changes changes) {
     changes.getPagesList().forEach(page -> applyToPage(view, page.getFile(), page));
     Map<Long, PageExtent> unused = replacedFiles(view, changes);
     changes.getKeysList().forEach(change -> applyToKey(view, staging, change, unused));

@@ -40,7 +40,10 @@ final class LayoutLock {
   private final int segment;
   private final SegmentLayout before;
   private final SegmentLayout next;
+  private final LogIndex log = new LogIndex();
   private @Nullable KeyExport export;
+  private boolean hasStagedLog;
+  private boolean installed;
   private long digest;
   private long importedBytes;
 
@@ -52,10 +55,38 @@ final class LayoutLock {
 
   /** Whether a stored key is a head that comes or goes, whether or not it exists. */
   boolean covers(Key stored) {
-    return before.generation(segment) != next.generation(segment)
+    return changesGeneration()
         && StoredKeys.isHead(stored)
         && StoredKeys.spaceOf(stored) != DatabaseMap.STAGING_SPACE
         && moves(StoredKeys.clientKeyOf(stored));
+  }
+
+  boolean changesGeneration() {
+    return before.generation(segment) != next.generation(segment);
+  }
+
+  /** Whether this primary sends the keys. */
+  boolean exports() {
+    return export != null;
+  }
+
+  /** Whether this primary has staged the whole log, so that the intent locks each of its keys. */
+  boolean hasStagedLog() {
+    return hasStagedLog;
+  }
+
+  boolean isInstalled() {
+    return installed;
+  }
+
+  LogIndex log() {
+    return log;
+  }
+
+  /** Notes a part of the log, and returns its stored keys. */
+  List<Key> staged(CommandView view, Stage part) {
+    hasStagedLog = true;
+    return log.add(view, part.getPagesList());
   }
 
   SegmentLayout next() {
@@ -144,8 +175,9 @@ final class LayoutLock {
     return Reply.number(digest);
   }
 
-  /** The change has committed, and all of its keys are added or removed. */
+  /** The change has committed. Its keys are added or removed, or else locked by name. */
   void install(CommandView view) {
+    installed = true;
     if (view.layout().version() < next.version()) {
       view.storedEntries().putLayout(next);
       Predicate<DatabaseKey> gone = key -> next.segmentOfKey(key.key().bytes()) != segment;

@@ -3,10 +3,12 @@ package io.starling.node.transaction.participant;
 import io.starling.node.command.argument.RefusedException;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.CommandView;
 import io.starling.node.routing.LargeLock;
 import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.proto.TransactionProto.Lock;
 import io.starling.storage.entry.Key;
+import io.starling.storage.id.SegmentLayout;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 record LockRequest(
     LockTable locks, LockQueue queue, Lock lock, @Nullable Grant held, LockWait waiter) {
+
+  /**
+   * Whether a transfer has outdated the step. Keys that are still here may be locked by any layout,
+   * so a transaction starts again only if its own keys have moved.
+   */
+  static boolean isMisrouted(CommandView view, Lock lock) {
+    SegmentLayout layout = view.layout();
+    return layout.generation(view.segment()) > lock.getLayoutVersion()
+        && (lock.getWholeSegment()
+            || lock.getKeysList().stream()
+                .anyMatch(
+                    name -> layout.segmentOfKey(name.getKey().toByteArray()) != view.segment()));
+  }
 
   Grant.Kind kind() {
     if (lock.getFence()) {

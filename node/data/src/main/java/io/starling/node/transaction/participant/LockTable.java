@@ -1,5 +1,6 @@
 package io.starling.node.transaction.participant;
 
+import io.starling.node.keyspace.CommandView;
 import io.starling.node.transaction.participant.Grant.Kind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.keyspace.StoredKeys;
@@ -38,6 +39,7 @@ public final class LockTable {
   private long lastToken;
   private long ordinaryBytes;
   private long largeBytes;
+  private int installedLayouts;
 
   public LockTable(long epoch, Runnable onRelease) {
     this.lastToken = epoch << EPOCH_SHIFT;
@@ -66,6 +68,29 @@ public final class LockTable {
     return (owner != null && which.test(owner)) || hasWholeOwner(which);
   }
 
+  /** The grant of a transfer, if only that locks a key and reads may pass it. */
+  @Nullable Grant readableThrough(Key stored) {
+    Grant owner = hasLargeGrant() && wholeOwners.isEmpty() ? ownerOf(stored) : null;
+    return owner != null && owner.admitsReads() ? owner : null;
+  }
+
+  /** Stores the layout of a committed grant, if it has one. Waiters may now pass or be refused. */
+  void installLayout(CommandView view, Grant grant) {
+    LayoutLock layout = grant.layout();
+    if (layout == null) {
+      return;
+    }
+    if (!layout.isInstalled()) {
+      installedLayouts++;
+      onRelease.run();
+    }
+    layout.install(view);
+  }
+
+  int installedLayouts() {
+    return installedLayouts;
+  }
+
   private @Nullable Grant ownerOf(Key stored) {
     for (Grant large : largeGrants) {
       if (large.has(stored)) {
@@ -86,7 +111,9 @@ public final class LockTable {
    */
   boolean refuses(Key stored, Predicate<Grant> others, boolean fence) {
     if (fence) {
-      return hasHolder(stored, others.and(grant -> !grant.isFence() && grant.bytes() > 0));
+      return hasHolder(
+          stored,
+          others.and(grant -> !grant.isFence() && !grant.admitsFences() && grant.bytes() > 0));
     }
     return hasHolder(stored, others)
         || fencesByKey.containsKey(stored)
@@ -99,6 +126,11 @@ public final class LockTable {
 
   public boolean hasLargeGrant(Predicate<TransactionId> which) {
     return hasLargeGrant() && largeGrants.stream().map(Grant::id).anyMatch(which);
+  }
+
+  /** Whether a large request or a transfer may lock keys. */
+  public boolean hasLargeLocks() {
+    return hasLargeGrant() && !largeGrants.stream().allMatch(Grant::isBystander);
   }
 
   public boolean isLockedByLarge(Key stored) {

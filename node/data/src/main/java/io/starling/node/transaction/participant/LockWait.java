@@ -3,6 +3,7 @@ package io.starling.node.transaction.participant;
 import io.starling.node.command.LimitExceededException;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.keyspace.CommandView;
 import io.starling.node.keyspace.KeyGuard;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -32,6 +33,10 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
   private @Nullable BooleanSupplier lockedOut;
 
   private BooleanSupplier heldByLarge = () -> false;
+  private int layoutsAtStop;
+
+  /** Null unless a read is being evaluated beside a large grant. */
+  private @Nullable ReadThrough readThrough;
 
   LockWait(
       LockTable locks, SegmentRequest request, ReplyReceiver receiver, long ticket, long nowNanos) {
@@ -43,11 +48,32 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
     this.lastTokenAtArrival = locks.lastToken();
   }
 
+  /** Guards an evaluation, up to {@link #endEvaluation}. */
+  public void guard(CommandView view) {
+    view.guardWith(this);
+    readThrough = locks.hasLargeGrant() && !request.mayWrite() ? new ReadThrough(view) : null;
+  }
+
+  /** Returns whether the evaluation is to be discarded, because the request has to wait. */
+  public boolean endEvaluation() {
+    Key obstacle = readThrough == null || isStopped() ? null : readThrough.obstacle();
+    readThrough = null;
+    if (obstacle != null) {
+      LimitExceededException unused = stopAt(obstacle);
+    }
+    return isStopped();
+  }
+
   @Override
   public void checkKey(Key stored) {
-    if (locks.isLocked(stored)) {
+    if (locks.isLocked(stored) && !readsThrough(stored)) {
       throw stopAt(stored);
     }
+  }
+
+  private boolean readsThrough(Key stored) {
+    Grant transfer = locks.readableThrough(stored);
+    return transfer != null && readThrough != null && readThrough.passes(transfer, stored);
   }
 
   @Override
@@ -60,14 +86,18 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
     if (locks.hasLog()) {
       throw stopWhile(locks::hasLog, locks::hasLog);
     }
-    if (locks.hasIntentThrough(lastTokenAtArrival, any -> true)) {
-      throw stopForIntents(any -> true);
+    if (locks.hasIntentThrough(lastTokenAtArrival, grant -> !grant.isBystander())) {
+      throw stopForIntents(grant -> !grant.isBystander());
     }
   }
 
-  /** Claims a key, and waits until it is free. */
+  /** Claims a key, and waits until it is free or has become readable. */
   private LimitExceededException stopAt(Key stored) {
-    return stopAt(stored, () -> locks.isLocked(stored), () -> locks.isLockedByLarge(stored));
+    boolean readable = locks.readableThrough(stored) != null;
+    return stopAt(
+        stored,
+        () -> locks.isLocked(stored) && (readable || locks.readableThrough(stored) == null),
+        () -> locks.isLockedByLarge(stored));
   }
 
   /** Claims a key, and waits while a condition holds; {@code large} tells what the cause is. */
@@ -93,6 +123,7 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
   private LimitExceededException stopWhile(BooleanSupplier condition, BooleanSupplier large) {
     lockedOut = condition;
     heldByLarge = large;
+    layoutsAtStop = locks.installedLayouts();
     return new LimitExceededException(ErrorCode.TRYAGAIN, "a key is locked by a transaction");
   }
 
@@ -102,7 +133,9 @@ public final class LockWait implements KeyGuard, ReplyReceiver {
   }
 
   boolean isStillLockedOut() {
-    return lockedOut != null && lockedOut.getAsBoolean();
+    return lockedOut != null
+        && layoutsAtStop == locks.installedLayouts()
+        && lockedOut.getAsBoolean();
   }
 
   boolean waitsForLarge() {

@@ -162,8 +162,7 @@ public final class Participant {
     if (!lock.getNextLayout().isEmpty()) {
       return lockLayout(view, id, lock, wait);
     }
-    if (Math.max(lostGeneration, view.layout().generation(view.segment()))
-        > lock.getLayoutVersion()) {
+    if (lostGeneration > lock.getLayoutVersion() || LockRequest.isMisrouted(view, lock)) {
       return Misrouted.STALE;
     }
     // A snapshot would export foreign keys, and a swap could hide them from their sweep.
@@ -249,14 +248,6 @@ public final class Participant {
         .importBatch(view, batch, pages -> addStaged(view, grant, pages));
   }
 
-  private static void installLayout(CommandView view, Grant grant) {
-    LayoutLock layout = grant.layout();
-    if (layout != null) {
-      layout.install(view);
-      view.primary().feed().interrupt();
-    }
-  }
-
   private void renew(Grant grant, int holdMillis) {
     grant.holdUntil(nanos.getAsLong() + Duration.ofMillis(holdMillis).toNanos());
   }
@@ -278,6 +269,10 @@ public final class Participant {
     locks.lock(grant, Staging.keyOf(grant.id(), stage.getFile()));
     grant.staged(stage.getFile());
     new Staging(view, grant.id()).add(stage);
+    LayoutLock layout = grant.layout();
+    if (layout != null && stage.getFile() == Staging.LOG) {
+      layout.staged(view, stage).forEach(stored -> locks.lock(grant, stored));
+    }
   }
 
   private void read(
@@ -342,7 +337,9 @@ public final class Participant {
 
   private Reply prepare(CommandView view, Grant grant, Prepare prepare) {
     storeIntent(view, grant, prepare.getAnchor(), prepare.getChanges());
-    recentChanges.note(prepare.getChanges(), nanos.getAsLong());
+    if (!grant.isBystander()) {
+      recentChanges.note(prepare.getChanges(), nanos.getAsLong());
+    }
     return Reply.OK;
   }
 
@@ -366,9 +363,9 @@ public final class Participant {
     } else {
       locks.release(grant);
       Intents.apply(view, grant.id(), decide.getChanges());
-      installLayout(view, grant);
+      locks.installLayout(view, grant);
     }
-    if (decide.getParticipantsCount() > 0) {
+    if (decide.getParticipantsCount() > 0 && !grant.isBystander()) {
       recentChanges.note(decide.getChanges(), nanos.getAsLong());
     }
     for (int participant : decide.getParticipantsList()) {
@@ -392,9 +389,12 @@ public final class Participant {
     if (!commit && !(grant.hasLog() && staging.hasBegun())) {
       staging.discard(grant.lastStagedFile());
     } else if (!Intents.apply(view, grant.id(), changesOf(view, grant, intent))) {
+      if (grant.layout() != null && grant.layout().hasStagedLog()) {
+        locks.installLayout(view, grant);
+      }
       return StepStatus.PENDING.reply();
     } else {
-      installLayout(view, grant);
+      locks.installLayout(view, grant);
       if (!grant.hasLog()) {
         view.primary().markReported();
       }

@@ -135,6 +135,12 @@ public final class Staging {
     return Steps.parse(Changes.parser(), part.toByteArray());
   }
 
+  /** The change of an indexed key; null if it is no longer in the log. */
+  @Nullable Changes changeOf(Key stored, LogIndex index) {
+    PageExtent log = extentOf(LOG);
+    return log == null ? null : index.read(view, log.file(), stored);
+  }
+
   private @Nullable PageExtent extentOf(int staged) {
     Entry head = view.storedEntries().get(keyOf(id, staged));
     return head == null ? null : PageExtent.ofHead(head.value());

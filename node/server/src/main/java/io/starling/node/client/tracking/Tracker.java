@@ -196,7 +196,7 @@ public final class Tracker implements NoticeReceiver {
       return 0;
     }
     long[] numbers = items.stream().mapToLong(item -> ((Reply.Number) item).value()).toArray();
-    feeds.renewed(segment, numbers[0], numbers[1]);
+    feeds.renewed(segment, numbers[0], numbers[1], (int) numbers[2]);
     if (established != null && !established.isDone() && feeds.isEstablished()) {
       established.complete(true);
     }
