@@ -190,6 +190,11 @@ final class Attempt implements ReplyReceiver {
   }
 
   @Override
+  public void evaluated() {
+    receiver.evaluated();
+  }
+
+  @Override
   public boolean stepAside() {
     return receiver.stepAside();
   }

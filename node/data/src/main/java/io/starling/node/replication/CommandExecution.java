@@ -198,6 +198,9 @@ final class CommandExecution {
       } else {
         waiter.committed();
       }
+      if (!mayWrite && !step) {
+        waiter.reportEvaluatedRead();
+      }
     }
     return Outcome.TAKEN;
   }

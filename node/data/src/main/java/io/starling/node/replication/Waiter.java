@@ -72,6 +72,13 @@ final class Waiter {
     answered = true;
   }
 
+  /** Tells the receiver of a read that its reply is final, if that still has to wait. */
+  void reportEvaluatedRead() {
+    if (!answered && !(reply instanceof Reply.Failure)) {
+      receiver.evaluated();
+    }
+  }
+
   /** The epoch ended, or the level was not met, before the commits came. */
   void abandon(String reason) {
     if (!answered) {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>A write waits for the earlier reads of its segment. Another copy may answer a read, or it
- *       may be repeated, and it would then see the write.
+ *       may be repeated, and it would then see the write. That ends once the local primary has
+ *       evaluated it.
  *   <li>A write that {@linkplain RequestKinds#handsOverWork hands over work} waits for the earlier
  *       writes of other kinds in other segments.
  *   <li>Any request waits behind a held one of its segment.

@@ -12,6 +12,7 @@ final class OrderedRequest extends Unfinished implements ReplyReceiver {
   private final boolean endsWithReply;
   int segment;
   private boolean answered;
+  private boolean evaluated;
 
   /** What it waits for; null once it is submitted, and itself while it needs a later layout. */
   @Nullable Unfinished blocker;
@@ -63,7 +64,15 @@ final class OrderedRequest extends Unfinished implements ReplyReceiver {
   @Override
   boolean blocks(int laterSegment, int laterKind) {
     return (segment == laterSegment && blocker != null)
-        || blocks(segment == laterSegment, laterKind);
+        || (!evaluated && blocks(segment == laterSegment, laterKind));
+  }
+
+  @Override
+  public void evaluated() {
+    if (endsWithReply && kind == RequestKinds.READ) {
+      evaluated = true;
+      order.resumeIfHeld();
+    }
   }
 
   @Override

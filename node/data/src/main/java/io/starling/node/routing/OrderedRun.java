@@ -14,6 +14,7 @@ final class OrderedRun extends Unfinished implements RunReceiver {
   private final boolean endsWithReplies;
   private long unfinished;
   private long unanswered;
+  private long evaluated;
 
   /** Once a request was refused as stale, those without a reply go on as entries. */
   private @Nullable OrderedRequest @Nullable [] singles;
@@ -73,12 +74,20 @@ final class OrderedRun extends Unfinished implements RunReceiver {
     if (!blocks(/* sameSegment= */ kind == RequestKinds.READ, laterKind)) {
       return false;
     }
-    for (long left = unfinished; left != 0; left &= left - 1) {
+    for (long left = unfinished & ~evaluated; left != 0; left &= left - 1) {
       if (blocks(run.segment(Long.numberOfTrailingZeros(left)) == laterSegment, laterKind)) {
         return true;
       }
     }
     return false;
+  }
+
+  @Override
+  public void evaluated(int index) {
+    if (endsWithReplies && kind == RequestKinds.READ) {
+      evaluated |= 1L << index;
+      order.resumeIfHeld();
+    }
   }
 
   @Override

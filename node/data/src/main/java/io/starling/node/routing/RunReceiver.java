@@ -9,6 +9,9 @@ public interface RunReceiver {
   /** The replies of these requests are set. */
   void receive(long answered);
 
+  /** See {@link ReplyReceiver#evaluated}. */
+  default void evaluated(int index) {}
+
   /** See {@link ReplyReceiver#connection}. */
   default long connection() {
     return SegmentRequest.UNORDERED;
@@ -30,6 +33,11 @@ public interface RunReceiver {
     public void receive(Reply reply) {
       run.setReply(index, reply);
       all.receive(1L << index);
+    }
+
+    @Override
+    public void evaluated() {
+      all.evaluated(index);
     }
 
     @Override

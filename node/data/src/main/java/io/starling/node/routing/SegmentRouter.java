@@ -51,6 +51,12 @@ public interface SegmentRouter {
       receive(Reply.failure(ErrorCode.TRYAGAIN, "the primary changed while a key was locked"));
     }
 
+    /**
+     * The primary has evaluated this read, and will not do so again. Only a commit delays the
+     * reply, so later writes cannot change it. A receiver need not pass this on.
+     */
+    default void evaluated() {}
+
     /** The client connection that waits for the reply, also if its request is unordered. */
     default long connection() {
       return SegmentRequest.UNORDERED;

@@ -131,12 +131,22 @@ class ConnectionOrderTest {
   }
 
   @Test
+  void aWriteDoesNotWaitForTheCommitThatAnEvaluatedReadAwaits() {
+    Call read = submit(0, "GET k");
+    Call write = submit(0, "SET j 1");
+    assertFalse(write.isSent());
+    read.sent.evaluated();
+    runTasks();
+    assertTrue(write.isSent());
+  }
+
+  @Test
   void aWriteWaitsUntilARepeatableReadIsFinal() {
     Call read = new Call(0, "GET k");
     List<Runnable> finishers = new ArrayList<>();
     order.submitRepeatable(read.request, reply -> {}, finishers::add);
     Call write = submit(0, "DEL k");
-
+    read.sent.evaluated();
     read.answer(Reply.NIL);
     assertFalse(write.isSent());
     finishers.forEach(Runnable::run);

@@ -80,6 +80,13 @@ final class LoopRouter implements SegmentRouter {
     }
 
     @Override
+    public void evaluated() {
+      if (home != null) {
+        owner.post(home, receiver::evaluated);
+      }
+    }
+
+    @Override
     public long connection() {
       return receiver.connection();
     }
@@ -100,6 +107,11 @@ final class LoopRouter implements SegmentRouter {
     @Override
     public void receive(long answered) {
       owner.post(home, () -> receiver.receive(answered));
+    }
+
+    @Override
+    public void evaluated(int index) {
+      owner.post(home, () -> receiver.evaluated(index));
     }
 
     @Override

@@ -108,6 +108,11 @@ final class SegmentTimer {
     }
 
     @Override
+    public void evaluated() {
+      receiver.evaluated();
+    }
+
+    @Override
     public long connection() {
       return receiver.connection();
     }
