@@ -68,6 +68,21 @@ public final class EventEffects {
     return effects;
   }
 
+  /** The effects that were learned, for another list of events. */
+  public EventEffects withEvents(List<KnownEvent> current) {
+    if (current.equals(events)) {
+      return this;
+    }
+    EventEffects changed = unfitted(current);
+    changed.effects.putAll(effects);
+    return changed;
+  }
+
+  /** The effects that events declare or remember, without a load to learn from. */
+  public static EventEffects unfitted(List<KnownEvent> events) {
+    return of(events, new double[0], 0, 1, 0);
+  }
+
   private void learn(String kind, Sum sum) {
     double effect = sum.differences / sum.weight;
     effects.put(kind, effect);

@@ -68,19 +68,37 @@ final class ExpectedOverload<N extends Comparable<N>> {
 
   /** Whether this node is too likely to be overloaded at any of these moments. */
   boolean isAtRisk(int first, int last) {
-    Outlook own = loads[cluster.self()];
     for (int moment = first; moment <= Math.min(last, limits.length - 1); moment++) {
       for (int rate = 0; rate < Outlook.RATES; rate++) {
-        double scale = scales[cluster.self()][rate];
-        double excess = own.mean(moment, rate) * scale - limits[moment][rate];
-        if (scale > 0
-            && Exceedance.probability(excess, variance(own.variance(moment, rate), scale))
-                > 1 - confidence) {
+        if (mayExceed(moment, rate)) {
           return true;
         }
       }
     }
     return false;
+  }
+
+  private boolean mayExceed(int moment, int rate) {
+    Outlook own = loads[cluster.self()];
+    double scale = scales[cluster.self()][rate];
+    double excess = own.mean(moment, rate) * scale - limits[moment][rate];
+    return scale > 0
+        && Exceedance.probability(excess, variance(own.variance(moment, rate), scale))
+            > 1 - confidence;
+  }
+
+  /** The highest share that a load has of this node's, among the rates and moments at risk. */
+  double shareAtRisk(Outlook load) {
+    double share = 0;
+    for (int moment = 0; moment < limits.length; moment++) {
+      for (int rate = 0; rate < Outlook.RATES; rate++) {
+        double own = loads[cluster.self()].mean(moment, rate);
+        if (own > 0 && mayExceed(moment, rate)) {
+          share = Math.max(share, load.mean(moment, rate) / own);
+        }
+      }
+    }
+    return share;
   }
 
   /** By how much this node's expected overload falls without a load, over some moments. */

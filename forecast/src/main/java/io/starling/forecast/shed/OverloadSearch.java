@@ -4,7 +4,9 @@ import io.starling.forecast.shed.Decision.Standstill;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.DoubleToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,10 @@ final class OverloadSearch<N extends Comparable<N>> {
   private final double minimumGain;
   private final double queuedBytes;
   private final List<Explanation<N>> taken = new ArrayList<>();
+
+  /** Decided before the first move of a kind is taken. */
+  private final Map<Boolean, Set<Integer>> negligible = new TreeMap<>();
+
   private double bytes;
 
   /** The last moment that counts in gains. */
@@ -239,9 +245,25 @@ final class OverloadSearch<N extends Comparable<N>> {
     if (!overload.isAtRisk(candidate.first(), last)) {
       return Verdict.NO_RISK_ON_ARRIVAL;
     }
+    if (negligible
+        .computeIfAbsent(candidate.shift().roleOnly(), this::findNegligible)
+        .contains(candidate.shift().number())) {
+      return Verdict.BELOW_BAR;
+    }
     return pressure.isWithinChurn(taken.size(), bytes + candidate.shift().bytes())
         ? guards.ofSegment(candidate.shift())
         : Verdict.OUTSIDE_BUDGET;
+  }
+
+  private Set<Integer> findNegligible(boolean roleOnly) {
+    TreeMap<Integer, Double> shares = new TreeMap<>();
+    for (SegmentView<N> segment : segments.values()) {
+      if (!roleOnly || leads(segment)) {
+        shares.put(
+            segment.segment(), overload.shareAtRisk(outlooks.ofMove(segment.segment(), roleOnly)));
+      }
+    }
+    return NegligibleLoads.among(shares);
   }
 
   private @Nullable Verdict against(Candidate<N> candidate, int target) {

@@ -1,6 +1,7 @@
 package io.starling.forecast.shed;
 
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 
 /**
@@ -59,6 +60,18 @@ public final class ShedRule<N extends Comparable<N>> {
    */
   public Decision<N> decide(View<N> view) {
     return judge(view).decision();
+  }
+
+  /**
+   * The moves that take an overloaded node to an even share in one step. Gains, costs and guards
+   * are those of {@link #decide}, but nothing waits, and neither a bar nor the move budget applies.
+   * A segment with most of the node's load stays, and so do negligible ones.
+   *
+   * @param bearable the utilisation up to which each target may be filled
+   * @param copies whether copies may move if no primary role can
+   */
+  public Decision<N> relieve(View<N> view, ToDoubleFunction<N> bearable, boolean copies) {
+    return new ReliefSearch<>(policy, hash, view.ofThePresent(), filter, bearable).decide(copies);
   }
 
   private Judgement<N> judge(View<N> view) {

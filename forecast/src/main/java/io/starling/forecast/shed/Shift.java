@@ -8,6 +8,7 @@ final class Shift<N extends Comparable<N>> {
   private final ResourceVector load;
   private final double[] amounts;
   private final double share;
+  private final double shareOfOwn;
   private final int[] members;
 
   private Shift(
@@ -22,6 +23,7 @@ final class Shift<N extends Comparable<N>> {
     this.amounts = standing.amounts(load);
     double away = Math.max(0, standing.own() - standing.ownWithout(amounts));
     this.share = standing.mean() > 0 ? away / standing.mean() : 0;
+    this.shareOfOwn = standing.own() > 0 ? away / standing.own() : 0;
     this.members = standing.indexesOf(segment.members());
   }
 
@@ -68,6 +70,11 @@ final class Shift<N extends Comparable<N>> {
   /** What that is to this node, as a share of the mean utilisation. */
   double share() {
     return share;
+  }
+
+  /** The same as a share of this node's utilisation. */
+  double shareOfOwn() {
+    return shareOfOwn;
   }
 
   /** What is shipped. */

@@ -135,4 +135,14 @@ public record LoadReport(
         outlook,
         measured);
   }
+
+  /** Whether requests waited for one of its loops in the last second. */
+  public boolean isSaturated() {
+    for (LoopLoad loop : loops) {
+      if (loop.latest().saturated()) {
+        return true;
+      }
+    }
+    return false;
+  }
 }

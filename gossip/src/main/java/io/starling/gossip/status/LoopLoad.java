@@ -8,12 +8,16 @@ import java.util.List;
  * @param busy all of its work, 0 to 1
  * @param movable the part of {@code busy} that is booked to its segments
  */
-public record LoopLoad(float busy, float movable) {
+public record LoopLoad(float busy, float movable, LatestLoad latest) {
   public LoopLoad {
     if (!(0 <= movable && movable <= busy && busy <= 1)) {
       throw new IllegalArgumentException(
           "invalid loop load: busy " + busy + ", movable " + movable);
     }
+  }
+
+  public LoopLoad(float busy, float movable) {
+    this(busy, movable, LatestLoad.NONE);
   }
 
   /**

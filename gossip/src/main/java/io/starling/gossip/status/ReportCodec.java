@@ -110,9 +110,7 @@ final class ReportCodec {
                 wire.getBackedOff(),
                 wire.getHasShed(),
                 bounded(wire.getStall())),
-            wire.getLoopsList().stream()
-                .map(loop -> new LoopLoad(loop.getBusy(), loop.getMovable()))
-                .toList()),
+            wire.getLoopsList().stream().map(ReportCodec::decodeLoop).toList()),
         new Reserve(wire.getReserveBytes(), wire.getReserveUsedBytes()),
         moves(wire),
         new HealthReport(wire.getRisk(), wire.getSignsList()),
@@ -122,7 +120,20 @@ final class ReportCodec {
   }
 
   private static LoopWire encodeLoop(LoopLoad loop) {
-    return LoopWire.newBuilder().setBusy(loop.busy()).setMovable(loop.movable()).build();
+    return LoopWire.newBuilder()
+        .setBusy(loop.busy())
+        .setMovable(loop.movable())
+        .setLatestBusy(loop.latest().busy())
+        .setLatestWork(loop.latest().work())
+        .setSaturated(loop.latest().saturated())
+        .build();
+  }
+
+  private static LoopLoad decodeLoop(LoopWire wire) {
+    return new LoopLoad(
+        wire.getBusy(),
+        wire.getMovable(),
+        new LatestLoad(wire.getLatestBusy(), wire.getLatestWork(), wire.getSaturated()));
   }
 
   private static EventLoadWire encodeEvent(EventLoad event) {

@@ -80,7 +80,12 @@ class StatusCodecTest {
     Arbitrary<Endpoints> endpoints =
         Combinators.combine(text, port, port, port, port, text).as(Endpoints::new);
     Arbitrary<List<LoopLoad>> loops =
-        fraction.map(busy -> new LoopLoad(busy, busy / 2)).list().ofMaxSize(4);
+        fraction
+            .map(
+                busy ->
+                    new LoopLoad(busy, busy / 2, new LatestLoad(busy / 3, busy * 4, busy > 0.5)))
+            .list()
+            .ofMaxSize(4);
     Arbitrary<LoadReport> load =
         Combinators.combine(resources(), resources(), resources(), fraction, fraction, ahead())
             .as(LoadReport::new)

@@ -64,7 +64,7 @@ final class BalancerDriver {
     MovesReport moves = traffic.report(node.id);
     if (report == null || second % conduct.loadStepSeconds() == 0) {
       List<SegmentLoad> loads = new ArrayList<>(node.held.size());
-      node.held.forEach(segment -> loads.add(segment.loadOn(node.id)));
+      node.held.forEach(segment -> loads.add(segment.loadOn(node.id, 1)));
       balancer
           .outlook()
           .update(

@@ -7,8 +7,10 @@ import io.starling.forecast.shed.ResourceVector;
 import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoadOutlook;
 import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.MovesReport;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
@@ -45,6 +47,9 @@ final class ModelNode {
 
   /** Carried from one run to the next, which has new balancers. */
   boolean hasShed;
+
+  /** The part of its demand that it could serve at its last report. */
+  private double servedShare = 1;
 
   private final Endpoints endpoints;
 
@@ -122,13 +127,16 @@ final class ModelNode {
   /** The report that this node gossips. */
   NodeReport report(LoadOutlook outlook, Reserve reserve, MovesReport moves, double copyCores) {
     double cores = 0;
+    double demand = 0;
     long bytes = 0;
     int primaries = 0;
     for (ModelSegment segment : held) {
       cores += segment.shareOf(id) * segment.recentCores;
+      demand += segment.shareOf(id) * segment.latestCores;
       bytes += segment.bytes;
       primaries += segment.isLedBy(id) ? 1 : 0;
     }
+    servedShare = Math.min(1, capacity.cpu() / demand);
     Resources movable = ModelSegment.resources(cores, bytes);
     Resources used =
         new Resources(cores + copyCores, movable.memory(), movable.disk(), movable.network());
@@ -138,11 +146,27 @@ final class ModelNode {
         (float) (cores * Workload.COMMANDS_PER_CORE),
         new Holdings(bytes, 0, primaries, held.size(), 0, 0),
         accepts ? NodeLifecycle.STAYS : NodeLifecycle.DRAINS,
-        new LoadReport(capacity, used, movable, 0, P99_MILLIS).withOutlook(outlook),
+        new LoadReport(capacity, used, movable, 0, P99_MILLIS)
+            .withOutlook(outlook)
+            .withLoops(List.of(loop(cores, demand))),
         reserve,
         moves,
         HealthReport.SOUND,
         List.of());
+  }
+
+  /** All cores count as one event loop. */
+  private LoopLoad loop(double cores, double demand) {
+    float busy = (float) Math.min(1, cores / capacity.cpu());
+    double served = servedShare * demand;
+    return new LoopLoad(
+        busy,
+        busy,
+        new LatestLoad((float) (served / capacity.cpu()), (float) served, isSaturated()));
+  }
+
+  boolean isSaturated() {
+    return servedShare < 1;
   }
 
   /** The node's own view of its load: the totals that it reported, and each segment. */
@@ -152,7 +176,7 @@ final class ModelNode {
         new AbstractList<>() {
           @Override
           public SegmentLoad get(int position) {
-            return held.get(position).loadOn(id);
+            return held.get(position).loadOn(id, servedShare);
           }
 
           @Override

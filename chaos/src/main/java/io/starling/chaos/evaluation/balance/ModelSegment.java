@@ -8,6 +8,7 @@ import io.starling.node.load.Demand;
 import io.starling.node.load.KeyShares;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.load.SegmentUse;
+import io.starling.node.load.SegmentWork;
 import io.starling.storage.id.NodeId;
 import java.util.List;
 
@@ -26,6 +27,9 @@ final class ModelSegment {
   final double baseCores;
   private final KeyShares keyShares;
   Configuration configuration;
+
+  /** What the primary was asked for in the last step. */
+  double latestCores;
 
   /** The primary's load over the last seconds, which nodes gossip. */
   double recentCores;
@@ -47,12 +51,14 @@ final class ModelSegment {
   }
 
   void setSteadyLoad(double cores) {
+    latestCores = cores;
     recentCores = cores;
     minuteCores = cores;
   }
 
   /** Adds a load that lasted for 1 to 5 seconds to the moving averages. */
   void measure(double cores, int seconds) {
+    latestCores = cores;
     recentCores += (cores - recentCores) * (seconds / RECENT_SECONDS);
     minuteCores += (cores - minuteCores) * seconds / MINUTE_SECONDS;
   }
@@ -77,8 +83,8 @@ final class ModelSegment {
     return isLedBy(member) ? 1 : BACKUP_SHARE;
   }
 
-  /** The segment as one of its members measures it. */
-  SegmentLoad loadOn(NodeId member) {
+  /** The segment as one of its members measures it, which has served a share of its demand. */
+  SegmentLoad loadOn(NodeId member, double servedShare) {
     boolean primary = isLedBy(member);
     return new SegmentLoad(
         number,
@@ -90,7 +96,9 @@ final class ModelSegment {
         List.of(),
         use(recentCores, primary),
         use(minuteCores, primary),
-        List.of());
+        List.of(),
+        new SegmentWork(
+            servedShare * shareOf(member) * latestCores, servedShare * BACKUP_SHARE * latestCores));
   }
 
   private SegmentUse use(double cores, boolean primary) {

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * target admits it, and is then sent by the primary with the bandwidth that clients leave.
  */
 final class Traffic {
+  /** The cooldown of a segment on a saturated node. */
+  private static final long RELIEF_STAY_SECONDS = 2;
+
   private static final MigrationSettings SETTINGS = MigrationSettings.DEFAULT;
   private static final long RESERVE_BYTES = 1_000_000_000;
 
@@ -211,7 +214,8 @@ final class Traffic {
       of(target).reservedBytes += trip.request.bytes();
       of(target).inbound.add(trip);
     }
-    ledger.begun(trip, second, policy.freeze().toSeconds());
+    boolean relief = cluster.node(trip.from.primary()).isSaturated();
+    ledger.begun(trip, second, relief ? RELIEF_STAY_SECONDS : policy.freeze().toSeconds());
   }
 
   private void arrive(Trip trip, int second, Listener listener) {

@@ -7,7 +7,8 @@ public enum Invariant {
   I3("acknowledged writes survive; with durability sync, also after power loss"),
   I4("histories are linearizable: no lost writes, resurrected keys or applied rejected writes"),
   I6("after faults stop, segments become available, fully replicated and equal in bounded time"),
-  I7("under constant load moves stop, and no segment moves twice within its cooldown"),
+  I7(
+      "under constant load moves stop, and no segment moves twice within its cooldown, unless it relieves a saturated node after a stay that doubles"),
   I9("no move leaves a segment with fewer live members than when it was proposed"),
   I10("no two different entries of a segment share a version"),
   I11("a primary holds every committed entry when it starts serving"),

@@ -18,6 +18,9 @@ public final class MoveLedger {
   /** Of clocks that run apart, and of what the freeze is measured by. */
   private static final double FREEZE_SHARE = 0.97;
 
+  /** The cooldown before a relief. It doubles with each relief in a row. */
+  private static final Duration RELIEF_STAY = Duration.ofSeconds(2);
+
   private final UpLedger ups;
   private final TreeMap<Integer, Proposed> proposed = new TreeMap<>();
   private final TreeMap<Integer, Balanced> balanced = new TreeMap<>();
@@ -27,7 +30,10 @@ public final class MoveLedger {
 
   private record Proposed(Configuration from, int live, long atNanos) {}
 
-  private record Balanced(long epoch, long atNanos) {}
+  /**
+   * @param reliefs in a row, since the faults ended
+   */
+  private record Balanced(long epoch, long atNanos, int reliefs) {}
 
   public MoveLedger(UpLedger ups) {
     this.ups = ups;
@@ -70,17 +76,27 @@ public final class MoveLedger {
    * A decision for the sake of balance came true with this epoch.
    *
    * @param freezeNanos how long the segment is to be left alone
+   * @param relief whether it left a node that is saturated, or is forecast to be
    */
-  public void balanced(int segment, long epoch, long nowNanos, long freezeNanos) {
+  public void balanced(int segment, long epoch, long nowNanos, long freezeNanos, boolean relief) {
     Balanced before = balanced.get(segment);
     if (before != null && before.epoch >= epoch) {
       return;
     }
-    balanced.put(segment, new Balanced(epoch, nowNanos));
     decisions++;
+    int reliefsBefore = 0;
     if (before != null && before.atNanos > calmSinceNanos) {
-      check(segment, before, epoch, nowNanos - before.atNanos, freezeNanos);
+      long afterNanos = nowNanos - before.atNanos;
+      long stayNanos = RELIEF_STAY.toNanos() << Math.max(0, before.reliefs - 1);
+      check(
+          segment,
+          before,
+          epoch,
+          afterNanos,
+          relief ? Math.min(freezeNanos, stayNanos) : freezeNanos);
+      reliefsBefore = afterNanos < FREEZE_SHARE * freezeNanos ? before.reliefs : 0;
     }
+    balanced.put(segment, new Balanced(epoch, nowNanos, relief ? reliefsBefore + 1 : 0));
   }
 
   private static void check(

@@ -248,7 +248,8 @@ final class NodeControl implements ControllerInput, ControllerOutput {
               moved.segment(),
               moved.epoch(),
               context.queue().nowNanos(),
-              settings.policy().freeze().toNanos());
+              settings.policy().freeze().toNanos(),
+              moved.reliefs() > 0 && load.mayNeedRelief());
     }
     context.witness().tally().said(message);
     context.post().send(machine, to, new PeerMessage.Migration(message));

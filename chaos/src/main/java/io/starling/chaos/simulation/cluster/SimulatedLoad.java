@@ -17,6 +17,7 @@ import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.Shard;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -39,6 +40,7 @@ final class SimulatedLoad {
   private long measuredAtNanos;
   private double processorNanos;
   private long networkBytes;
+  private boolean wasSaturated;
 
   /** What a segment was asked here beside what clients asked. */
   private record Constant(double reads, double writes, double appends) {
@@ -87,6 +89,7 @@ final class SimulatedLoad {
     long nowNanos = now.monotonicNanos();
     double seconds = (nowNanos - measuredAtNanos) / 1e9;
     measuredAtNanos = nowNanos;
+    double processorNanosBefore = processorNanos;
     processorNanos = 0;
     networkBytes = 0;
     long bytes = 0;
@@ -102,6 +105,8 @@ final class SimulatedLoad {
         segments.add(measure);
       }
     }
+    boolean backlogged = processorNanos - processorNanosBefore > 1e9 * seconds * capacity.cpu();
+    wasSaturated |= backlogged;
     return new LoadSample(
         capacity,
         new MachineReading(nowNanos, (long) processorNanos, bytes, bytes, networkBytes),
@@ -115,9 +120,17 @@ final class SimulatedLoad {
                 segments,
                 List.of(),
                 ChainSummary.NONE,
-                shard.roundTripNanos())),
+                shard.roundTripNanos(),
+                Collections.emptySortedMap(),
+                0,
+                backlogged)),
         latencyCounts.clone(),
         /* commands= */ 0);
+  }
+
+  /** Whether this process has been saturated, or may have foreseen that. */
+  boolean mayNeedRelief() {
+    return wasSaturated || !character.forecaster().distance().isZero();
   }
 
   private SegmentMeasure measure(Replica replica, long bytes, double more) {

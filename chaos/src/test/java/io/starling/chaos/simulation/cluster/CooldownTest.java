@@ -38,35 +38,48 @@ class CooldownTest {
     assertEquals(Invariant.I7, violated.invariant(), violated::getMessage);
   }
 
-  /** Returns the number of moves that balancers made. */
+  /** Each node can serve a third of the segments, but not all. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void aSaturatedNodeMovesSegmentsWithinTheirCooldown(long seed) {
+    long moves = play(seed, Sabotage.NONE, 16, 90);
+    assertTrue(moves >= 6 * MACHINES, moves + " moves");
+  }
+
   private static long play(long seed, Sabotage sabotage) {
-    Stage stage = new Stage(new SplittableRandom(seed), CooldownTest::loaded, sabotage);
+    return play(seed, sabotage, SEGMENTS, 1000);
+  }
+
+  /** Returns the number of moves that balancers made. */
+  private static long play(long seed, Sabotage sabotage, int segments, double reads) {
+    Stage stage =
+        new Stage(new SplittableRandom(seed), random -> loaded(random, segments, reads), sabotage);
     Cluster cluster = stage.cluster();
     stage.open();
     stage.settle();
     cluster.witness().moves().calm(cluster.queue().nowNanos());
     for (Machine machine : cluster.machines()) {
-      for (int segment = 0; segment < SEGMENTS; segment++) {
+      for (int segment = 0; segment < segments; segment++) {
         stage.move(segment, machine.id(), stage.latest(segment).members());
       }
       stage.await(
           "the handovers",
-          () -> IntStream.range(0, SEGMENTS).allMatch(each -> stage.primary(each) == machine));
+          () -> IntStream.range(0, segments).allMatch(each -> stage.primary(each) == machine));
       cluster.wishes().forget();
       stage.pass(Duration.ofSeconds(60));
     }
     return cluster.witness().moves().decisionsDone();
   }
 
-  private static RunCharacter loaded(RandomGenerator random) {
-    LoadCharacter idle = LoadCharacter.idle(MACHINES, SEGMENTS);
+  private static RunCharacter loaded(RandomGenerator random, int segments, double reads) {
+    LoadCharacter idle = LoadCharacter.idle(MACHINES, segments);
     LoadCharacter load =
         new LoadCharacter(
             idle.policy(),
             idle.cores(),
-            Collections.nCopies(SEGMENTS, 1000.0),
+            Collections.nCopies(segments, reads),
             idle.forecaster(),
             idle.campaigns());
-    return RunCharacter.draw(random).ofSize(MACHINES, MACHINES, new SegmentLayout(SEGMENTS), load);
+    return RunCharacter.draw(random).ofSize(MACHINES, MACHINES, new SegmentLayout(segments), load);
   }
 }

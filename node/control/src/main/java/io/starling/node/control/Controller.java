@@ -156,10 +156,14 @@ public final class Controller {
     }
   }
 
-  /** Whether a tick at this time measures, which it does once a second. */
+  /**
+   * Whether a tick at this time measures, which it does once a second and when requests begin to
+   * wait.
+   */
   public boolean isDue(Now now) {
     return measuredAt == null
-        || now.monotonicNanos() - measuredAt.monotonicNanos() >= MEASURE_INTERVAL.toNanos();
+        || now.monotonicNanos() - measuredAt.monotonicNanos() >= MEASURE_INTERVAL.toNanos()
+        || input.hasUnreadBacklog();
   }
 
   /** Checks whether the cluster is idle. If so, a tick that is not due does nothing. */
@@ -446,7 +450,10 @@ public final class Controller {
 
     @Override
     public void aim(SortedMap<Integer, TargetConfiguration> targets) {
-      output.setTargets(targets);
+      TreeMap<Integer, TargetConfiguration> marked = new TreeMap<>(targets);
+      marked.replaceAll(
+          (segment, target) -> balancer.isUrgent(segment) ? target.urgently() : target);
+      output.setTargets(marked);
     }
 
     @Override

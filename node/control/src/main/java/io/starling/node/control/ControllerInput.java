@@ -49,6 +49,11 @@ public interface ControllerInput {
   /** The size of the copies that this node holds without being a member. */
   long reservedBytes();
 
+  /** Whether a loop has become backlogged since the last sample. */
+  default boolean hasUnreadBacklog() {
+    return false;
+  }
+
   /** Reads the load counters. */
   LoadSample sampleLoad(Now now);
 

@@ -11,6 +11,7 @@ import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.load.LoadTracker;
 import io.starling.node.load.NodeLoad;
 import io.starling.node.load.SegmentLoad;
+import io.starling.node.load.SegmentUse;
 import io.starling.node.replication.protocol.Now;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -94,11 +95,16 @@ public final class LoadMonitor {
     outlook.update(
         load().capacity(),
         load().segments(),
-        segment ->
-            new SegmentForecast(
-                forecaster.predict(segment, now.wallMillis()),
-                tracker.price(segment, forecaster.typicalCommand(segment))),
+        segment -> forecastOf(segment, now.wallMillis()),
         now.monotonicNanos());
+  }
+
+  private SegmentForecast forecastOf(int segment, long wallMillis) {
+    SegmentUse command = tracker.price(segment, forecaster.typicalCommand(segment));
+    return new SegmentForecast(
+        forecaster.predict(segment, wallMillis),
+        command,
+        tracker.marginalShare(segment, command.demand()));
   }
 
   /**
@@ -109,8 +115,10 @@ public final class LoadMonitor {
     int segment = load.segment();
     double commands =
         Math.min(load.ofMinute().demand().commands(), load.recent().demand().commands());
-    return forecaster.peakCommands(segment, commands, wallMillis)
-        * tracker.price(segment, forecaster.typicalCommand(segment)).here().cpu();
+    double peak = forecaster.peakCommands(segment, commands, wallMillis);
+    SegmentForecast forecast = forecastOf(segment, wallMillis);
+    return (Math.min(peak, commands) + forecast.marginalShare() * Math.max(0, peak - commands))
+        * forecast.perCommand().here().cpu();
   }
 
   private SortedSet<Integer> primaries() {

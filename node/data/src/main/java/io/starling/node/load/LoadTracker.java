@@ -147,8 +147,20 @@ public final class LoadTracker {
     for (SegmentLoad segment : segments) {
       booked[segment.segment() % booked.length] += segment.recent().here().cpu();
     }
+    double[] latestCores = new double[booked.length];
+    double[] latestWork = new double[booked.length];
+    series.forEach(
+        (segment, each) -> {
+          latestCores[segment % booked.length] += cost.cores(each.latest());
+          latestWork[segment % booked.length] +=
+              WorkCost.work(each.latest(), each.last().primary()).here();
+        });
     return IntStream.range(0, booked.length)
-        .mapToObj(loop -> byLoop.get(loop).load(booked[loop], loopCapacity()))
+        .mapToObj(
+            loop ->
+                byLoop
+                    .get(loop)
+                    .load(booked[loop], loopCapacity(), latestCores[loop], latestWork[loop]))
         .toList();
   }
 
@@ -159,6 +171,15 @@ public final class LoadTracker {
   /** The resources that a forecast demand on one of the measured segments takes. */
   public SegmentUse price(int segment, Demand demand) {
     return Objects.requireNonNull(series.get(segment)).price(demand, cost, amplification.factor());
+  }
+
+  /**
+   * The CPU cost of further commands, as a share of their price. Without a typical one, the recent
+   * ones count.
+   */
+  public double marginalShare(int segment, Demand typical) {
+    return cost.marginalShare(
+        typical.commands() > 0 ? typical : Objects.requireNonNull(series.get(segment)).recent());
   }
 
   private List<LoadAhead> ahead(List<AheadSum> sums) {

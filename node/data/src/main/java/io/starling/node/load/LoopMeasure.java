@@ -22,6 +22,7 @@ import java.util.SortedMap;
  * @param coordinatedNanos CPU time so far for evaluating transactions across segments, divided
  *     among their segments, wherever those are
  * @param pacedNanos time so far in which requests waited for its work budget
+ * @param backlogged whether it has lately had work nearly all the time
  */
 public record LoopMeasure(
     long atNanos,
@@ -34,7 +35,8 @@ public record LoopMeasure(
     ChainSummary chains,
     SortedMap<NodeId, Long> roundTripNanos,
     SortedMap<Integer, Long> coordinatedNanos,
-    long pacedNanos) {
+    long pacedNanos,
+    boolean backlogged) {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
   /** Whether a turn was later than the limit, or the next measure is overdue by as much. */
@@ -64,6 +66,7 @@ public record LoopMeasure(
         chains,
         roundTripNanos,
         Collections.emptySortedMap(),
-        0);
+        0,
+        /* backlogged= */ false);
   }
 }

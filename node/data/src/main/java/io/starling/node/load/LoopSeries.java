@@ -1,10 +1,14 @@
 package io.starling.node.load;
 
+import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoopLoad;
 import java.util.SortedMap;
 
 /** The CPU use of one event loop over time. */
 final class LoopSeries {
+  /** A backlogged loop that got less of its capacity was stalled or starved, not overloaded. */
+  private static final double SATURATED_BUSY_MIN = 0.35;
+
   private LoopMeasure before;
   private LoopMeasure last;
   private double age;
@@ -72,11 +76,20 @@ final class LoopSeries {
                     Long::sum));
   }
 
-  LoopLoad load(double segmentCores, double capacityCores) {
+  LoopLoad load(
+      double segmentCores, double capacityCores, double latestSegmentCores, double latestWork) {
     if (capacityCores <= 0) {
       return new LoopLoad(0, 0);
     }
     double busy = Math.clamp(cores / capacityCores, 0, 1);
-    return new LoopLoad((float) busy, (float) Math.clamp(segmentCores / capacityCores, 0, busy));
+    double used = latestCores + pacedCores;
+    boolean saturated =
+        last.backlogged()
+            && used >= SATURATED_BUSY_MIN * capacityCores
+            && 2 * latestSegmentCores >= used;
+    return new LoopLoad(
+        (float) busy,
+        (float) Math.clamp(segmentCores / capacityCores, 0, busy),
+        new LatestLoad((float) Math.min(1, used / capacityCores), (float) latestWork, saturated));
   }
 }

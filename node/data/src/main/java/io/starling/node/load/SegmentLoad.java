@@ -15,6 +15,7 @@ import java.util.List;
  * @param recent over the last seconds
  * @param ofMinute over the last minute
  * @param ahead at the moments that the node looks at; as {@code ofMinute} where nobody can say
+ * @param latest in the last second
  */
 public record SegmentLoad(
     int segment,
@@ -26,7 +27,34 @@ public record SegmentLoad(
     List<Integer> coAccessed,
     SegmentUse recent,
     SegmentUse ofMinute,
-    List<SegmentUse> ahead) {
+    List<SegmentUse> ahead,
+    SegmentWork latest) {
+  /** A load whose last second was like those before. */
+  public SegmentLoad(
+      int segment,
+      boolean primary,
+      long keys,
+      long bytes,
+      KeyShares keyShares,
+      double risk,
+      List<Integer> coAccessed,
+      SegmentUse recent,
+      SegmentUse ofMinute,
+      List<SegmentUse> ahead) {
+    this(
+        segment,
+        primary,
+        keys,
+        bytes,
+        keyShares,
+        risk,
+        coAccessed,
+        recent,
+        ofMinute,
+        ahead,
+        new SegmentWork(recent.here().cpu(), recent.asBackup().cpu()));
+  }
+
   /** Why it should move before others: it is in trouble, or a key is hot or gets hot. */
   public double urgency() {
     return Math.max(risk, keyShares.soon());

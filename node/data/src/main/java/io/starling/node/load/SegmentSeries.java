@@ -13,6 +13,7 @@ final class SegmentSeries {
   private double age;
   private double coordinatedSeconds;
   private long pacedNanos;
+  private Demand latest = Demand.NONE;
   private Demand recent = Demand.NONE;
   private Demand ofMinute = Demand.NONE;
 
@@ -58,6 +59,7 @@ final class SegmentSeries {
     pacedNanos = 0;
     last = next;
     age += seconds;
+    latest = between;
     recent = recent.towards(between, Smoothing.SECONDS.share(seconds, age));
     ofMinute = ofMinute.towards(between, Smoothing.MINUTE.share(seconds, age));
     return between;
@@ -91,7 +93,17 @@ final class SegmentSeries {
         related.of(last.segment(), ofMinute.commands()),
         SegmentUse.of(recent, last, cost).withDiskIo(amplification * recent.bytesWritten()),
         now,
-        ahead);
+        ahead,
+        WorkCost.work(latest, last.primary()));
+  }
+
+  Demand recent() {
+    return recent;
+  }
+
+  /** The demand between the last two measures. */
+  Demand latest() {
+    return latest;
   }
 
   /** The resources that a forecast demand takes. */

@@ -41,6 +41,10 @@ public final class WorkCost {
   /** Copies, checksums and system calls: about a gigabyte a second at the typical cost. */
   static final double BYTES_OF_A_UNIT = 8 << 10;
 
+  /** The marginal cost is at least this part of the average. */
+  private static final double MARGINAL_SHARE_MIN = 0.1;
+
+  private final MarginalCost marginal = new MarginalCost(NANOS_TYPICAL);
   private double units;
   private double nanos;
   private double busy;
@@ -57,6 +61,9 @@ public final class WorkCost {
     // A busy loop's figures are reliable, and an earlier, cheaper workload must not hide them.
     double quickly = Smoothing.SECONDS.share(seconds, Double.MAX_VALUE);
     double share = busiestLoop >= BUSY_TO ? quickly : MEMORY.share(seconds, Double.MAX_VALUE);
+    // The cost at a low load, times a load that has just jumped, would exceed the whole machine.
+    share = unitsPerSecond > 2 * units ? Math.max(share, 1 - units / unitsPerSecond) : share;
+    marginal.learn(unitsPerSecond, cores * 1e9, seconds);
     units = Smoothing.towards(units, unitsPerSecond, share);
     nanos = Smoothing.towards(nanos, cores * 1e9, share);
     busy = Smoothing.towards(busy, busiestLoop, quickly);
@@ -64,8 +71,31 @@ public final class WorkCost {
 
   /** Processor time of some units, in seconds. */
   double seconds(double ofUnits) {
-    double rise = Math.clamp((busy - BUSY_FROM) / (BUSY_TO - BUSY_FROM), 0, 1);
-    return seconds(ofUnits, Smoothing.towards(NANOS_MAX, NANOS_MAX_WHEN_BUSY, rise));
+    return seconds(ofUnits, Smoothing.towards(NANOS_MAX, NANOS_MAX_WHEN_BUSY, busyness()));
+  }
+
+  private double busyness() {
+    return Math.clamp((busy - BUSY_FROM) / (BUSY_TO - BUSY_FROM), 0, 1);
+  }
+
+  /**
+   * What more of a demand costs, as a share of its average cost. On a busy loop the two are equal.
+   */
+  double marginalShare(Demand demand) {
+    double ofUnit = Math.clamp(marginal.nanos() / 1e9 / seconds(1), MARGINAL_SHARE_MIN, 1);
+    ofUnit = Smoothing.towards(ofUnit, 1, busyness());
+    double cores = cores(demand);
+    return cores > 0 ? 1 - (1 - ofUnit) * seconds(units(demand)) / cores : ofUnit;
+  }
+
+  /** A demand at the typical cost, which is the same on all nodes. */
+  static SegmentWork work(Demand demand, boolean primary) {
+    double here = units(demand) * NANOS_TYPICAL / 1e9 + demand.extra().cores();
+    return new SegmentWork(
+        here,
+        primary
+            ? unitsAsBackup(demand) * NANOS_TYPICAL / 1e9 + demand.extra().coordinationCores()
+            : here);
   }
 
   private double seconds(double ofUnits, double nanosMax) {

@@ -56,6 +56,7 @@ final class Handover {
   /** The target whose newcomer answered badly; null if none did. */
   private @Nullable Placement<NodeId> spoilt;
 
+  private boolean urgent;
   private boolean renewing;
   private boolean sealed;
   private long sealedAtNanos;
@@ -137,6 +138,7 @@ final class Handover {
       readsBefore = replica.demand().count().reads();
     }
     target = isThere ? null : desired;
+    urgent = aim.urgent();
     List<NodeId> learners = new ArrayList<>(desired.members());
     learners.addAll(aim.learners());
     learners.removeAll(configuration.members());
@@ -333,7 +335,8 @@ final class Handover {
       context.handovers().giveBack(segment);
       return false;
     }
-    boolean idle = replica.heat().isUnused(context.nanos());
+    // Replies keep their order, so each seal stalls a busy connection: better once than in turn.
+    boolean idle = urgent || replica.heat().isUnused(context.nanos());
     if (!latencyProbe.isDue() || !context.handovers().tryTake(segment, idle, context.nanos())) {
       return false;
     }

@@ -2,6 +2,7 @@ package io.starling.node.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.Resources;
 import io.starling.node.chains.ChainSummary;
@@ -26,6 +27,7 @@ final class SaturationTest {
   private final SortedMap<Integer, Double> coordinationCores = new TreeMap<>();
   private double pausedShare;
   private double pacedShare;
+  private boolean backlogged;
 
   private NodeLoad run(double cores, int loops, double loopCores, double otherCores) {
     CpuCapacity cpu = CpuCapacity.of(cores, cores, loops, FeatureLevel.LATEST);
@@ -75,7 +77,8 @@ final class SaturationTest {
         ChainSummary.NONE,
         new TreeMap<>(),
         coordinated,
-        (long) (nanos * pacedShare));
+        (long) (nanos * pacedShare),
+        backlogged);
   }
 
   private void read(int segment, long perSecond, long evaluationNanos) {
@@ -120,7 +123,24 @@ final class SaturationTest {
   @Test
   void reportsEachLoop() {
     read(2, 50_000, 0);
-    assertEquals(List.of(new LoopLoad(0.5f, 0.5f), new LoopLoad(0, 0)), run(4, 2, 0.5, 0).loops());
+    assertEquals(
+        List.of(new LoopLoad(0.5f, 0.5f, new LatestLoad(0.5f, 0.4f, false)), new LoopLoad(0, 0)),
+        run(4, 2, 0.5, 0).loops());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "requests wait for a full loop, true, 100000, 0.34, true",
+    "the compiler takes half of the quota, true, 50000, 0.17, true",
+    "nothing waits, false, 100000, 0.34, false",
+    "the loop gets hardly any CPU time, true, 10000, 0.05, false",
+    "other work than requests fills the loop, true, 100, 0.34, false"
+  })
+  void onlyRequestsSaturateALoop(
+      String name, boolean waits, long reads, double cores, boolean expected) {
+    backlogged = waits;
+    read(0, reads, 0);
+    assertEquals(expected, run(0.35, 1, cores, 0).loops().getFirst().latest().saturated(), name);
   }
 
   @Test

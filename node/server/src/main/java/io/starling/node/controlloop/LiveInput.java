@@ -78,6 +78,11 @@ record LiveInput(
   }
 
   @Override
+  public boolean hasUnreadBacklog() {
+    return sensors.hasUnreadBacklog();
+  }
+
+  @Override
   public LoadSample sampleLoad(Now now) {
     return sensors.load(now);
   }

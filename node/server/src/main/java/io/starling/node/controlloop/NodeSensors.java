@@ -14,6 +14,7 @@ import io.starling.node.control.health.HealthMeter.Levels;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.history.NodeReading;
 import io.starling.node.load.CpuCapacity;
+import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.MachineReading;
 import io.starling.node.load.NodeLoad;
 import io.starling.node.loop.NodeLoop;
@@ -55,6 +56,7 @@ final class NodeSensors {
   private double cores = MachineResources.cores();
   private long memoryLimitBytes = system.getTotalMemorySize();
   private long limitsReadAtNanos = System.nanoTime();
+  private List<LoopMeasure> sampled = List.of();
   private long previousCommands;
   private long diskUsedBytes;
 
@@ -83,7 +85,17 @@ final class NodeSensors {
         size.cpu(), limit == 0 ? size.memory() : limit, size.disk(), size.network(), size.diskIo());
   }
 
+  boolean hasUnreadBacklog() {
+    for (int loop = 0; loop < sampled.size(); loop++) {
+      if (!sampled.get(loop).backlogged() && node.loops().all().get(loop).measure().backlogged()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   LoadSample load(Now now) {
+    sampled = node.loops().all().stream().map(NodeLoop::measure).toList();
     long commands = node.metrics().commandCount();
     if (commands != previousCommands
         || now.monotonicNanos() - limitsReadAtNanos >= LIMITS_INTERVAL_NANOS) {
@@ -108,7 +120,7 @@ final class NodeSensors {
             diskTraffic.read(),
             TimeUnit.MILLISECONDS.toNanos(gcPauseMillis()),
             cpu.spare()),
-        node.loops().all().stream().map(NodeLoop::measure).toList(),
+        sampled,
         node.metrics().latencyCounts(),
         commands);
   }

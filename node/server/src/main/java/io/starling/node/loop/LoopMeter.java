@@ -7,6 +7,7 @@ import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.load.EvaluationTimer;
 import io.starling.node.load.LoopMeasure;
 import io.starling.node.load.SegmentMeasure;
+import io.starling.node.platform.RunQueueTime;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.Shard;
@@ -24,6 +25,8 @@ final class LoopMeter {
   private final EvaluationTimer evaluations;
   private final LateTicks lateTicks;
   private final ChainSampler chains;
+  private final BacklogDetector backlog = new BacklogDetector();
+  private final RunQueueTime runQueue = new RunQueueTime();
   private final long tickNanos;
   private long tickedAtNanos;
   private final AtomicLong lateSinceTaken = new AtomicLong();
@@ -77,6 +80,12 @@ final class LoopMeter {
     tickedAtNanos += nanos - tickNanos;
   }
 
+  /** Returns whether a backlog has begun since the last measure; five times a second. */
+  boolean findsNewBacklog(long nowNanos) {
+    backlog.sample(nowNanos, processorNanos() + runQueue.read(), pacedNanos);
+    return backlog.isBacklogged() && !measure.backlogged();
+  }
+
   /** Takes a measure. */
   void take(Shard shard, RequestDispatcher dispatcher, Now now) {
     shard.hotKeys().letSecondPass();
@@ -113,7 +122,8 @@ final class LoopMeter {
             chains.endSecond(),
             shard.roundTripNanos(),
             evaluations.coordinatedNanos(),
-            pacedNanos);
+            pacedNanos,
+            backlog.isBacklogged());
     lateNanos = 0;
   }
 

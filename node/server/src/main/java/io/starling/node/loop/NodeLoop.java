@@ -376,6 +376,9 @@ public final class NodeLoop {
     bugs.run(() -> maintainStores(now));
     if (snapshotPeriod.take(now.monotonicNanos())) {
       bugs.run(this::tell);
+      if (meter.findsNewBacklog(now.monotonicNanos())) {
+        measurePeriod.advanceTo(now.monotonicNanos());
+      }
     }
     if (measurePeriod.take(now.monotonicNanos())) {
       bugs.run(() -> meter.take(shard, dispatcher, now));

@@ -20,4 +20,9 @@ final class Period {
     }
     return late >= 0;
   }
+
+  /** Makes the work due now, and starts the next period from then. */
+  void advanceTo(long nowNanos) {
+    dueAtNanos = nowNanos;
+  }
 }

@@ -38,7 +38,10 @@ public final class MigrationCodec {
       case Ended ended -> proto.setEnded(ended.number());
       case Moved moved ->
           proto.setMoved(
-              MovedProto.newBuilder().setSegment(moved.segment()).setEpoch(moved.epoch()));
+              MovedProto.newBuilder()
+                  .setSegment(moved.segment())
+                  .setEpoch(moved.epoch())
+                  .setReliefs(moved.reliefs()));
       case TakeBack back ->
           proto.setTakeBack(
               MovedProto.newBuilder().setSegment(back.segment()).setEpoch(back.epoch()));
@@ -82,7 +85,10 @@ public final class MigrationCodec {
           new Declined(proto.getDeclined().getNumber(), reason(proto.getDeclined().getReason()));
       case ENDED -> new Ended(proto.getEnded());
       case MOVED ->
-          new Moved(WriteCodec.segment(proto.getMoved().getSegment()), proto.getMoved().getEpoch());
+          new Moved(
+              WriteCodec.segment(proto.getMoved().getSegment()),
+              proto.getMoved().getEpoch(),
+              proto.getMoved().getReliefs());
       case TAKE_BACK ->
           new TakeBack(
               WriteCodec.segment(proto.getTakeBack().getSegment()), proto.getTakeBack().getEpoch());

@@ -112,7 +112,11 @@ final class BackupRequests {
       return memory.isFrozen(segment, nowMillis)
           || memory.refusedBy(segment).contains(request.to());
     }
-    return memory.isFrozenUnderOverload(segment, nowMillis)
+    boolean frozen =
+        around.load(backup).isSaturated()
+            ? memory.isFrozenUnderSaturation(segment, nowMillis)
+            : memory.isFrozenUnderOverload(segment, nowMillis);
+    return frozen
         || memory
             .refusedUnderOverload(
                 segment, node -> MoveEvaluator.isHealthy(around.load(node)), nowMillis)

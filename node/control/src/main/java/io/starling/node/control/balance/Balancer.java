@@ -318,7 +318,7 @@ public final class Balancer {
       memory.led(now.segment(), nowMillis);
     }
     if (former.primary().equals(self) && memory.isFrozenUnderOverload(now.segment(), nowMillis)) {
-      tellMembers(now, former.members());
+      tellMembers(now, former.members(), nowMillis);
     }
     // Fills are not announced, since an announced cooldown also holds under overload.
     if (planner.spreading.isFilling(nowNanos)) {
@@ -351,27 +351,30 @@ public final class Balancer {
       planner.stall.moved(nowNanos);
     }
     boolean freedSpace = planner.capacity.completed(decision, nowNanos);
+    boolean relief = planner.reliefs.completed(decision, nowNanos);
     boolean firstOrder =
         decision.isManual() && !memory.refusedBy(now.segment()).contains(decision.target());
     if (decision.is(MoveKind.SPREAD) || decision.is(MoveKind.UNDO)) {
       memory.placed(now.segment(), nowMillis);
     } else {
-      memory.moved(now.segment(), nowMillis);
-      tellMembers(now, List.of());
+      memory.moved(
+          now.segment(), relief ? memory.reliefs(now.segment(), nowMillis) + 1 : 0, nowMillis);
+      tellMembers(now, List.of(), nowMillis);
     }
     if (!now.hasMember(self)) {
       // If the copy returns, the primary announces any cooldown that still holds.
       memory.release(now.segment());
     }
     // A node that is being filled has no baseline to compare with. WarmUp watches its lag instead.
-    if (!freedSpace && (firstOrder || decision.is(MoveKind.BALANCE))) {
+    // Undoing a relief would bring the overload back. Its target can pass the segment on instead.
+    if (!freedSpace && !relief && (firstOrder || decision.is(MoveKind.BALANCE))) {
       evaluator.begin(decision, self, now, nowNanos);
     }
   }
 
   /** Starts the cooldown on the members that have not heard of the move. */
-  private void tellMembers(Configuration now, List<NodeId> informed) {
-    Moved news = new Moved(now.segment(), now.epoch());
+  private void tellMembers(Configuration now, List<NodeId> informed, long nowMillis) {
+    Moved news = new Moved(now.segment(), now.epoch(), memory.reliefs(now.segment(), nowMillis));
     now.othersThan(self).stream()
         .filter(member -> !informed.contains(member))
         .forEach(member -> output.send(member, news));
@@ -379,12 +382,17 @@ public final class Balancer {
 
   /** Another node has brought a segment here on purpose. */
   public void moved(Moved news, long nowMillis) {
-    memory.moved(news.segment(), nowMillis);
+    memory.moved(news.segment(), news.reliefs(), nowMillis);
   }
 
   /** Whether no move is pending or being evaluated, and no node is being filled. */
   public boolean isSettled(long nowNanos) {
     return !hasPendingMoves() && evaluator.count() == 0 && !planner.spreading.isFilling(nowNanos);
+  }
+
+  /** Whether a segment's primary role is being passed because requests wait for this node. */
+  public boolean isUrgent(int segment) {
+    return planner.reliefs.isUrgent(segment);
   }
 
   /** Whether any move that was decided has not ended yet. */

@@ -87,9 +87,11 @@ final class BalancerState {
     return utilisation(report.used(), report.capacity()) > policy.nodeThreshold();
   }
 
-  /** Whether a node, or one of its loops, is over the threshold. */
+  /** Whether a node, or one of its loops, is over the threshold or saturated. */
   boolean needsRelief(LoadReport report) {
-    return isOverloaded(report) || !overloadedLoops(report).isEmpty();
+    return isOverloaded(report)
+        || (report.isSaturated() && policy.balanceOn().counts(Resource.CPU))
+        || !overloadedLoops(report).isEmpty();
   }
 
   /** The loops over the threshold, busiest first; none if the node's own figure covers them. */

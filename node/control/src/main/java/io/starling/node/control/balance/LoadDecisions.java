@@ -5,13 +5,17 @@ import io.starling.forecast.shed.Decision.Standstill;
 import io.starling.forecast.shed.Explanation;
 import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Move.MoveCopy;
+import io.starling.forecast.shed.NegligibleLoads;
 import io.starling.forecast.shed.NodeView;
 import io.starling.forecast.shed.OverloadRisk;
+import io.starling.forecast.shed.OverloadRule;
 import io.starling.forecast.shed.Resource;
+import io.starling.forecast.shed.SegmentView;
 import io.starling.forecast.shed.Trigger;
 import io.starling.forecast.shed.Verdict;
 import io.starling.forecast.shed.View;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.LoopLoad;
 import io.starling.node.control.outlook.OutlookTracker;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -36,8 +40,11 @@ final class LoadDecisions {
   /** On a node that has had short bursts, a risk must last this long. */
   static final Duration BURST = Duration.ofSeconds(30);
 
+  private static final double FALLEN = 0.6;
+
   private final BalancerState state;
   private final OutlookTracker own;
+  private final SurgeRelief surge;
   private final BackOff backOff;
   private final Relapses relapses;
   private long safeAtMillis = -BURST.toMillis();
@@ -65,7 +72,8 @@ final class LoadDecisions {
     }
   }
 
-  LoadDecisions(BalancerState state) {
+  LoadDecisions(BalancerState state, SurgeRelief surge) {
+    this.surge = surge;
     this.state = state;
     this.own = state.outlook;
     this.relapses = new Relapses(state.policy.patience());
@@ -92,7 +100,7 @@ final class LoadDecisions {
     return false;
   }
 
-  /** The moves that lower this node's risk of overload. */
+  /** The moves that lower this node's risk of overload. A surge is left to {@link SurgeRelief}. */
   Choice relieve(MoveConstraints allowed) {
     ProjectedCluster cluster = allowed.cluster();
     OverloadRisk risk = trigger(cluster);
@@ -100,8 +108,12 @@ final class LoadDecisions {
         ? Choice.NONE
         : Choice.ofOverload(
             state.self,
-            state.rule.overload().within(allowed).decide(cluster.overloadView(), cluster),
+            overloadRule(cluster).within(allowed).decide(cluster.overloadView(), cluster),
             risk);
+  }
+
+  private OverloadRule<NodeId> overloadRule(ProjectedCluster cluster) {
+    return surge.ownsForecast(cluster) ? state.rule.presentOverload() : state.rule.overload();
   }
 
   /** The moves that even out the load. */
@@ -138,9 +150,11 @@ final class LoadDecisions {
     if (rate && own.isBursty() && lasted < (double) state.policy.patience().toSeconds()) {
       return none(even.over(), Standstill.NOT_YET_CERTAIN);
     }
+    boolean overloaded = state.needsRelief(cluster.report(state.self));
     List<Explanation<NodeId>> due =
         even.explanations().stream()
             .filter(each -> lasted + 1 >= waitSeconds(cluster, each.move()))
+            .filter(each -> !(rate && overloaded && isNegligible(cluster, each.move(), trigger)))
             .toList();
     boolean futile = rate && lasted < relapses.waitSeconds(view.nowMillis());
     Decision<NodeId> proposed =
@@ -151,6 +165,19 @@ final class LoadDecisions {
             due.stream().map(Explanation::move).toList(),
             due);
     return state.rule.overload().review(view, cluster, proposed, futile);
+  }
+
+  private static boolean isNegligible(
+      ProjectedCluster cluster, Move<NodeId> move, Trigger trigger) {
+    View<NodeId> view = cluster.view();
+    double total = trigger.utilisation() * cluster.ownCapacity().get(trigger.resource());
+    TreeMap<Integer, Double> shares = new TreeMap<>();
+    for (SegmentView<NodeId> segment : view.segments()) {
+      if (move instanceof MoveCopy || segment.primary().equals(view.self())) {
+        shares.put(segment.segment(), move.load(segment).get(trigger.resource()) / total);
+      }
+    }
+    return NegligibleLoads.among(shares).contains(move.segment());
   }
 
   private double waitSeconds(ProjectedCluster cluster, Move<NodeId> move) {
@@ -181,7 +208,7 @@ final class LoadDecisions {
         if (evensOut) {
           relapses.attempted(nowMillis);
         }
-        if (!decision.early()) {
+        if (!decision.early() && choice.priority() != Priority.SATURATION) {
           causes.put(move.segment(), choice.resource());
         }
       } else if (evensOut && move instanceof MoveCopy) {
@@ -220,10 +247,15 @@ final class LoadDecisions {
   List<Explanation<NodeId>> explain(MoveConstraints allowed, Choice choice, int segment) {
     ProjectedCluster cluster = allowed.cluster();
     List<Move<NodeId>> planned = choice.decision().moves();
-    if (planned.isEmpty() ? trigger(cluster) != null : choice.priority() == Priority.OVERLOAD) {
-      return state
-          .rule
-          .overload()
+    List<Explanation<NodeId>> relieving =
+        choice.decision().explanations().stream()
+            .filter(each -> each.move().segment() == segment)
+            .toList();
+    if (choice.priority() == Priority.SATURATION && !relieving.isEmpty()) {
+      return relieving;
+    }
+    if (planned.isEmpty() ? trigger(cluster) != null : choice.priority() != Priority.SHED) {
+      return overloadRule(cluster)
           .within(allowed)
           .explain(cluster.overloadView(), cluster, segment)
           .stream()
@@ -246,10 +278,12 @@ final class LoadDecisions {
 
   /** The nearest risk that calls for moves. */
   private @Nullable OverloadRisk trigger(ProjectedCluster cluster) {
-    if (Math.abs(cluster.reported.nowMillis - safeAtMillis) < BURST.toMillis()) {
+    if (Math.abs(cluster.reported.nowMillis - safeAtMillis) < BURST.toMillis()
+        || hasJustFallen(cluster)) {
       return null;
     }
-    List<OverloadRisk> risks = risks(cluster);
+    List<OverloadRisk> risks =
+        overloadRule(cluster).risks(cluster.ownCapacity(), cluster.ofNode(state.self));
     for (int moment = 0; moment < risks.size(); moment++) {
       OverloadRisk risk = risks.get(moment);
       if (risk.triggers(state.policy.confidence())
@@ -258,6 +292,13 @@ final class LoadDecisions {
       }
     }
     return null;
+  }
+
+  /** Levels lag behind a drop for some seconds, in which the peers' reports may already show it. */
+  private boolean hasJustFallen(ProjectedCluster cluster) {
+    List<LoopLoad> loops = cluster.report(state.self).loops();
+    double latest = loops.stream().mapToDouble(loop -> loop.latest().busy()).sum();
+    return latest > 0 && latest < FALLEN * loops.stream().mapToDouble(LoopLoad::busy).sum();
   }
 
   private boolean isSignificant(ProjectedCluster cluster, Resource resource, int moment) {

@@ -12,17 +12,25 @@ record MoveConstraints(ProjectedCluster cluster, SegmentMemory memory, CapacityD
     implements MoveFilter<NodeId> {
   @Override
   public @Nullable Verdict against(Move<NodeId> move) {
-    return cluster.isMoving(move.segment()) ? Verdict.ALREADY_MOVING : againstEffects(move);
+    if (cluster.isMoving(move.segment())) {
+      return Verdict.ALREADY_MOVING;
+    }
+    return cluster.gathers(move) ? Verdict.DEFERRED : againstEffects(move);
   }
 
-  /** As {@link #against}, but whether or not the segment is already moving. */
+  /** As {@link #against}, but whether or not the segment is already moving, or part of a surge. */
   @Nullable Verdict againstEffects(Move<NodeId> move) {
+
+    if (cluster.loops().isSaturated(move.to(), move.segment())) {
+      return Verdict.TARGET_TOO_BUSY;
+    }
     if (move instanceof MoveCopy && memory.isIgnored(move.segment())) {
       return Verdict.REQUEST_IGNORED;
     }
     if (cluster.loops().fillsLoop(move)) {
       return Verdict.TARGET_LOOP_FULL;
     }
+
     if (capacity.isDelayedBy(move)) {
       return Verdict.SPACE_GOES_FIRST;
     }

@@ -1,5 +1,9 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.Decision;
+import io.starling.forecast.shed.Explanation;
+import io.starling.forecast.shed.Move;
+import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,15 +36,36 @@ final class MovePlan {
   }
 
   void offer(LoadDecisions.Choice choice) {
-    load = cluster.loops().trim(choice);
+    load = trim(choice);
     offer(Candidate.of(load.priority(), load.decision().explanations(), load.reason(), cluster));
+  }
+
+  /** Drops the moves that are harmful together with earlier ones of their batch. */
+  private LoadDecisions.Choice trim(LoadDecisions.Choice choice) {
+    Decision<NodeId> all = choice.decision();
+    List<Explanation<NodeId>> kept = new ArrayList<>();
+    boolean present = choice.priority() != Priority.SHED && !all.early();
+    ProjectedCluster after = cluster;
+    for (Explanation<NodeId> each : all.explanations()) {
+      if (!after.loops().fillsLoop(each.move()) && (present || !after.gathers(each.move()))) {
+        kept.add(each);
+        after = after.with(Candidate.of(choice.priority(), List.of(each), choice.reason(), after));
+      }
+    }
+    List<Move<NodeId>> moves = kept.stream().map(Explanation::move).toList();
+    return new LoadDecisions.Choice(
+        choice.priority(),
+        new Decision<>(all.over(), all.early(), all.standstill(), moves, kept),
+        choice.reason(),
+        choice.resource());
   }
 
   private boolean isAvailable(Candidate candidate) {
     int segment = candidate.segment();
     return candidate.decision().from().equals(cluster.input().configurations().get(segment))
         && (!cluster.isMoving(segment)
-            || (candidate.priority() == Priority.OVERLOAD
+            || ((candidate.priority() == Priority.SATURATION
+                    || candidate.priority() == Priority.OVERLOAD)
                 && cluster.isOnlyFilling(segment)
                 && ranked.stream().noneMatch(each -> each.segment() == segment)));
   }

@@ -3,6 +3,7 @@ package io.starling.node.control.balance;
 import io.starling.forecast.shed.Explanation;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -10,26 +11,42 @@ import java.util.List;
  * the moves ranked above its own, so no rule has to revoke another's choice.
  */
 final class MovePlanner {
+  /** After a relief, the overload rule's levels are wrong for this long. */
+  private static final Duration LEVELS_LAG = Duration.ofSeconds(10);
+
+  /** The shed rule's means are wrong for this long. */
+  private static final Duration MEANS_LAG = Duration.ofMinutes(1);
+
   final SpreadDecisions spreading;
   final CapacityDecisions capacity;
   final LoadDecisions load;
   final StallMonitor stall;
+  final Reliefs reliefs;
+  private final SaturationRelief saturation;
+  private final SurgeRelief surge;
   private final BalancerState state;
 
   MovePlanner(BalancerState state, SpreadSettings spread) {
     this.state = state;
     this.spreading = new SpreadDecisions(state, spread);
     this.capacity = new CapacityDecisions(state);
-    this.load = new LoadDecisions(state);
+    this.surge = new SurgeRelief(state);
+    this.load = new LoadDecisions(state, surge);
     this.stall = new StallMonitor(state);
+    this.reliefs = new Reliefs(state.memory);
+    this.saturation = new SaturationRelief(state, reliefs);
   }
 
   /** Advances the rules, and makes the moves of this second pending. */
   List<Candidate> decide(ProjectedCluster cluster) {
     spreading.observe(cluster, load.observeRisk(cluster));
     capacity.observe(cluster);
+    reliefs.observe(cluster);
+    saturation.observe(cluster);
+    surge.observe(cluster);
     MovePlan plan = plan(cluster);
     start(plan, cluster.reported.nowNanos, cluster.reported.nowMillis);
+    reliefs.started(plan.ranked(), cluster.reported.nowNanos);
     stall.explain(
         () ->
             stall.isWaiting(cluster.reported.nowNanos)
@@ -46,7 +63,18 @@ final class MovePlanner {
     MovePlan plan = new MovePlan(cluster);
     plan.offer(spreading.zoneCandidates());
     plan.offer(capacity.candidates());
-    plan.offer(load.relieve(constraints(plan.cluster())));
+    for (int loop : saturation.dueLoops(cluster)) {
+      saturation.choose(constraints(plan.cluster()), loop).ifPresent(plan::offer);
+    }
+    if (!plan.movesLoad()) {
+      surge.choose(constraints(plan.cluster())).ifPresent(plan::offer);
+    }
+    long nowMillis = cluster.reported.nowMillis;
+    if (!plan.movesLoad()
+        && !reliefs.passesRoles()
+        && !reliefs.movedLoadWithin(LEVELS_LAG, cluster)) {
+      plan.offer(load.relieve(constraints(plan.cluster())));
+    }
     if (!plan.movesLoad() && stall.needsLastResort(nowNanos)) {
       plan.offer(new LastResort(state, constraints(plan.cluster())).choose());
     }
@@ -54,7 +82,10 @@ final class MovePlanner {
       LoopRelief.choose(state, constraints(plan.cluster())).ifPresent(plan::offer);
     }
     plan.offer(spreading.fillCandidates());
-    if (!plan.movesLoad() && !spreading.isFilling(nowNanos)) {
+    if (!plan.movesLoad()
+        && !spreading.isFilling(nowNanos)
+        && !reliefs.passesRoles()
+        && !state.memory.sawReliefWithin(MEANS_LAG, nowMillis)) {
       plan.offer(load.shed(constraints(plan.cluster())));
     }
     return plan;

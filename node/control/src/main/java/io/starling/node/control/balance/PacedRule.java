@@ -1,5 +1,6 @@
 package io.starling.node.control.balance;
 
+import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Decision;
 import io.starling.forecast.shed.OverloadRule;
 import io.starling.forecast.shed.Policy;
@@ -36,6 +37,7 @@ final class PacedRule {
   private final Policy policy;
   private final List<Duration> foreseen;
   private ShedRule<NodeId> rule;
+  private Policy paced;
   private WhatIf<NodeId> trial;
   private OverloadRule<NodeId> overload;
   private double bytes;
@@ -45,6 +47,7 @@ final class PacedRule {
     this.policy = policy;
     this.foreseen = foreseen;
     this.rule = new ShedRule<>(policy, NodeId::low);
+    this.paced = policy;
     this.overload = new OverloadRule<>(policy, foreseen);
     this.trial = new WhatIf<>(policy, foreseen);
   }
@@ -67,8 +70,9 @@ final class PacedRule {
   }
 
   private void applyRate() {
-    Policy paced = policy.withBandwidth(bytes / seconds);
+    paced = policy.withBandwidth(bytes / seconds);
     rule = new ShedRule<>(paced, NodeId::low);
+
     overload = new OverloadRule<>(paced, foreseen);
     trial = new WhatIf<>(paced, foreseen);
   }
@@ -94,6 +98,16 @@ final class PacedRule {
 
   ShedRule<NodeId> shed() {
     return rule;
+  }
+
+  /** The shed rule for CPU alone. */
+  ShedRule<NodeId> relief() {
+    return new ShedRule<>(paced.withBalanceOn(BalanceOn.CPU), NodeId::low);
+  }
+
+  /** The overload rule without forecasts. */
+  OverloadRule<NodeId> presentOverload() {
+    return new OverloadRule<>(paced, List.of());
   }
 
   OverloadRule<NodeId> overload() {

@@ -6,6 +6,9 @@ enum Priority {
   ZONE,
   /** This node would run out of memory or disk, and refuse writes. */
   CAPACITY,
+  /** Requests wait for this node, or a forecast jump of its load would make them. */
+  SATURATION,
+
   /** This node is, or is forecast to be, over its threshold. */
   OVERLOAD,
   /** Another node has far less than its share of the segments. */

@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * needs few of them.
  */
 final class ProjectedCluster implements Outlooks<NodeId> {
+  /** As a share of the node's CPU: it does not matter where a smaller forecast load is. */
+  private static final double JUMP_MIN = 0.02;
+
   final ReportedCluster reported;
 
   private final BalancerState state;
@@ -347,6 +350,29 @@ final class ProjectedCluster implements Outlooks<NodeId> {
   @Override
   public Outlook ofMove(int segment, boolean roleOnly) {
     return state.loadOf(segment, roleOnly);
+  }
+
+  /**
+   * Whether a move takes a segment whose load is forecast to jump to a node that would then be
+   * busier than this one is.
+   */
+  boolean gathers(Move<NodeId> move) {
+    if (state.horizons.isEmpty()) {
+      return false;
+    }
+    Outlook load = state.loadOf(move);
+    double own = ownCapacity().cpu();
+    double target = report(move.to()).capacity().cpu();
+    for (int moment = 1; moment < load.moments(); moment++) {
+      double then = load.mean(moment, 0);
+      if (then > 2 * load.mean(0, 0)
+          && then > JUMP_MIN * own
+          && (ofNode(move.to()).mean(moment, 0) + then) * own
+              > ofNode(state.self).mean(moment, 0) * target) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Override

@@ -1,7 +1,5 @@
 package io.starling.node.control.balance;
 
-import io.starling.forecast.shed.Decision;
-import io.starling.forecast.shed.Explanation;
 import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.ResourceVector;
@@ -10,7 +8,6 @@ import io.starling.gossip.status.LoopLoad;
 import io.starling.node.load.LoadView;
 import io.starling.node.load.SegmentUse;
 import io.starling.storage.id.NodeId;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The event loops of a {@link ProjectedCluster}. Segment s runs on loop s modulo their number. */
@@ -98,25 +95,9 @@ record ProjectedLoops(BalancerState state, ProjectedCluster cluster) {
     return cores(node, loopOf(node, segment)) / capacity(node);
   }
 
-  /** Drops the moves that fill a loop together with earlier ones of their batch. */
-  LoadDecisions.Choice trim(LoadDecisions.Choice choice) {
-    Decision<NodeId> all = choice.decision();
-    if (all.moves().stream().noneMatch(move -> hasSeparateLoops(cluster.report(move.to())))) {
-      return choice;
-    }
-    List<Explanation<NodeId>> kept = new ArrayList<>();
-    ProjectedCluster after = cluster;
-    for (Explanation<NodeId> each : all.explanations()) {
-      if (!after.loops().fillsLoop(each.move())) {
-        kept.add(each);
-        after = after.with(Candidate.of(choice.priority(), List.of(each), choice.reason(), after));
-      }
-    }
-    List<Move<NodeId>> moves = kept.stream().map(Explanation::move).toList();
-    return new LoadDecisions.Choice(
-        choice.priority(),
-        new Decision<>(all.over(), all.early(), all.standstill(), moves, kept),
-        choice.reason(),
-        choice.resource());
+  /** Whether requests already wait for the loop that would get a segment. */
+  boolean isSaturated(NodeId node, int segment) {
+    List<LoopLoad> loops = cluster.report(node).loops();
+    return !loops.isEmpty() && loops.get(loopOf(node, segment)).latest().saturated();
   }
 }

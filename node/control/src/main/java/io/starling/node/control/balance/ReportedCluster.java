@@ -67,6 +67,12 @@ final class ReportedCluster {
         : Optional.empty();
   }
 
+  /** About how long a change on one node takes to be measured, and to reach the others' reports. */
+  long gossipNanos() {
+    int rounds = Integer.SIZE - Integer.numberOfLeadingZeros(reports.size() - 1);
+    return Duration.ofSeconds(2L + rounds).toNanos();
+  }
+
   NodeReport report(NodeId node) {
     last = topology.indexOf(node, last + 1);
     return report(last);

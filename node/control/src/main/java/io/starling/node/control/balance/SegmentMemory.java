@@ -1,6 +1,7 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.PastMoves;
+import io.starling.node.control.migration.MigrationMessage.Moved;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** When segments last moved, and which nodes refused them or were hurt by them. */
 final class SegmentMemory {
@@ -16,6 +18,9 @@ final class SegmentMemory {
 
   /** A rollback is remembered for this many cooldowns. */
   private static final int ROLLBACK_COOLDOWNS = 6;
+
+  /** How long a moved segment stays on a saturated node. It doubles with each relief in a row. */
+  private static final Duration STAY = Duration.ofSeconds(2);
 
   private static final long NEWS_MILLIS = 1_000;
 
@@ -47,6 +52,8 @@ final class SegmentMemory {
   /** Segments that this node has just begun to lead. News of their move may still arrive. */
   private final TreeMap<Integer, Long> ledSinceMillis = new TreeMap<>();
 
+  private final TreeMap<Integer, Integer> reliefs = new TreeMap<>();
+  private @Nullable Long relievedAtMillis;
   private final long cooldownMillis;
 
   /**
@@ -60,6 +67,36 @@ final class SegmentMemory {
   void moved(int segment, long nowMillis) {
     bindingMoves.put(segment, pastMovesUnderOverload(segment).moved(nowMillis, cooldownMillis));
     placed(segment, nowMillis);
+  }
+
+  /** The same, after so many {@linkplain Moved#reliefs reliefs}. */
+  void moved(int segment, int reliefsInARow, long nowMillis) {
+    moved(segment, nowMillis);
+    reliefs.put(segment, reliefsInARow);
+    relievedAtMillis = reliefsInARow > 0 ? Long.valueOf(nowMillis) : relievedAtMillis;
+  }
+
+  /** The reliefs in a row of a segment that is in its cooldown; otherwise 0. */
+  int reliefs(int segment, long nowMillis) {
+    return isFrozenUnderOverload(segment, nowMillis) ? reliefs.getOrDefault(segment, 0) : 0;
+  }
+
+  /** Whether a relief has lately moved one of this node's segments, from or to any member. */
+  boolean sawReliefWithin(Duration time, long nowMillis) {
+    return relievedAtMillis != null && Math.abs(nowMillis - relievedAtMillis) < time.toMillis();
+  }
+
+  /** Whether a relief has lately moved this segment. */
+  boolean wasRelievedWithin(int segment, Duration time, long nowMillis) {
+    return reliefs(segment, nowMillis) > 0
+        && pastMovesUnderOverload(segment).isWithin(nowMillis, time.toMillis());
+  }
+
+  /** Whether even a relief must leave a segment where it is. */
+  boolean isFrozenUnderSaturation(int segment, long nowMillis) {
+    long stayMillis = STAY.toMillis() << Math.max(0, reliefs(segment, nowMillis) - 1);
+    return pastMovesUnderOverload(segment)
+        .isWithin(nowMillis, Math.min(cooldownMillis, stayMillis));
   }
 
   /** A segment has moved without regard to its load, so an overload may move it again. */

@@ -23,7 +23,8 @@ final class StallReason {
             peer ->
                 peer.stays()
                     && !peer.id().equals(state.self)
-                    && !state.isOverloaded(cluster.report(peer.id())))) {
+                    && !state.isOverloaded(cluster.report(peer.id()))
+                    && !cluster.report(peer.id()).isSaturated())) {
       return "no other node has spare capacity; add nodes";
     }
     if (!cluster.moves().isEmpty()) {

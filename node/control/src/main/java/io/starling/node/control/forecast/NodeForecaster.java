@@ -1,5 +1,7 @@
 package io.starling.node.control.forecast;
 
+import io.starling.forecast.calendar.EventEffects;
+import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
 import io.starling.forecast.foresight.NodeCredit;
 import io.starling.forecast.history.LoadHistory;
@@ -38,6 +40,9 @@ public final class NodeForecaster implements Expectations {
   /** Beyond what is needed to end a round in half the time between two. */
   private static final int MORE = 3;
 
+  /** Repetitions and splits change the events of a segment without a new edition. */
+  private static final long EVENTS_KEPT_MILLIS = 10_000;
+
   private final LoadHistoryStore histories;
   private final ForecasterSettings settings;
   private final SegmentRisks risks;
@@ -48,6 +53,9 @@ public final class NodeForecaster implements Expectations {
   private final SharedNetwork network = new SharedNetwork();
   private final TreeMap<Integer, SegmentForecaster> segments = new TreeMap<>();
   private final TreeSet<Integer> toLookAt = new TreeSet<>();
+  private final TreeMap<Integer, List<KnownEvent>> currentEvents = new TreeMap<>();
+  private long currentEdition;
+  private long eventsReadMillis;
   private boolean round;
   private long reckonedWith;
   private long roundBeganMillis;
@@ -77,6 +85,7 @@ public final class NodeForecaster implements Expectations {
    */
   public void run(long nowMillis, Supplier<SortedSet<Integer>> led) {
     risks.retain(histories.segments());
+    forgetOutdatedEvents(nowMillis);
     firstRunMillis = Math.min(firstRunMillis, nowMillis);
     boolean starts = nowMillis - firstRunMillis < settings.interval().toMillis() / SHARE_TO_START;
     if (moments.isEmpty() || starts) {
@@ -94,6 +103,15 @@ public final class NodeForecaster implements Expectations {
     next.forEach(toLookAt::remove);
     if (!next.isEmpty() && toLookAt.isEmpty()) {
       end(nowMillis, led.get());
+    }
+  }
+
+  private void forgetOutdatedEvents(long nowMillis) {
+    long edition = announced.edition();
+    if (edition != currentEdition || Math.abs(nowMillis - eventsReadMillis) >= EVENTS_KEPT_MILLIS) {
+      currentEvents.clear();
+      currentEdition = edition;
+      eventsReadMillis = nowMillis;
     }
   }
 
@@ -188,13 +206,25 @@ public final class NodeForecaster implements Expectations {
     return shares;
   }
 
-  /** A segment's commands per second at {@link ForecasterSettings#decided}; empty if unknown. */
+  /**
+   * A segment's commands per second at {@link ForecasterSettings#decided}; empty if unknown. Events
+   * count at once, without a fit.
+   */
   public List<Prediction> predict(int segment, long nowMillis) {
     SegmentForecaster known = segments.get(segment);
     LoadHistory<SegmentQuantity> history = histories.ofSegment(segment);
-    return known == null || history == null || history.isEmpty()
-        ? List.of()
-        : known.predict(history, nowMillis);
+    if (moments.isEmpty()) {
+      return List.of();
+    }
+    List<KnownEvent> events = currentEvents.computeIfAbsent(segment, announced::of);
+    List<Prediction> fitted =
+        known == null || history == null || history.isEmpty()
+            ? List.of()
+            : known.predict(history, events, nowMillis);
+    return fitted.isEmpty() && !events.isEmpty()
+        ? new ShortTermForecaster(settings.decided())
+            .predict(null, EventEffects.unfitted(events), nowMillis)
+        : fitted;
   }
 
   /**

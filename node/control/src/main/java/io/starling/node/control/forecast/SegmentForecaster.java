@@ -139,13 +139,15 @@ final class SegmentForecaster {
   }
 
   /** The forecast at the horizons that moves are decided for; empty before the first update. */
-  List<Prediction> predict(LoadHistory<SegmentQuantity> history, long nowMillis) {
+  List<Prediction> predict(
+      LoadHistory<SegmentQuantity> history, List<KnownEvent> announced, long nowMillis) {
     Result last = result;
     if (last == null) {
       return List.of();
     }
-    shortTerm.learn(history, last.events());
-    return shortTerm.predict(trusted, last.events(), nowMillis);
+    EventEffects events = last.events().withEvents(announced);
+    shortTerm.learn(history, events);
+    return shortTerm.predict(trusted, events, nowMillis);
   }
 
   /** The demand of one typical command per second. */

@@ -24,8 +24,24 @@ public sealed interface MigrationMessage {
   /** Source to target: the move is over, whatever came of it. */
   record Ended(long number) implements MigrationMessage {}
 
-  /** To the members of an epoch: I have brought it about. Leave the segment there for a while. */
-  record Moved(int segment, long epoch) implements MigrationMessage {}
+  /**
+   * To the members of an epoch: I have brought it about. Leave the segment there for a while.
+   *
+   * @param reliefs how many moves in a row, each within the cooldown of the one before, relieved a
+   *     saturated node; 0 if this one did not
+   */
+  record Moved(int segment, long epoch, int reliefs) implements MigrationMessage {
+    /** After so many, the stay is as long as any cooldown. */
+    public static final int RELIEFS_MAX = 10;
+
+    public Moved {
+      reliefs = Math.clamp(reliefs, 0, RELIEFS_MAX);
+    }
+
+    public Moved(int segment, long epoch) {
+      this(segment, epoch, 0);
+    }
+  }
 
   /** To the primary of an epoch, by who has brought it about: it hurts, go back. */
   record TakeBack(int segment, long epoch) implements MigrationMessage {}

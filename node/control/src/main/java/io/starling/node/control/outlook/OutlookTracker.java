@@ -38,6 +38,8 @@ public final class OutlookTracker {
   /** Below this utilisation, noise is compared with it instead of the level. */
   private static final double IDLE = 0.2;
 
+  private static final int CPU = 0;
+
   private final List<Duration> horizons;
   private final RateStatistics[] statistics = new RateStatistics[RATES];
   private final double[] varianceScales = new double[RATES];
@@ -55,6 +57,7 @@ public final class OutlookTracker {
     final int number;
     final boolean primary;
     final SegmentLevel[] rates = new SegmentLevel[RATES];
+    final CpuForecast cpu = new CpuForecast();
     SegmentForecast forecast = SegmentForecast.NONE;
 
     /** The seconds that the level covers; negative while it just follows the measurements. */
@@ -66,6 +69,29 @@ public final class OutlookTracker {
       this.number = number;
       this.primary = primary;
       Arrays.setAll(rates, rate -> new SegmentLevel());
+    }
+
+    Prediction prediction(int horizon) {
+      List<Prediction> all = forecast.predictions();
+      return horizon < all.size() ? all.get(horizon) : Prediction.UNCHANGED;
+    }
+
+    double level(int rate, boolean asBackup) {
+      return asBackup ? rates[rate].backupLevel : rates[rate].level;
+    }
+
+    double price(int rate, boolean asBackup) {
+      SegmentUse command = forecast.perCommand();
+      return amount(asBackup || !primary ? command.asBackup() : command.here(), rate);
+    }
+
+    double mean(int horizon, int rate, boolean asBackup) {
+      Prediction prediction = prediction(horizon);
+      double level = level(rate, asBackup);
+      double price = price(rate, asBackup);
+      return rate == CPU
+          ? cpu.mean(level, price, prediction)
+          : Math.max(0, prediction.persistence() * level + price * prediction.offset());
     }
   }
 
@@ -100,6 +126,11 @@ public final class OutlookTracker {
       for (int rate = 0; rate < RATES; rate++) {
         segment.rates[rate].average(amount(asBackup, rate), weight, varianceWeight);
       }
+      segment.cpu.average(segment.rates[CPU], segment.forecast.marginalShare(), weight);
+      segment.cpu.hold(
+          segment.mean(0, CPU, /* asBackup= */ false),
+          segment.mean(0, CPU, /* asBackup= */ true),
+          seconds);
     }
     untilCheckpoint -= seconds;
     if (untilCheckpoint <= 0) {
@@ -282,22 +313,19 @@ public final class OutlookTracker {
     double[] means = new double[(1 + horizons.size()) * RATES];
     double[] variances = new double[means.length];
     for (Segment segment : parts) {
-      SegmentUse perCommand = segment.forecast.perCommand();
-      List<Prediction> predictions = segment.forecast.predictions();
       for (int rate = 0; rate < RATES; rate++) {
         SegmentLevel series = segment.rates[rate];
-        double level = asBackup ? series.backupLevel : series.level;
+        double level = segment.level(rate, asBackup);
         double share = asBackup && series.level > level ? level / series.level : 1;
         double variance = varianceScales[rate] * series.variance * share * share;
-        double price =
-            amount(asBackup || !segment.primary ? perCommand.asBackup() : perCommand.here(), rate);
+        double average = segment.price(rate, asBackup);
+        double price = rate == CPU ? segment.cpu.marginal(average) : average;
         means[rate] += level;
         variances[rate] += variance;
         for (int i = 0, at = RATES + rate; at < means.length; i++, at += RATES) {
-          Prediction prediction =
-              i < predictions.size() ? predictions.get(i) : Prediction.UNCHANGED;
-          double error = price * prediction.deviation();
-          means[at] += Math.max(0, prediction.persistence() * level + price * prediction.offset());
+          double error = price * segment.prediction(i).deviation();
+          double floor = rate == CPU && i == 0 ? segment.cpu.floor(asBackup) : 0;
+          means[at] += Math.max(floor, segment.mean(i, rate, asBackup));
           variances[at] += variance + errorScales[rate] * error * error;
         }
       }

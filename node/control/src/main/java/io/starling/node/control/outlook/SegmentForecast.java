@@ -11,8 +11,15 @@ import java.util.List;
  *
  * @param predictions in commands per second; empty if there is no forecast
  * @param perCommand the resources that one command per second takes
+ * @param marginalShare the part of that CPU cost that each additional command has
  */
-public record SegmentForecast(List<Prediction> predictions, SegmentUse perCommand) {
+public record SegmentForecast(
+    List<Prediction> predictions, SegmentUse perCommand, double marginalShare) {
   public static final SegmentForecast NONE =
       new SegmentForecast(List.of(), new SegmentUse(Demand.NONE, Resources.NONE, Resources.NONE));
+
+  /** A forecast whose cost is proportional to the load. */
+  public SegmentForecast(List<Prediction> predictions, SegmentUse perCommand) {
+    this(predictions, perCommand, 1);
+  }
 }

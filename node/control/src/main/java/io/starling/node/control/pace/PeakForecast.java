@@ -16,6 +16,7 @@ final class PeakForecast {
   static double secondsUntilOverload(LoadReport load, double backgroundCores, double threshold) {
     double before = utilisation(load, backgroundCores, new LoadAhead(0, 0, 0, 0, 0));
     if (before >= threshold
+        || load.isSaturated()
         || load.loops().stream().anyMatch(loop -> loop.movable() >= threshold)) {
       return 0;
     }

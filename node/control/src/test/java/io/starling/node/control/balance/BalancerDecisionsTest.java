@@ -90,7 +90,8 @@ class BalancerDecisionsTest extends BalancerFixture {
     for (int segment = 0; segment < 48; segment += 3) {
       world.coresAhead.put(segment, 0.25);
     }
-    decide(world);
+    // The peers' reports get four seconds to show whether they expect the same.
+    decide(world, 5);
     SortedMap<Integer, MigrationRequest> pending = pending(world, MoveKind.BALANCE);
     assertFalse(pending.isEmpty());
     pending.forEach(

@@ -5,6 +5,7 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoadAhead;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.LoopLoad;
@@ -84,6 +85,9 @@ final class World {
    * Event loops of each node; one without an entry reports none. Loop 0 has the background load.
    */
   final TreeMap<NodeId, Integer> loopCounts = new TreeMap<>();
+
+  /** Nodes whose loop 0 makes requests wait. If there is one, all report their last second. */
+  final TreeSet<NodeId> saturated = new TreeSet<>();
 
   KeyShares keyShares = KeyShares.NONE;
 
@@ -167,7 +171,14 @@ final class World {
         }
       }
       double busy = movable + (loop == 0 ? backgroundCpu.getOrDefault(node, 0.0) : 0);
-      loops.add(new LoopLoad((float) Math.min(1, busy), (float) Math.min(1, movable)));
+      LatestLoad latest =
+          saturated.isEmpty()
+              ? LatestLoad.NONE
+              : new LatestLoad(
+                  (float) Math.min(1, busy),
+                  (float) movable,
+                  loop == 0 && saturated.contains(node));
+      loops.add(new LoopLoad((float) Math.min(1, busy), (float) Math.min(1, movable), latest));
     }
     return loops;
   }

@@ -12,6 +12,7 @@ import io.starling.forecast.history.HistoryCodec;
 import io.starling.forecast.history.LoadHistory;
 import io.starling.forecast.history.Sample;
 import io.starling.forecast.history.SegmentQuantity;
+import io.starling.forecast.model.ShortTermModel.Prediction;
 import io.starling.node.control.health.SegmentRisks;
 import io.starling.node.history.HistoryPart;
 import io.starling.node.history.LoadHistoryStore;
@@ -89,6 +90,17 @@ class NodeForecasterTest {
     Demand expected = forecaster.of(3).getFirst().demand();
     assertNotNull(expected);
     assertEquals(400, expected.commands(), 40);
+  }
+
+  @Test
+  void anEventCountsOnANewNodeThatHasFittedNothing() {
+    NodeForecaster fresh =
+        new NodeForecaster(book, AN_HOUR, new SegmentRisks(), segment -> announced);
+    announced.add(new KnownEvent("sale", NOW + 15_000, NOW + 2 * MINUTE, 40));
+    fresh.run(NOW, TreeSet::new);
+    assertEquals(
+        List.of(40.0, 1.0, 1.0),
+        fresh.predict(3, NOW).stream().map(Prediction::persistence).toList());
   }
 
   /** It begins before the next round would. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.forecast.model.ShortTermModel.Prediction;
 import io.starling.gossip.status.LoadAhead;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.Resources;
@@ -25,6 +26,7 @@ class OutlookTrackerTest {
   private final OutlookTracker tracker = new OutlookTracker(HORIZONS);
   private final SplittableRandom random = new SplittableRandom(1);
   private int segments = 10;
+  private SegmentForecast forecast = SegmentForecast.NONE;
   private long second;
 
   private void run(int seconds, IntToDoubleFunction cores) {
@@ -38,7 +40,7 @@ class OutlookTrackerTest {
             new SegmentLoad(
                 segment, true, 0, 0, KeyShares.NONE, 0, List.of(), use, use, List.of()));
       }
-      tracker.update(CAPACITY, loads, segment -> SegmentForecast.NONE, ++second * 1_000_000_000);
+      tracker.update(CAPACITY, loads, segment -> forecast, ++second * 1_000_000_000);
     }
   }
 
@@ -67,6 +69,20 @@ class OutlookTrackerTest {
     assertEquals(4, level(), 0.05);
     run(35, segment -> 1.2);
     assertEquals(9.6, level(), 1e-9);
+  }
+
+  @Test
+  void aRiseIsPricedAtItsMarginalCostAndKeptUntilTheLevelCanShowIt() {
+    forecast =
+        new SegmentForecast(
+            List.of(new Prediction(41, 0, 0)), SegmentForecast.NONE.perCommand(), 0.1);
+    run(30, segment -> 0.1);
+    assertEquals(1 + 40 * 0.1, tracker.total().mean(1, 0), 1e-9);
+    forecast = SegmentForecast.NONE;
+    run(29, segment -> 0.1);
+    assertEquals(5, tracker.total().mean(1, 0), 1e-9);
+    run(1, segment -> 0.1);
+    assertEquals(1, tracker.total().mean(1, 0), 1e-9);
   }
 
   @Test

@@ -1,0 +1,148 @@
+package io.starling.forecast.shed;
+
+import io.starling.forecast.shed.Decision.Standstill;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Searches the moves for one decision of {@link ShedRule#relieve}. */
+final class ReliefSearch<N extends Comparable<N>> {
+  /** A node that is less than this share of the source's load below it is even with it. */
+  private static final double EVEN = 0.1;
+
+  /** A segment with a larger share of the source's load would only take the overload along. */
+  private static final double DOMINANT = 0.5;
+
+  /** Targets that gain this share of the best one's gain are as good. */
+  private static final double AS_GOOD = 0.9;
+
+  private final Policy policy;
+  private final ToLongFunction<N> hash;
+  private final ToDoubleFunction<N> bearable;
+  private final TreeMap<Integer, SegmentView<N>> segments = new TreeMap<>();
+  private final ClusterUtilisation<N> cluster;
+  private final Guards<N> guards;
+  private final Pressure<N> pressure;
+  private final MoveScore<N> score;
+  private final double before;
+  private final List<Explanation<N>> taken = new ArrayList<>();
+  private final TreeSet<Integer> copyTargets = new TreeSet<>();
+  private double bytes;
+
+  ReliefSearch(
+      Policy policy,
+      ToLongFunction<N> hash,
+      View<N> view,
+      MoveFilter<N> filter,
+      ToDoubleFunction<N> bearable) {
+    this.policy = policy;
+    this.hash = hash;
+    this.bearable = bearable;
+    view.segments().forEach(segment -> segments.put(segment.segment(), segment));
+    this.cluster = new ClusterUtilisation<>(view, policy.balanceOn());
+    this.guards = new Guards<>(policy, view, cluster, filter);
+    this.pressure = new Pressure<>(policy, view, cluster, guards);
+    this.score =
+        new MoveScore<>(view, () -> segments, cluster, guards, new Pricing<>(policy, view));
+    this.before = cluster.own();
+  }
+
+  Decision<N> decide(boolean copies) {
+    if (!cluster.node(cluster.self()).accepts()) {
+      return Decision.none(true, Standstill.SELF_LEAVING);
+    }
+    candidates(/* roleOnly= */ true).forEach(this::tryToMove);
+    if (taken.isEmpty() && copies) {
+      for (Shift<N> copy : candidates(/* roleOnly= */ false)) {
+        if (taken.size() < policy.batchMax()
+            && policy.transferSeconds(bytes) <= MoveSearch.BATCH_SECONDS) {
+          tryToMove(copy);
+        }
+      }
+    }
+    return new Decision<>(
+        /* over= */ true,
+        /* early= */ false,
+        taken.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
+        taken.stream().map(Explanation::move).toList(),
+        taken);
+  }
+
+  /** The busiest first, so that few moves suffice. */
+  private List<Shift<N>> candidates(boolean roleOnly) {
+    N self = cluster.node(cluster.self()).id();
+    List<Shift<N>> all =
+        segments.values().stream()
+            .filter(segment -> !roleOnly || segment.primary().equals(self))
+            .map(
+                segment ->
+                    roleOnly ? Shift.ofRole(segment, cluster) : Shift.ofCopy(segment, cluster))
+            .sorted(Comparator.<Shift<N>>comparingDouble(Shift::shareOfOwn).reversed())
+            .toList();
+    TreeMap<Integer, Double> shares = new TreeMap<>();
+    all.forEach(each -> shares.put(each.number(), each.shareOfOwn()));
+    Set<Integer> negligible = NegligibleLoads.among(shares);
+    return all.stream()
+        .filter(each -> !negligible.contains(each.number()) && each.shareOfOwn() <= DOMINANT)
+        .toList();
+  }
+
+  private void tryToMove(Shift<N> shift) {
+    // Where only copying helps, the hot segments must go, although the node is saturated.
+    Verdict veto = guards.ofSegment(shift);
+    Integer target = veto == null || veto == Verdict.HOT_ON_SATURATED ? target(shift) : null;
+    if (target != null) {
+      taken.add(score.explanation(shift, target, 0, Verdict.TAKEN));
+      cluster.shift(target, shift.load(), shift.bytes());
+      bytes += shift.bytes();
+      if (!shift.roleOnly()) {
+        copyTargets.add(target);
+      }
+    }
+  }
+
+  /** One of the best, by rendezvous hash: other nodes may be deciding from the same reports. */
+  private @Nullable Integer target(Shift<N> shift) {
+    double[] nets = new double[cluster.size()];
+    double best = 0;
+    for (int target = 0; target < nets.length; target++) {
+      nets[target] =
+          isOpen(shift, target)
+              ? score.gain(shift, target) - score.costs(shift, target).total()
+              : 0;
+      best = Math.max(best, nets[target]);
+    }
+    List<N> good = new ArrayList<>();
+    for (int target = 0; target < nets.length; target++) {
+      if (best > 0 && nets[target] >= AS_GOOD * best) {
+        good.add(cluster.node(target).id());
+      }
+    }
+    return good.isEmpty()
+        ? null
+        : cluster.indexOf(Rendezvous.ranked(shift.number(), good, hash).getFirst());
+  }
+
+  private boolean isOpen(Shift<N> shift, int target) {
+    if (target == cluster.self()
+        || shift.isMember(target) != shift.roleOnly()
+        || cluster.own() - cluster.utilisation(target) < EVEN * before
+        || cluster.with(target, shift.amounts())
+            > bearable.applyAsDouble(cluster.node(target).id())) {
+      return false;
+    }
+    Verdict veto = guards.ofTarget(target);
+    boolean free = veto == null || veto == Verdict.TARGET_TOO_BUSY;
+    boolean open =
+        shift.roleOnly()
+            ? free || veto == Verdict.TARGET_BUSY
+            : free && (copyTargets.contains(target) || copyTargets.size() < pressure.slots());
+    return open && guards.ofPair(shift, target, /* endsOverload= */ true) == null;
+  }
+}

@@ -1,0 +1,20 @@
+package io.starling.gossip.status;
+
+/**
+ * The load of one event loop in its last second, without smoothing.
+ *
+ * @param busy the share of the CPU that one loop can get, 0 to 1
+ * @param work the requests of its segments, in cores at a fixed cost for each. Unlike CPU time, it
+ *     is comparable between a busy node and an idle one, which pays for a wake-up with most
+ *     requests.
+ * @param saturated whether requests kept it at its limit, so that others waited
+ */
+public record LatestLoad(float busy, float work, boolean saturated) {
+  /** Of an idle loop, or from a release that does not report it. */
+  public static final LatestLoad NONE = new LatestLoad(0, 0, false);
+
+  public LatestLoad {
+    Amount.require("loop utilisation", busy);
+    Amount.require("loop work", work);
+  }
+}

@@ -1,0 +1,83 @@
+package io.starling.node.control.balance;
+
+import io.starling.forecast.shed.Move;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** This node's moves of {@link Priority#SATURATION} that are in progress. */
+final class Reliefs {
+  private final TreeMap<Integer, Candidate> pending = new TreeMap<>();
+  private final SegmentMemory memory;
+  private @Nullable Long lastChangeNanos;
+
+  Reliefs(SegmentMemory memory) {
+    this.memory = memory;
+  }
+
+  /** Forgets the moves that were given up. */
+  void observe(ProjectedCluster cluster) {
+    pending.values().removeIf(each -> !cluster.moves().contains(each.decision()));
+  }
+
+  void started(List<Candidate> ranked, long nowNanos) {
+    for (Candidate each : ranked) {
+      if (each.priority() == Priority.SATURATION) {
+        pending.put(each.segment(), each);
+        lastChangeNanos = isForPresent(each) ? Long.valueOf(nowNanos) : lastChangeNanos;
+      }
+    }
+  }
+
+  /** Returns whether a completed move was a relief. */
+  boolean completed(PendingDecision decision, long nowNanos) {
+    Candidate relief = pending.remove(decision.move().segment());
+    if (relief == null || !relief.decision().equals(decision)) {
+      return false;
+    }
+    lastChangeNanos = isForPresent(relief) ? Long.valueOf(nowNanos) : lastChangeNanos;
+    return true;
+  }
+
+  private static boolean isForPresent(Candidate relief) {
+    return relief.reason().kind() == Reason.Kind.LOAD;
+  }
+
+  private static boolean passesRole(Candidate relief) {
+    return relief.decision().move() instanceof Move.PassRole;
+  }
+
+  boolean isUrgent(int segment) {
+    Candidate relief = pending.get(segment);
+    return relief != null && isForPresent(relief) && passesRole(relief);
+  }
+
+  /** Whether a relief has lately moved load from or to this node. */
+  boolean movedLoadWithin(Duration time, ProjectedCluster cluster) {
+    long nowMillis = cluster.reported.nowMillis;
+    if (lastChangeNanos != null && cluster.reported.nowNanos - lastChangeNanos < time.toNanos()) {
+      return true;
+    }
+    return memory.sawReliefWithin(time, nowMillis)
+        && cluster.input().own().segments().stream()
+            .anyMatch(
+                each ->
+                    each.primary() && memory.wasRelievedWithin(each.segment(), time, nowMillis));
+  }
+
+  boolean passesRoles() {
+    return pending.values().stream().anyMatch(Reliefs::passesRole);
+  }
+
+  boolean movesCopies() {
+    return !pending.values().stream().allMatch(Reliefs::passesRole);
+  }
+
+  /**
+   * Whether present load moved so lately that its backlog may remain, and reports may not show it.
+   */
+  boolean isTooRecent(ReportedCluster reported) {
+    return lastChangeNanos != null && reported.nowNanos - lastChangeNanos < reported.gossipNanos();
+  }
+}

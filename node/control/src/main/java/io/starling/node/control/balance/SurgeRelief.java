@@ -1,0 +1,165 @@
+package io.starling.node.control.balance;
+
+import io.starling.forecast.shed.Decision;
+import io.starling.forecast.shed.NodeView;
+import io.starling.forecast.shed.Outlook;
+import io.starling.forecast.shed.OverloadRisk;
+import io.starling.forecast.shed.Resource;
+import io.starling.forecast.shed.SegmentView;
+import io.starling.node.load.SegmentLoad;
+import io.starling.storage.id.NodeId;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Shares a surge evenly with other nodes before it comes. A surge is a forecast jump of this node's
+ * CPU load that risks overload, whether it was announced or learned. Its size is too uncertain to
+ * shed only down to the threshold.
+ *
+ * <p>The same surge may be in the forecasts of all nodes, but their reports arrive later. So it
+ * must have been steady for as long as gossip takes.
+ */
+final class SurgeRelief {
+  /** As a share of the capacity. */
+  private static final double RISE_MIN = 0.25;
+
+  /**
+   * A target must end below this share of the source's load. Nodes price a forecast differently.
+   */
+  private static final double TARGET_MAX = 0.7;
+
+  /** A forecast that changes by less is steady. */
+  private static final double STEADY = 0.15;
+
+  private final BalancerState state;
+  private boolean expected;
+  private long steadySinceNanos;
+  private double steadyUtilisation;
+
+  SurgeRelief(BalancerState state) {
+    this.state = state;
+  }
+
+  void observe(ProjectedCluster cluster) {
+    long nowNanos = cluster.reported.nowNanos;
+    List<OverloadRisk> risks = risks(cluster);
+    double highest = 0;
+    for (int moment = 1; moment < risks.size(); moment++) {
+      highest =
+          Math.max(highest, isSurge(cluster, risks, moment) ? risks.get(moment).utilisation() : 0);
+    }
+    expected = highest > 0;
+    if (Math.abs(highest - steadyUtilisation) > STEADY * steadyUtilisation) {
+      steadyUtilisation = highest;
+      steadySinceNanos = nowNanos;
+    }
+  }
+
+  private List<OverloadRisk> risks(ProjectedCluster cluster) {
+    return state.rule.overload().risks(cluster.ownCapacity(), cluster.ofNode(state.self));
+  }
+
+  private boolean isSurge(ProjectedCluster cluster, List<OverloadRisk> risks, int moment) {
+    Outlook own = cluster.ofNode(state.self);
+    double present = Math.max(own.mean(0, 0), cluster.report(state.self).movable().cpu());
+    return risks.get(moment).resource() == Resource.CPU
+        && risks.get(moment).triggers(state.policy.confidence())
+        && own.mean(moment, 0) - present >= RISE_MIN * cluster.ownCapacity().cpu();
+  }
+
+  /**
+   * Whether the overload rule should leave the forecast alone. It would anticipate the even spread,
+   * or trade present load for an excess that no placement avoids.
+   */
+  boolean ownsForecast(ProjectedCluster cluster) {
+    return expected && (steadyUtilisation > 1 || !isSteady(cluster));
+  }
+
+  private boolean isSteady(ProjectedCluster cluster) {
+    return cluster.reported.nowNanos - steadySinceNanos >= cluster.reported.gossipNanos();
+  }
+
+  /** A present overload goes first, and any move would add to it. */
+  private boolean isDue(ProjectedCluster cluster) {
+    return expected && isSteady(cluster) && !state.needsRelief(cluster.report(state.self));
+  }
+
+  /** The moves for the nearest surge that has any. */
+  Optional<LoadDecisions.Choice> choose(MoveConstraints allowed) {
+    ProjectedCluster cluster = allowed.cluster();
+    if (!isDue(cluster)) {
+      return Optional.empty();
+    }
+    List<OverloadRisk> risks = risks(cluster);
+    for (int moment = 1; moment < risks.size(); moment++) {
+      OverloadRisk risk = risks.get(moment);
+      if (isSurge(cluster, risks, moment)) {
+        boolean copies = risk.utilisation() > risk.threshold() && moment <= momentOfCopies(cluster);
+        Decision<NodeId> even = view(allowed, moment, risk).decide(copies);
+        Decision<NodeId> early =
+            new Decision<>(
+                /* over= */ false,
+                /* early= */ true,
+                even.standstill(),
+                even.moves(),
+                even.explanations());
+        Decision<NodeId> harmless =
+            state
+                .rule
+                .overload()
+                .review(cluster.overloadView(), cluster, early, /* optional= */ false);
+        if (!harmless.moves().isEmpty()) {
+          return Optional.of(
+              new LoadDecisions.Choice(
+                  Priority.SATURATION, harmless, Reason.of(state.self, risk), Resource.CPU));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Copies wait until the time of a batch requires them to start, since the forecast may change.
+   */
+  private int momentOfCopies(ProjectedCluster cluster) {
+    long largest =
+        cluster.input().own().segments().stream().mapToLong(SegmentLoad::bytes).max().orElse(0);
+    return Math.max(
+        1,
+        state
+            .rule
+            .overload()
+            .momentOf(cluster.queuedBytes() + (double) largest * state.policy.batchMax()));
+  }
+
+  private ReliefView view(MoveConstraints allowed, int moment, OverloadRisk risk) {
+    ProjectedCluster cluster = allowed.cluster();
+    ReliefView view = new ReliefView(state, allowed, /* mayGather= */ false);
+    long rivals =
+        view.smoothed().nodes().stream()
+            .filter(
+                node ->
+                    cluster.ofNode(node.id()).mean(moment, 0)
+                        >= (1 - STEADY) * risk.utilisation() * node.capacity().cpu())
+            .count();
+    for (NodeView<NodeId> node : view.smoothed().nodes()) {
+      boolean busy = state.needsRelief(cluster.report(node.id()));
+      view.add(
+          node,
+          cluster.ofNode(node.id()).mean(moment, 0),
+          node.capacity().cpu(),
+          busy ? 0 : TARGET_MAX * risk.utilisation(),
+          rivals);
+    }
+    for (SegmentView<NodeId> segment : view.smoothed().segments()) {
+      // A backup's copy moves only if its primary agrees, and carries little of a surge.
+      if (segment.primary().equals(state.self)) {
+        view.add(
+            segment,
+            state.outlook.of(segment.segment(), /* asBackup= */ false).mean(moment, 0),
+            state.outlook.of(segment.segment(), /* asBackup= */ true).mean(moment, 0));
+      }
+    }
+    return view;
+  }
+}

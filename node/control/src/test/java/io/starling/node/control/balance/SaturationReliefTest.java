@@ -1,0 +1,156 @@
+package io.starling.node.control.balance;
+
+import static io.starling.node.control.balance.World.id;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.starling.node.control.migration.MigrationMessage.Moved;
+import io.starling.node.control.migration.MigrationMessage.ShedWanted;
+import io.starling.node.control.migration.MoveKind;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Three nodes of four loops. Twelve of the 36 segments that node 1 leads on loop 0 become hot. */
+class SaturationReliefTest extends BalancerFixture {
+  private static final List<Integer> HOT = IntStream.range(0, 12).map(i -> 12 * i).boxed().toList();
+
+  private final World world = three(432, 0.0002);
+
+  @BeforeEach
+  void settle() {
+    world.nodes.forEach(node -> world.loopCounts.put(node, 4));
+    decide(world, 5);
+  }
+
+  private void saturate(double cores) {
+    HOT.forEach(segment -> world.cores.put(segment, cores / HOT.size()));
+    world.saturated.add(id(1));
+  }
+
+  private Set<Integer> leaving() {
+    return pending(world, MoveKind.BALANCE).keySet();
+  }
+
+  private long sentTo(int node) {
+    return pending(world, MoveKind.BALANCE).values().stream()
+        .filter(each -> each.placement().primary().equals(id(node)))
+        .count();
+  }
+
+  @Test
+  void theFirstDecisionSharesTheLoopsWorkEvenly() {
+    saturate(1);
+    decide(world);
+    assertEquals(List.of(4L, 4L), List.of(sentTo(2), sentTo(3)));
+    assertTrue(HOT.containsAll(leaving()));
+    assertTrue(leaving().stream().allMatch(balancer::isUrgent));
+    assertEquals(
+        8,
+        balancer.log().entries().stream()
+            .filter(each -> each.reason().sentence().contains("requests are waiting"))
+            .count());
+  }
+
+  @Test
+  void workThatIsOnItsWayIsNotShedAgain() {
+    saturate(1);
+    decide(world, 8);
+    assertEquals(8, leaving().size());
+  }
+
+  @Test
+  void itsOwnLagDoesNotStopIt() {
+    saturate(1);
+    world.lagMillis.put(id(1), 900.0);
+    decide(world);
+    assertEquals(8, leaving().size());
+  }
+
+  @Test
+  void aNodeThatIsSlowWithNoMoreWorkThanTheOthersMovesNothing() {
+    world.cores.replaceAll((segment, cores) -> 0.013);
+    decide(world, 30);
+    world.saturated.add(id(1));
+    decide(world, 5);
+    assertEquals(Set.of(), leaving());
+  }
+
+  @Test
+  void aRiseOnAllSegmentsWaitsForThePeersReports() {
+    world.nodes.forEach(node -> world.loopCounts.put(node, 1));
+    IntStream.range(0, 144).forEach(i -> world.cores.put(3 * i, 0.017));
+    world.saturated.add(id(1));
+    decide(world);
+    assertEquals(Set.of(), leaving());
+    decide(world);
+    assertTrue(leaving().size() > 16, leaving()::toString);
+  }
+
+  @Test
+  void aNodeThatHasJustReceivedLoadFirstWorksOffTheBacklog() {
+    balancer.moved(new Moved(3, 1, 1), nowMillis);
+    saturate(1);
+    decide(world, 3);
+    assertEquals(Set.of(), leaving());
+    decide(world);
+    assertEquals(8, leaving().size());
+  }
+
+  @Test
+  void aPeerThatIsSaturatedOrHasNoCpuTimeLeftGetsNothing() {
+    saturate(1);
+    world.saturated.add(id(2));
+    world.backgroundCpu.put(id(3), 0.88);
+    decide(world, 5);
+    assertEquals(Set.of(), leaving());
+  }
+
+  @Test
+  void theCooldownYieldsAfterAStayThatDoublesWithEachRelief() {
+    HOT.forEach(segment -> balancer.moved(new Moved(segment, 1, 3), nowMillis));
+    saturate(1);
+    decide(world, 7);
+    assertEquals(Set.of(), leaving());
+    decide(world);
+    assertEquals(8, leaving().size());
+    pending(world, MoveKind.BALANCE)
+        .forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+    assertFalse(said.isEmpty());
+    said.forEach(message -> assertTrue(message.endsWith("reliefs=4]"), message));
+  }
+
+  @Test
+  void theCooldownAlsoYieldsForASaturatedBackup() {
+    world.nodes.add(id(4));
+    balancer.moved(new Moved(0, 1, 1), nowMillis);
+    nowMillis += 2000;
+    world.saturated.add(id(2));
+    balancer.asked(
+        id(2), new ShedWanted(0, 1, id(4)), world.around(), nowMillis * 1_000_000, nowMillis);
+    assertEquals(Set.of(0), leaving());
+  }
+
+  @Test
+  void aReliefIsNotRolledBack() {
+    saturate(1);
+    decide(world);
+    pending(world, MoveKind.BALANCE)
+        .forEach((segment, wanted) -> comesTrue(world, segment, wanted));
+    world.saturated.clear();
+    world.lagMillis.put(id(2), 400.0);
+    decide(world, 30);
+    assertTrue(said.stream().noneMatch(message -> message.contains("TakeBack")), said::toString);
+  }
+
+  @Test
+  void coldSegmentsStayWhenTheHotOneCannotLeave() {
+    world.cores.put(0, 3.5);
+    world.saturated.add(id(1));
+    decide(world, 40);
+    assertEquals(Set.of(), leaving());
+  }
+}
