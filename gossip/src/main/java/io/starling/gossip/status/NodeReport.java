@@ -10,6 +10,7 @@ import java.util.List;
  * @param moves that it takes part in as the primary of the segment
  * @param health how likely it is to fail
  * @param heaviest segments, the heaviest first, at most {@link #HEAVIEST_MAX}
+ * @param warming whether it is running scratch load to compile its code, and wants no roles yet
  */
 public record NodeReport(
     Endpoints endpoints,
@@ -23,7 +24,8 @@ public record NodeReport(
     HealthReport health,
     List<HeavySegment> heaviest,
     ScalingReport scaling,
-    MaintenancePlan maintenance) {
+    MaintenancePlan maintenance,
+    boolean warming) {
   /** Segments that a node tells of. */
   public static final int HEAVIEST_MAX = 8;
 
@@ -58,7 +60,8 @@ public record NodeReport(
         health,
         heaviest,
         ScalingReport.NONE,
-        MaintenancePlan.NONE);
+        MaintenancePlan.NONE,
+        /* warming= */ false);
   }
 
   public NodeReport withScaling(ScalingReport changed) {
@@ -74,7 +77,8 @@ public record NodeReport(
         health,
         heaviest,
         changed,
-        maintenance);
+        maintenance,
+        warming);
   }
 
   public NodeReport withMaintenance(MaintenancePlan plan) {
@@ -90,6 +94,24 @@ public record NodeReport(
         health,
         heaviest,
         scaling,
-        plan);
+        plan,
+        warming);
+  }
+
+  public NodeReport withWarming(boolean changed) {
+    return new NodeReport(
+        endpoints,
+        utilisation,
+        operationsPerSecond,
+        holdings,
+        leave,
+        load,
+        reserve,
+        moves,
+        health,
+        heaviest,
+        scaling,
+        maintenance,
+        changed);
   }
 }

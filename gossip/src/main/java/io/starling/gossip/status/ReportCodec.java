@@ -71,6 +71,7 @@ final class ReportCodec {
         .addAllEventLoads(report.scaling().events().stream().map(ReportCodec::encodeEvent).toList())
         .setMaintenanceActive(report.maintenance().active())
         .setMaintenanceLeadSeconds(report.maintenance().leadSeconds())
+        .setWarming(report.warming())
         .setRisk(report.health().risk())
         .addAllSigns(report.health().signs())
         .addAllHeaviest(report.heaviest().stream().map(ReportCodec::encode).toList())
@@ -116,7 +117,8 @@ final class ReportCodec {
         new HealthReport(wire.getRisk(), wire.getSignsList()),
         wire.getHeaviestList().stream().map(ReportCodec::decode).toList(),
         scaling(wire),
-        new MaintenancePlan(wire.getMaintenanceActive(), wire.getMaintenanceLeadSeconds()));
+        new MaintenancePlan(wire.getMaintenanceActive(), wire.getMaintenanceLeadSeconds()),
+        wire.getWarming());
   }
 
   private static LoopWire encodeLoop(LoopLoad loop) {

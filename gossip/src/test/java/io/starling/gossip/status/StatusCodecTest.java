@@ -128,7 +128,8 @@ class StatusCodecTest {
                         new HealthReport(operations, List.of(operations, 1f)),
                         heavy,
                         new ScalingReport(7, List.of(new ScalingReport.EventLoad(1, 2, 3))),
-                        MaintenancePlan.NONE));
+                        MaintenancePlan.NONE,
+                        /* warming= */ heavy.isEmpty()));
     return Combinators.combine(entry(), report)
         .as((known, said) -> new NodeStatus(known.nodeId(), known.stamp(), said))
         .list()

@@ -13,6 +13,9 @@ final class DiskTrafficSensor {
   private final LongSupplier journalBytes;
   private final boolean kernelCounts;
   private DiskTraffic last = DiskTraffic.NONE;
+  private boolean wasScratch;
+  private long ignoredReadBytes;
+  private long ignoredWrittenBytes;
 
   DiskTrafficSensor(Path root, LongSupplier journalBytes) {
     this.root = root;
@@ -20,13 +23,25 @@ final class DiskTrafficSensor {
     this.kernelCounts = readKernel();
   }
 
-  /** A failed read repeats the last one: changing the source would look like a burst. */
-  DiskTraffic read() {
+  /**
+   * A failed read repeats the last one: changing the source would look like a burst.
+   *
+   * @param scratch whether scratch work is under way. The kernel counts that too, so its count is
+   *     ignored until the first read after the work
+   */
+  DiskTraffic read(boolean scratch) {
     if (!kernelCounts) {
       return new DiskTraffic(0, WriteAmplification.NOMINAL * journalBytes.getAsLong());
     }
+    DiskTraffic before = last;
     readKernel();
-    return last;
+    if (scratch || wasScratch) {
+      ignoredReadBytes += last.readBytes() - before.readBytes();
+      ignoredWrittenBytes += last.writtenBytes() - before.writtenBytes();
+    }
+    wasScratch = scratch;
+    return new DiskTraffic(
+        last.readBytes() - ignoredReadBytes, last.writtenBytes() - ignoredWrittenBytes);
   }
 
   private boolean readKernel() {

@@ -25,7 +25,8 @@ record LiveOutput(NodeParts node, ClusterGossip gossip, MoveLog moveLog)
 
   @Override
   public void publish(NodeReport report, Now now) {
-    gossip.exchangeStatus(node.liveNodes(), report, now.monotonicNanos());
+    gossip.exchangeStatus(
+        node.liveNodes(), report.withWarming(node.scratch().isUnderWay()), now.monotonicNanos());
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.platform.ScratchWork;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.settings.NodeSettings;
 import io.starling.storage.id.NodeId;
@@ -25,7 +26,8 @@ public record NodeParts(
     NettyPeerTransport transport,
     KnownConfigurations configurations,
     NodeLoops loops,
-    ScaleCubeMembership membership) {
+    ScaleCubeMembership membership,
+    ScratchWork scratch) {
   /** The live members of the cluster, including this node. */
   public List<NodeId> liveNodes() {
     return membership.members().stream().map(Member::nodeId).toList();

@@ -14,6 +14,7 @@ import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.platform.ScratchWork;
 import io.starling.node.platform.Threads;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.settings.NodeSettings;
@@ -34,7 +35,7 @@ public final class Node implements RunningNode {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
   private final SecureRandom random = new SecureRandom();
-  private final NodeExit exit = new NodeExit();
+  private final NodeExit exit;
   private final NodeTls tls;
   private final AdminServer admin;
   private final ClusterEntry entry;
@@ -42,10 +43,12 @@ public final class Node implements RunningNode {
   private final NodeParts parts;
   private final ControlPlane control;
   private final ClientServer clients;
+  private final Rehearsal rehearsal;
 
   /** Blocks until the data directory is recovered and the node belongs to a cluster. */
-  private Node(NodeSettings given, EarlyAdminPort adminPort)
+  private Node(NodeSettings given, EarlyAdminPort adminPort, NodeExit exit)
       throws StartRefusedException, IOException, InterruptedException {
+    this.exit = exit;
     this.tls = adminPort.tls();
     OwnHostName.requireResolvable();
     NodeStorage storage = NodeStorage.open(given, random, exit);
@@ -78,9 +81,11 @@ public final class Node implements RunningNode {
             entry.transport(),
             data.configurations(),
             data.loops(),
-            entry.newMembership(self, given.network()));
+            entry.newMembership(self, given.network()),
+            new ScratchWork());
     this.control = new ControlPlane(parts, entry.removed(), self, random, exit::halt);
     this.clients = new ClientServer(parts, data, control, random);
+    this.rehearsal = new Rehearsal(settings, parts.scratch(), new RehearsalHost(parts, control));
   }
 
   /**
@@ -89,8 +94,12 @@ public final class Node implements RunningNode {
    * @throws StartRefusedException if an operator must change something first
    */
   public static Node start(NodeSettings settings) throws StartRefusedException {
+    return start(settings, NodeExit.ofProcess());
+  }
+
+  static Node start(NodeSettings settings, NodeExit exit) throws StartRefusedException {
     try (EarlyAdminPort adminPort = EarlyAdminPort.open(settings)) {
-      Node node = new Node(settings, adminPort);
+      Node node = new Node(settings, adminPort, exit);
       node.serveAdminApi();
       node.startParts();
       node.openClientPorts();
@@ -165,6 +174,18 @@ public final class Node implements RunningNode {
     }
   }
 
+  Rehearsal rehearsal() {
+    return rehearsal;
+  }
+
+  NodeParts parts() {
+    return parts;
+  }
+
+  Map<String, AdminAction> actions() {
+    return control.actions();
+  }
+
   MemoryBudget memory() {
     return clients.memory();
   }
@@ -172,6 +193,7 @@ public final class Node implements RunningNode {
   @Override
   public void stop(Duration limit) {
     long deadline = System.nanoTime() + limit.toNanos();
+    rehearsal.cancel();
     clients.sentinel().announceStop();
     control.handOver(limit);
     data.snapshots().stop();
@@ -185,6 +207,7 @@ public final class Node implements RunningNode {
     parts.transport().close();
     parts.disk().close();
     parts.eventLoops().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
+    rehearsal.awaitEnd(Duration.ofSeconds(1));
     exit.stopped();
   }
 

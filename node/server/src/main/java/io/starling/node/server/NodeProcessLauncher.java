@@ -22,6 +22,7 @@ public final class NodeProcessLauncher {
     Node node = Node.start(settings);
     scheduling.ifPresent(Scheduling::batchLoops);
     OldGarbage.watch(node.memory()::heldByLargeRequests, node::warnOfPause);
+    node.rehearsal().start();
     return node;
   }
 }

@@ -256,6 +256,11 @@ public final class ClusterPicture implements StatusSource, Readiness {
     return totals(segments(), present());
   }
 
+  /** Segments with fewer members present than they should have. */
+  public int underReplicated() {
+    return totals().underReplicated();
+  }
+
   /** Segments that this node is the primary of. */
   int primaries() {
     return configurations.primariesOf(self);

@@ -22,13 +22,25 @@ class DiskTrafficSensorTest {
     write("proc/self/io", "read_bytes: 0\nwrite_bytes: 0\n");
     DiskTrafficSensor sensor = new DiskTrafficSensor(root, () -> 1000);
     write("proc/self/io", "wchar: 1\nread_bytes: 2\nwrite_bytes: 3\ncancelled_write_bytes: 4\n");
-    assertEquals(new DiskTraffic(2, 3), sensor.read());
+    assertEquals(new DiskTraffic(2, 3), sensor.read(false));
     Files.delete(root.resolve("proc/self/io"));
-    assertEquals(new DiskTraffic(2, 3), sensor.read());
+    assertEquals(new DiskTraffic(2, 3), sensor.read(false));
+  }
+
+  @Test
+  void leavesOutWhatScratchWorkWrites() throws IOException {
+    write("proc/self/io", "read_bytes: 1\nwrite_bytes: 10\n");
+    DiskTrafficSensor sensor = new DiskTrafficSensor(root, () -> 1000);
+    write("proc/self/io", "read_bytes: 5\nwrite_bytes: 500\n");
+    assertEquals(new DiskTraffic(1, 10), sensor.read(true));
+    write("proc/self/io", "read_bytes: 6\nwrite_bytes: 600\n");
+    assertEquals(new DiskTraffic(1, 10), sensor.read(false));
+    write("proc/self/io", "read_bytes: 7\nwrite_bytes: 610\n");
+    assertEquals(new DiskTraffic(2, 20), sensor.read(false));
   }
 
   @Test
   void estimatesFromTheJournalWithoutAKernelCount() {
-    assertEquals(new DiskTraffic(0, 2000), new DiskTrafficSensor(root, () -> 1000).read());
+    assertEquals(new DiskTraffic(0, 2000), new DiskTrafficSensor(root, () -> 1000).read(false));
   }
 }

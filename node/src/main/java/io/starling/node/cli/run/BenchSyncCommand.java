@@ -3,6 +3,7 @@ package io.starling.node.cli.run;
 import io.starling.node.bench.copying.CopyBench;
 import io.starling.node.bench.copying.CopyLoad;
 import io.starling.node.replication.protocol.ReplicaSettings;
+import io.starling.node.server.ScratchCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ final class BenchSyncCommand implements Callable<Integer> {
           .run(ReplicaSettings.DEFAULT.sync(), rounds, spec.commandLine().getOut()::println);
       return 0;
     } finally {
-      RehearseCommand.delete(directory);
+      ScratchCluster.delete(directory);
     }
   }
 }

@@ -5,6 +5,7 @@ import io.starling.node.cli.CommandFailedException;
 import io.starling.node.cli.demo.Demo;
 import io.starling.node.cli.demo.DemoNode;
 import io.starling.node.cli.demo.Narrator;
+import io.starling.node.server.ScratchCluster;
 import io.starling.node.settings.HostAndPort;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -135,12 +136,12 @@ final class DemoCommand implements Callable<Integer> {
       if (result == Outcome.FAILED) {
         for (DevNode node : plan.nodes()) {
           if (Files.exists(node.directory())) {
-            RehearseCommand.delete(node.directory());
+            ScratchCluster.delete(node.directory());
           }
         }
         out.println("Stopped the nodes and deleted their data. Their logs are in " + data);
       } else {
-        RehearseCommand.delete(data);
+        ScratchCluster.delete(data);
         out.println("Stopped the nodes and deleted " + data);
       }
     } catch (IOException e) {

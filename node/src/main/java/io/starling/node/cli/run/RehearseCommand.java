@@ -4,26 +4,19 @@ import io.starling.node.admin.AdminClient;
 import io.starling.node.cli.CommandFailedException;
 import io.starling.node.server.NodeLauncher;
 import io.starling.node.server.RunningNode;
+import io.starling.node.server.ScratchCluster;
 import io.starling.node.server.StartRefusedException;
 import io.starling.node.settings.HostAndPort;
 import io.starling.node.settings.NodeSettings;
-import io.starling.node.settings.Setting;
-import io.starling.node.settings.SettingSources;
-import io.starling.node.settings.SettingsFile;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,11 +33,12 @@ import picocli.CommandLine.Command;
     header = "Run a small cluster once to train the JVM's start-up cache.",
     mixinStandardHelpOptions = true)
 final class RehearseCommand implements Callable<Integer> {
-  private static final String HOST = "127.0.0.1";
-  private static final int NODES = 3;
-  private static final int PORTS_OF_A_NODE = 4;
   private static final Duration READY_MAX = Duration.ofSeconds(60);
   private static final Duration STOP_MAX = Duration.ofSeconds(5);
+
+  /** Of load that meets handovers, whose classes a node would otherwise load at its first. */
+  private static final Duration MOVES = Duration.ofSeconds(2);
+
   private static final long LOOK_MILLIS = 50;
 
   private final NodeLauncher launcher;
@@ -59,18 +53,16 @@ final class RehearseCommand implements Callable<Integer> {
     Path directory = Files.createTempDirectory("starling-rehearsal");
     List<Stage> stages = new ArrayList<>();
     try {
-      List<Integer> ports = freePorts(NODES * PORTS_OF_A_NODE);
-      for (int number = 1; number <= NODES; number++) {
-        List<Integer> own = ports.subList((number - 1) * PORTS_OF_A_NODE, number * PORTS_OF_A_NODE);
-        stages.add(new Stage(directory.resolve("node-" + number), own));
-      }
+      ScratchCluster.plan(directory, Map.of()).forEach(node -> stages.add(new Stage(node)));
       perform(stages);
+      stages.forEach(Stage::stop);
+      ScratchCluster.exercise(directory.resolve("moves"), stages.getFirst().settings, MOVES);
       return 0;
     } finally {
       for (Stage stage : stages) {
         stage.stop();
       }
-      delete(directory);
+      ScratchCluster.delete(directory);
     }
   }
 
@@ -79,13 +71,13 @@ final class RehearseCommand implements Callable<Integer> {
     Stage first = stages.getFirst();
     Stage last = stages.getLast();
     for (Stage stage : stages) {
-      stage.start(first);
+      stage.start();
     }
     awaitReady(stages);
     putLoadOn(first);
     readConsole(first);
     last.stop();
-    last.start(first);
+    last.start();
     awaitReady(stages);
   }
 
@@ -116,8 +108,8 @@ final class RehearseCommand implements Callable<Integer> {
   private static void putLoadOn(Stage stage) {
     bench("--admin=" + stage.admin());
     bench(
-        "--host=" + HOST,
-        "--port=" + stage.ports.getFirst(),
+        "--host=" + ScratchCluster.HOST,
+        "--port=" + stage.settings.network().port(),
         "--closed-loop",
         "--pipeline=16",
         "--key-count=10000",
@@ -130,41 +122,21 @@ final class RehearseCommand implements Callable<Integer> {
     int unused = new CommandLine(new BenchCommand()).execute(arguments.toArray(String[]::new));
   }
 
-  static void delete(Path directory) throws IOException {
-    try (Stream<Path> below = Files.walk(directory)) {
-      for (Path path : below.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(path);
-      }
-    }
-  }
-
-  /** One node and where it is. */
+  /** One node, which can start again. */
   private final class Stage {
-    private final EnumMap<Setting, String> flags = new EnumMap<>(Setting.class);
-    private final List<Integer> ports;
+    private final NodeSettings settings;
     private @Nullable RunningNode node;
 
-    Stage(Path directory, List<Integer> ports) {
-      this.ports = ports;
-      flags.put(Setting.DATA, directory.toString());
-      flags.put(Setting.BIND, HOST);
-      flags.put(Setting.PORT, String.valueOf(ports.get(0)));
-      flags.put(Setting.CLUSTER_PORT, String.valueOf(ports.get(1)));
-      flags.put(Setting.PEER_PORT, String.valueOf(ports.get(2)));
-      flags.put(Setting.ADMIN_PORT, String.valueOf(ports.get(3)));
+    Stage(NodeSettings settings) {
+      this.settings = settings;
     }
 
     HostAndPort admin() {
-      return new HostAndPort(HOST, ports.get(3));
+      return new HostAndPort(ScratchCluster.HOST, settings.network().adminPort());
     }
 
-    void start(Stage seed) throws StartRefusedException {
-      if (seed != this) {
-        flags.put(Setting.SEED, HOST + ":" + seed.ports.get(2));
-      }
-      node =
-          launcher.start(
-              NodeSettings.from(SettingSources.of(flags, Map.of(), SettingsFile.empty())));
+    void start() throws StartRefusedException {
+      node = launcher.start(settings);
     }
 
     void stop() {
@@ -174,23 +146,5 @@ final class RehearseCommand implements Callable<Integer> {
         node = null;
       }
     }
-  }
-
-  /** All are held until the last is found: one that was let go may be handed out again. */
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    List<Integer> ports = new ArrayList<>();
-    try {
-      for (int i = 0; i < count; i++) {
-        ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        sockets.add(socket);
-        ports.add(socket.getLocalPort());
-      }
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
-    }
-    return ports;
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.node.control.balance;
 
 import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
@@ -12,7 +13,8 @@ import java.util.List;
  * first, and more as it stays in time; all of them after the time that the settings give it.
  *
  * <pre>
- * COLD -> WARM:  it has been there for a while, and its loops have come in time for some seconds
+ * COLD -> WARM:  it has been there for a while, has ended its scratch load, and its loops have
+ *                come in time for some seconds
  * WARM -> WARM:  with each further calm while it may have twice as many; none more while it is late
  * any  -> COLD:  it has started again, or ails: well again, it gets its roles back step by step
  * </pre>
@@ -87,7 +89,7 @@ final class WarmUp {
                   || before.incarnation != status.stamp().incarnation()
                   || status.report().leave() == NodeLifecycle.AILS
               ? new Runner(status.stamp().incarnation(), nowNanos + COLD.toNanos(), 0)
-              : next(before, status.report().load().loopLagMillis() > late, nowNanos));
+              : next(before, status.report(), late, nowNanos));
     }
     runners.forgetAbsent(statuses);
   }
@@ -96,7 +98,11 @@ final class WarmUp {
     return Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, fairShare));
   }
 
-  private Runner next(Runner before, boolean late, long nowNanos) {
+  private Runner next(Runner before, NodeReport report, double lateMillis, long nowNanos) {
+    if (report.warming()) {
+      return before;
+    }
+    boolean late = report.load().loopLagMillis() > lateMillis;
     long calm = nowNanos + calmNanos;
     boolean isDue = nowNanos - before.nextNanos >= 0;
     if (before.doublings > DOUBLINGS_MAX || (late ? before.nextNanos - calm > 0 : !isDue)) {

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.gossip.status.NodeLifecycle;
+import io.starling.gossip.status.NodeStatus;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +57,20 @@ class WarmUpTest {
     assertEquals(3, rolesAfter(2));
     world.lagMillis.put(id(4), 300.0);
     assertEquals(3, rolesAfter(20));
+  }
+
+  @Test
+  void getsNoRoleUntilItsScratchLoadHasEnded() {
+    List<NodeStatus> warming =
+        world.around().statuses().stream()
+            .map(it -> new NodeStatus(it.nodeId(), it.stamp(), it.report().withWarming(true)))
+            .toList();
+    for (int i = 0; i < 16; i++) {
+      now += SECOND;
+      warmUp.observe(warming, ROLES, now);
+    }
+    assertEquals(0, warmUp.rolesMax(id(4)));
+    assertEquals(1, rolesAfter(1));
   }
 
   @Test

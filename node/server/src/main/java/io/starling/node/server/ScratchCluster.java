@@ -1,0 +1,197 @@
+package io.starling.node.server;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.node.admin.AdminAction.Outcome;
+import io.starling.node.settings.NetworkSettings;
+import io.starling.node.settings.NodeSettings;
+import io.starling.node.settings.Setting;
+import io.starling.node.settings.SettingSources;
+import io.starling.node.settings.SettingsFile;
+import io.starling.storage.id.NodeId;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Three small nodes in this process, whose roles keep moving. They listen on loopback only, and
+ * need a secret that never leaves the process. For one thread.
+ */
+public final class ScratchCluster implements AutoCloseable {
+  /** Where all its ports are. */
+  public static final String HOST = "127.0.0.1";
+
+  static final int SEGMENTS = 8;
+
+  private static final int NODES = 3;
+  private static final List<Setting> PORTS =
+      List.of(Setting.PORT, Setting.CLUSTER_PORT, Setting.PEER_PORT, Setting.ADMIN_PORT);
+  private static final Duration CHANGE_INTERVAL = Duration.ofMillis(200);
+
+  private final String secret = UUID.randomUUID().toString();
+  private final List<NodeSettings> planned;
+  private final BiConsumer<String, Throwable> failed;
+  private final List<Node> nodes = new ArrayList<>();
+  private long changedAtNanos;
+  private int moves;
+
+  /**
+   * Starts no node yet.
+   *
+   * @param model the real node, whose code paths these are to take
+   * @param failed is told of what would halt a real node
+   */
+  ScratchCluster(Path directory, NodeSettings model, BiConsumer<String, Throwable> failed)
+      throws IOException {
+    Map<Setting, String> flags = new EnumMap<>(Setting.class);
+    flags.put(Setting.SECRET, secret);
+    flags.put(Setting.ADMIN_AUTH, "always");
+    flags.put(Setting.SEGMENTS, String.valueOf(SEGMENTS));
+    flags.put(Setting.LOOPS, String.valueOf(Math.min(2, model.process().loops())));
+    flags.put(Setting.IO_URING, model.process().ioUring().name().toLowerCase(Locale.ROOT));
+    flags.put(Setting.LEASE, "2s");
+    flags.put(Setting.RAMP, "0s");
+    this.planned = plan(directory, flags);
+    this.failed = failed;
+  }
+
+  /** The settings of three nodes on free ports. The first is the seed of the others. */
+  public static List<NodeSettings> plan(Path directory, Map<Setting, String> common)
+      throws IOException {
+    List<Integer> ports = freePorts(NODES * PORTS.size());
+    List<NodeSettings> all = new ArrayList<>();
+    for (int node = 0; node < NODES; node++) {
+      Map<Setting, String> flags = new EnumMap<>(Setting.class);
+      flags.putAll(common);
+      flags.put(Setting.DATA, directory.resolve("node-" + (node + 1)).toString());
+      flags.put(Setting.BIND, HOST);
+      for (int i = 0; i < PORTS.size(); i++) {
+        flags.put(PORTS.get(i), String.valueOf(ports.get(node * PORTS.size() + i)));
+      }
+      if (node > 0) {
+        flags.put(Setting.SEED, HOST + ":" + all.getFirst().network().peerPort());
+      }
+      all.add(NodeSettings.from(SettingSources.of(flags, Map.of(), SettingsFile.empty())));
+    }
+    return all;
+  }
+
+  /** All are held until the last is found: one that was let go may be handed out again. */
+  private static List<Integer> freePorts(int count) throws IOException {
+    List<ServerSocket> sockets = new ArrayList<>();
+    try {
+      for (int i = 0; i < count; i++) {
+        sockets.add(new ServerSocket(0, 1, InetAddress.getAllByName(HOST)[0]));
+      }
+      return sockets.stream().map(ServerSocket::getLocalPort).toList();
+    } finally {
+      for (ServerSocket socket : sockets) {
+        socket.close();
+      }
+    }
+  }
+
+  /** Deletes a directory with all its contents, if it exists. */
+  public static void delete(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      try (Stream<Path> below = Files.walk(directory)) {
+        for (Path path : below.sorted(Comparator.reverseOrder()).toList()) {
+          Files.deleteIfExists(path);
+        }
+      }
+    }
+  }
+
+  /** Runs a cluster under load until its roles have moved for some time, and leaves its files. */
+  public static void exercise(Path directory, NodeSettings model, Duration time)
+      throws IOException, StartRefusedException {
+    try (ScratchCluster cluster = new ScratchCluster(directory, model, (reason, cause) -> {});
+        ScratchLoad load = new ScratchLoad(cluster)) {
+      while (cluster.moves < time.dividedBy(CHANGE_INTERVAL)) {
+        cluster.change(System.nanoTime());
+        load.round();
+      }
+    }
+  }
+
+  /** Starts the next node or passes a role, if that is due. Returns whether it was. */
+  boolean change(long nowNanos) throws StartRefusedException {
+    if (!nodes.isEmpty() && nowNanos - changedAtNanos < CHANGE_INTERVAL.toNanos()) {
+      return false;
+    }
+    if (nodes.size() < NODES) {
+      Node node = Node.start(planned.get(nodes.size()), new NodeExit(failed));
+      nodes.add(node);
+      ask(node, "pause-moves", Map.of());
+    } else {
+      passRole(moves % SEGMENTS, id(moves % NODES));
+      moves++;
+    }
+    changedAtNanos = System.nanoTime();
+    return true;
+  }
+
+  private void passRole(int segment, NodeId to) {
+    Configuration known = nodes.getFirst().parts().configurations().of(segment);
+    if (known != null && known.hasMember(to)) {
+      ask(nodes.get(primaryOf(segment)), "move", Map.of("segment", "" + segment, "to", to.toHex()));
+    }
+  }
+
+  private NodeId id(int node) {
+    return nodes.get(node).parts().disk().nodeId();
+  }
+
+  /** A refusal does no harm. */
+  private static void ask(Node node, String action, Map<String, String> parameters) {
+    Outcome unused = Objects.requireNonNull(node.actions().get(action)).perform(parameters);
+  }
+
+  /** The nodes that have started. */
+  int size() {
+    return nodes.size();
+  }
+
+  NetworkSettings network(int node) {
+    return planned.get(node).network();
+  }
+
+  String password() {
+    return secret;
+  }
+
+  /** The index of the node that the first one takes for the primary. */
+  int primaryOf(int segment) {
+    Configuration known = nodes.getFirst().parts().configurations().of(segment);
+    for (int node = 1; known != null && node < nodes.size(); node++) {
+      if (id(node).equals(known.primary())) {
+        return node;
+      }
+    }
+    return 0;
+  }
+
+  /** Stops the nodes, and leaves their files. */
+  @Override
+  public void close() {
+    for (Node node : nodes) {
+      try {
+        node.stop(Duration.ZERO);
+      } catch (RuntimeException e) {
+        failed.accept("failure to stop a scratch node", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.starling.node.server;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.starling.node.settings.NetworkSettings;
+import io.starling.storage.id.SegmentLayout;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Common commands for a {@link ScratchCluster}, pipelined and not, on both client ports. For one
+ * thread.
+ */
+final class ScratchLoad implements AutoCloseable {
+  private static final int KEYS = 20_000;
+  private static final int PIPELINE = 16;
+  private static final String VALUE = "v".repeat(150);
+  private static final Template GET = Template.of("key", "GET");
+  private static final Template SET = Template.of("key", "SET", VALUE);
+  private static final List<Template> OTHERS =
+      List.of(
+          Template.of("key", "SET", "short", "EX", "1"),
+          Template.of("key", "EXPIRE", "60"),
+          Template.of("key", "DEL"),
+          Template.of("number", "INCR"),
+          Template.of("hash", "HSET", "field", VALUE),
+          Template.of("hash", "HGETALL"),
+          Template.of("list", "LPUSH", VALUE),
+          Template.of("list", "RPOP"),
+          Template.of("scores", "ZADD", "1", "member"),
+          Template.of("scores", "ZSCORE", "member"));
+
+  private final ScratchCluster cluster;
+  private final SplittableRandom random = new SplittableRandom(0);
+  private final SegmentLayout layout = new SegmentLayout(ScratchCluster.SEGMENTS);
+  private final int[] primaries = new int[ScratchCluster.SEGMENTS];
+
+  /** Those of node n are at 2n (plain port) and 2n + 1 (cluster port). */
+  private final List<ScratchClient> clients = new ArrayList<>();
+
+  private long answers;
+
+  /** A command whose first argument is a key: the prefix of that, and the encoded rest. */
+  private record Template(String prefix, byte[] head, byte[] tail) {
+    static Template of(String prefix, String... words) {
+      List<String> all = List.of(words);
+      return new Template(
+          prefix + ":",
+          ("*" + (words.length + 1) + "\r\n" + ScratchClient.encode(all.subList(0, 1)))
+              .getBytes(US_ASCII),
+          ScratchClient.encode(all.subList(1, words.length)).getBytes(US_ASCII));
+    }
+  }
+
+  ScratchLoad(ScratchCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Sends some requests and awaits their replies. Returns how many have succeeded so far. */
+  long round() throws IOException {
+    while (clients.size() < 2 * cluster.size()) {
+      NetworkSettings node = cluster.network(clients.size() / 2);
+      int port = clients.size() % 2 == 0 ? node.port() : node.clusterPort();
+      clients.add(ScratchClient.connect(port, cluster.password()));
+    }
+    for (int segment = 0; segment < primaries.length; segment++) {
+      primaries[segment] = cluster.primaryOf(segment);
+    }
+    int depth = random.nextBoolean() ? PIPELINE : 1;
+    for (int node = 0; node < cluster.size(); node++) {
+      Template command = nextCommand();
+      boolean mixed = random.nextInt(4) == 0;
+      for (int i = 0; i < depth; i++) {
+        byte[] key = (command.prefix() + random.nextInt(KEYS)).getBytes(US_ASCII);
+        int primary = primaries[layout.segmentOfKey(key)];
+        clients.get(2 * node).add(command.head(), key, command.tail());
+        clients.get(2 * primary + 1).add(command.head(), key, command.tail());
+        command = mixed ? nextCommand() : command;
+      }
+    }
+    for (ScratchClient client : clients) {
+      client.send();
+    }
+    for (ScratchClient client : clients) {
+      answers += client.awaitReplies();
+    }
+    return answers;
+  }
+
+  private Template nextCommand() {
+    int percent = random.nextInt(100);
+    if (percent < 10) {
+      return OTHERS.get(random.nextInt(OTHERS.size()));
+    }
+    return percent < 55 ? GET : SET;
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (ScratchClient client : clients) {
+      client.close();
+    }
+  }
+}
