@@ -8,6 +8,7 @@ import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.check.TransferEvent;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.command.argument.RefusedException;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.Replica;
 import io.starling.node.transaction.LayoutChange;
@@ -133,6 +134,10 @@ public final class Repartitioning {
     List<KeyGroup> groups = layout.state().getGroupsList();
     SegmentLayout.Range range = layout.ranges().get(once.nextInt(layout.ranges().size()));
     if (stopped || LayoutTask.all(layout).size() >= TASKS_MAX) {
+      // Cancelling groups in every run would leave few of them formed.
+      if (!automatic && !orders.isBusy(range.segment())) {
+        throw new RefusedException("there are enough tasks");
+      }
       return orders.cancel(range.segment());
     }
     if (once.nextBoolean()) {

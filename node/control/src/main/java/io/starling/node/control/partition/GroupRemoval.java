@@ -117,7 +117,8 @@ final class GroupRemoval {
 
   private Optional<String> whyTooLarge(
       SplitRule.Measured home, long groupBytes, boolean staysOver) {
-    if (node.groupRoom().isOutgrown(node.membersOf(home.segment()), groupBytes)) {
+    GroupRoom room = node.groupRoom();
+    if (room.isOutgrown(node.membersOf(home.segment()), groupBytes)) {
       return Optional.of("It was learned, and is filling a member of its home.");
     }
     return staysOver && groupBytes > context.settings().bytesMax()
