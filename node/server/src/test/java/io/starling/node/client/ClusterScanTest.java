@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.starling.node.client.cluster.SegmentPlacement;
 import io.starling.node.client.keys.Caller;
+import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.client.keys.RedirectingRouting;
 import io.starling.node.client.keys.ScanCoverage;
 import io.starling.node.client.keys.ScanState;
 import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.Command;
+import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
@@ -19,7 +21,10 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.transaction.RequestMemory;
+import io.starling.node.transaction.Transaction;
+import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
+import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +34,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** SCAN on the cluster port of a node that leads all segments but the last, while roles move. */
+/** Scans at a node that leads all segments but the last, while roles or keys move. */
 class ClusterScanTest {
   private static final Duration WINDOW = Duration.ofMinutes(5);
   private static final int SEGMENT_OF_FOO = 11;
@@ -119,6 +124,43 @@ class ClusterScanTest {
     set("foo");
     moveFoo(FakeNode.THIRD);
     assertEquals(List.of("bar"), idle.scan("0"));
+  }
+
+  @Test
+  void keysGivesUpIfTransfersSendEveryPassBack() {
+    assertEquals(List.of(Misrouted.STALE), keysDuringAnOldMerge(routing));
+  }
+
+  @Test
+  void onThePlainPortItThenRunsAsATransaction() {
+    List<Transaction> transactions = new ArrayList<>();
+    node.transactions = (transaction, listener) -> transactions.add(transaction);
+
+    assertEquals(List.of(), keysDuringAnOldMerge(node.routing()));
+    assertEquals(1, transactions.size());
+  }
+
+  /** Once a pass has read segment 0, that gains keys as release 0.3.0 records it; 20 times. */
+  private List<Reply> keysDuringAnOldMerge(KeyRouting port) {
+    KnownLayout known = node.layouts();
+    int[] previous = {-1};
+    node.answer =
+        request -> {
+          boolean refuses = previous[0] == 0 && request.segment() == 1;
+          previous[0] = request.segment();
+          int next = known.get().version() + 1;
+          if (refuses && next <= 20) {
+            var state = known.get().state().toBuilder().setVersion(next).setDescents(next);
+            known.learn(new SegmentLayout(state.clearLastDescents().addLastDescents(next).build()));
+            return Misrouted.STALE;
+          }
+          return Reply.array(Reply.Bulk.of("0"), Reply.EMPTY_ARRAY);
+        };
+    List<byte[]> request = words("KEYS", "*");
+    List<Reply> replies = new ArrayList<>();
+    new WholeKeyspace(node.spanning(), known, port, new Random(1), new RequestMemory(1 << 20))
+        .submit(CommandTable.find(request.getFirst()), request, new Client(), replies::add);
+    return replies;
   }
 
   private void start(Duration window) {

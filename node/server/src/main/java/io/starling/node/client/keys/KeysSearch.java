@@ -36,6 +36,9 @@ final class KeysSearch {
   /** What the index of distinct keys takes for each, besides the name. */
   private static final int INDEX_OVERHEAD_BYTES = 48;
 
+  /** Some transfers send every pass back, for as long as their merge takes. */
+  private static final int PASSES_MAX = 4;
+
   private static final byte[] SCAN = WholeKeyspace.ascii("segment.scan");
   private static final byte[] MATCH = WholeKeyspace.ascii("MATCH");
   private static final byte[] COUNT = WholeKeyspace.ascii("COUNT");
@@ -50,6 +53,7 @@ final class KeysSearch {
   private final Caller caller;
   private final RequestMemory memory;
   private final ReplyReceiver reply;
+  private final Runnable ifOutrun;
 
   /** Roles may move meanwhile, so a segment stays once it was covered. */
   private final BitSet segments = new BitSet();
@@ -63,7 +67,11 @@ final class KeysSearch {
 
   private long distinctBytes;
   private long shareBytes;
+  private int passes = 1;
 
+  /**
+   * @param ifOutrun answers instead, if transfers keep the search from ending
+   */
   KeysSearch(
       SegmentRouter router,
       KnownLayout layouts,
@@ -71,7 +79,9 @@ final class KeysSearch {
       byte[] pattern,
       Caller caller,
       RequestMemory memory,
-      ReplyReceiver reply) {
+      ReplyReceiver reply,
+      Runnable ifOutrun) {
+    this.ifOutrun = ifOutrun;
     this.caller = caller;
     this.memory = memory;
     this.router = router;
@@ -111,6 +121,12 @@ final class KeysSearch {
     ScanCursor next = cursor == null ? null : cursor.within(segments::get, layout);
     if (next == null) {
       finish(new Reply.Array(found.toList()));
+      return null;
+    }
+    boolean goesBack = next.pass() == ScanCursor.Pass.FIRST && next.descents() > at.descents();
+    if (goesBack && ++passes > PASSES_MAX) {
+      memory.release(shareBytes);
+      ifOutrun.run();
       return null;
     }
     at = next;

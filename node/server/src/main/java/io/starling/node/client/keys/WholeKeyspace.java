@@ -70,10 +70,7 @@ public final class WholeKeyspace {
     Runnable answer =
         switch (((ExecutionScope.ByEverySegment) command.scope()).sweep()) {
           case SCAN -> () -> scan(arguments, caller, new Pass(caller.context(), reply, again));
-          case KEYS ->
-              new KeysSearch(
-                      router, layouts, routing::covers, arguments.get(1), caller, memory, reply)
-                  ::start;
+          case KEYS -> () -> keys(arguments, caller, reply);
           case RANDOM_KEY -> () -> randomKey(caller, new Pass(caller.context(), reply, again));
           case COUNT -> () -> count(caller.context(), caller.levels(), new TreeMap<>(), reply);
           case FLUSH_DATABASE -> () -> flush(FLUSH, arguments, caller, reply);
@@ -84,6 +81,20 @@ public final class WholeKeyspace {
           case SWAP_DATABASES -> () -> reply.receive(CommandErrors.unknownCommand(arguments));
         };
     answer.run();
+  }
+
+  private void keys(List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
+    Runnable ifOutrun =
+        () -> {
+          if (IntStream.range(0, layouts.get().segmentCount()).allMatch(routing::covers)) {
+            atomically(arguments, caller, reply).run();
+          } else {
+            reply.receive(Misrouted.STALE);
+          }
+        };
+    byte[] pattern = arguments.get(1);
+    new KeysSearch(router, layouts, routing::covers, pattern, caller, memory, reply, ifOutrun)
+        .start();
   }
 
   private Runnable atomically(List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
