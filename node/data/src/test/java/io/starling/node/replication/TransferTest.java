@@ -143,6 +143,16 @@ class TransferTest {
   }
 
   @Test
+  void aReadThatNeedsMuchOfTheLogWaits() {
+    String value = "v".repeat(50_000);
+    IntStream.range(0, 8).forEach(i -> show(founding, SOURCE, "SET {c}large" + i + " " + value));
+    transferUntilApplying();
+
+    assertFalse(waits(change.next(), TARGET, "EXISTS {c}large0 {c}large1"));
+    assertTrue(waits(change.next(), TARGET, "EXISTS" + words(" {c}large%d", 8)));
+  }
+
+  @Test
   void aNewPrimaryOfTheTargetLocksTheKeysThatAreStillInTheLog() {
     transferUntilApplying();
     TestNode primary = cluster.group.awaitPrimary(TARGET);

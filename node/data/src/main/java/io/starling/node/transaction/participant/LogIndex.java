@@ -57,6 +57,11 @@ final class LogIndex {
     return keys.find(0, stored) != KeyIndex.ABSENT;
   }
 
+  /** The length of the change of a key, which it must have. */
+  int bytesOf(Key stored) {
+    return places[FIELDS * keys.find(0, stored) + 2];
+  }
+
   /** A part with only this key, which it must have; null if its pages are gone. */
   @Nullable Changes read(CommandView view, long logFile, Key stored) {
     int at = FIELDS * keys.find(0, stored);

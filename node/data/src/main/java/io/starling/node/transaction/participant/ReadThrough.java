@@ -12,11 +12,15 @@ import org.jspecify.annotations.Nullable;
  * still in the log as if they were applied.
  */
 final class ReadThrough {
+  /** A read that needs more of the log waits, since the event loop would have to copy it. */
+  private static final int PREVIEW_BYTES_MAX = 256 << 10;
+
   private final CommandView view;
 
   /** Takes the changes that the view assumes. They are never written. */
   private @Nullable CommandView preview;
 
+  private long previewBytes;
   private @Nullable Key passed;
 
   ReadThrough(CommandView view) {
@@ -29,6 +33,10 @@ final class ReadThrough {
     LogIndex log = Objects.requireNonNull(grant.layout()).log();
     if (!log.has(stored) || view.storedEntries().header(stored) != null) {
       return true;
+    }
+    previewBytes += log.bytesOf(stored);
+    if (previewBytes > PREVIEW_BYTES_MAX) {
+      return false;
     }
     Changes change = new Staging(view, grant.id()).changeOf(stored, log);
     if (change == null) {
