@@ -23,6 +23,9 @@ public final class FeedSubscriptions {
   /** Following a layout takes a look at each listed key of the segments that have changed. */
   private static final Duration FOLLOW_INTERVAL = Duration.ofSeconds(1);
 
+  /** With more such keys, the table keeps its layout until a gap needs the latest. */
+  private static final int FOLLOWED_KEYS_MAX = 10_000;
+
   private static final int NO_VERSION = Integer.MAX_VALUE;
   private static final int RENEWALS_PER_TICK_MAX = 2_048;
 
@@ -115,7 +118,10 @@ public final class FeedSubscriptions {
    * listed.
    */
   private void follow(SegmentLayout layout, long nowNanos) {
-    boolean due = known == null || nowNanos - followedNanos >= FOLLOW_INTERVAL.toNanos();
+    boolean due =
+        known == null
+            || (nowNanos - followedNanos >= FOLLOW_INTERVAL.toNanos()
+                && table.keysToFollow(layout) <= FOLLOWED_KEYS_MAX);
     int gapVersion = NO_VERSION;
     for (int segment = 0; segment < feeds.size(); segment++) {
       Feed feed = feeds.get(segment);

@@ -31,6 +31,11 @@ final class KeyReaders {
     return keyCount;
   }
 
+  int keyCount(int segment) {
+    Map<Key, Set<TrackedClient>> keys = segments.get(segment);
+    return keys == null ? 0 : keys.size();
+  }
+
   long readerCount() {
     return readerCount;
   }

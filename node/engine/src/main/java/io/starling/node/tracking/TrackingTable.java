@@ -109,6 +109,19 @@ public final class TrackingTable {
     }
   }
 
+  /** How many keys {@link #follow} would hash. */
+  long keysToFollow(SegmentLayout latest) {
+    long count = 0;
+    if (latest.version() != layout.version()) {
+      for (int segment = 0; segment < layout.segmentCount(); segment++) {
+        if (latest.generation(segment) != layout.generation(segment)) {
+          count += keys.keyCount(segment);
+        }
+      }
+    }
+    return count;
+  }
+
   /**
    * Invalidates the keys that have another owner by a later layout. Listed under their old segment,
    * they would miss the gaps of the new one.

@@ -6,6 +6,7 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a change of the layout invalidates. The keys b, c, d and a begin in segments 0 to 3. */
@@ -51,7 +52,19 @@ class TransferTrackingTest {
   }
 
   @Test
-  void soDoesASplitIntoANewSegment() {
+  void manyKeysStayUnderTheirOldSegmentUntilAGap() {
+    table.read(reader, IntStream.range(0, 20_000).mapToObj(i -> Key.of("{c}" + i)).toList());
+    layout = Layouts.withQuarterIn(2, layout);
+    passSeconds(5);
+    assertEquals(20_004, table.keyCount());
+
+    sequences[2]++;
+    passSeconds(2);
+    assertEquals(2, table.keyCount());
+  }
+
+  @Test
+  void aSplitInvalidatesOnlyTheKeysThatItMoves() {
     layout = Layouts.withAddedSegment(layout);
     passSeconds(1);
     layout = Layouts.withQuarterIn(4, layout);
