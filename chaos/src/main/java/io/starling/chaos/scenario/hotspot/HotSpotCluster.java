@@ -17,13 +17,12 @@ import java.util.Map;
 /** Prepares default nodes for hot spots, and does what their operator would. */
 final class HotSpotCluster {
   private static final int CAPACITY_SECONDS = 10;
-  private static final int SPREAD_SECONDS_MAX = 45;
+  private static final int SPREAD_SECONDS_MAX = 60;
 
   /** Of an even share. Placement weighs load, so it may settle below the first of the two. */
   private static final double SHARE_WANTED = 0.85;
 
   private static final double SHARE_MIN = 0.5;
-  private static final int CALM_SECONDS = 1;
 
   private final QuotaCluster nodes;
   private final PipelinedClient client;
@@ -58,26 +57,33 @@ final class HotSpotCluster {
     return settings.progress();
   }
 
-  /** Fills the nodes, warms them up until every one has its share, and pauses moves. */
+  /**
+   * Pauses moves once every node has its share, then fills the nodes and warms them up. The order
+   * matters: under load, a new cluster takes much longer to spread its segments.
+   */
   void prepare(int writePercent, int warmUpSeconds) throws IOException, InterruptedException {
-    int count = nodes.nodes().size();
+    awaitSpread();
+    pauseMoves(true);
     int keys = client.keys().count();
     progress().printf("Storing %,d keys, and warming up for %d s.%n", keys, warmUpSeconds);
     ClosedLoop.fill(client);
-    Traffic traffic = Traffic.warmUp(writePercent / 100.0, keys);
-    try (OpenLoop load = OpenLoop.start(client, traffic)) {
+    try (OpenLoop load = OpenLoop.start(client, Traffic.warmUp(writePercent / 100.0, keys))) {
       load.sleepUntil(warmUpSeconds);
-      for (int waited = 0;
-          waited < SPREAD_SECONDS_MAX && !placement().isSpreadOver(count, SHARE_WANTED);
-          waited++) {
-        load.sleepUntil(load.nextSecond());
-      }
-      if (!placement().isSpreadOver(count, SHARE_MIN)) {
-        throw new IOException("the new cluster did not spread its segments over all nodes");
-      }
-      pauseMoves(true);
-      load.sleepUntil(load.nextSecond() + CALM_SECONDS);
     }
+  }
+
+  private void awaitSpread() throws IOException, InterruptedException {
+    int count = nodes.nodes().size();
+    for (int waited = 0; waited < SPREAD_SECONDS_MAX; waited++) {
+      if (placement().isSpreadOver(count, SHARE_WANTED)) {
+        return;
+      }
+      Thread.sleep(1_000);
+    }
+    if (!placement().isSpreadOver(count, SHARE_MIN)) {
+      throw new IOException("the new cluster did not spread its segments over all nodes");
+    }
+    progress().println("The segments are spread unevenly.");
   }
 
   /** Applies the quota, and measures what the primaries of these segments can serve of them. */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
     header = "Measure how soon balancing relieves an overloaded node.",
     description = {
       "%nRuns nodes with default settings and cgroup CPU quotas (requires root), measures what"
-          + " they can serve, and overloads some of them. All phases take about eight minutes.",
+          + " they can serve, and overloads some of them. All phases take eight to nine minutes.",
       "%nPhases: off (moves are paused), reacting (no warning), announced (an event, 15 s ahead),"
           + " learned (an hourly job in imported history), copying (writes that only moving"
           + " copies can spread).",

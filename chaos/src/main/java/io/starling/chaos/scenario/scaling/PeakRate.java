@@ -17,7 +17,7 @@ final class PeakRate {
   private static final double OVERLOAD = 1.2;
 
   private static final int WARM_UP_SECONDS = 25;
-  private static final int CAPACITY_SECONDS = 20;
+  private static final int CAPACITY_SECONDS = 30;
 
   private PeakRate() {}
 
