@@ -11,7 +11,7 @@ import java.util.List;
  * and forwarding.
  *
  * <p>The estimate is the lowest 30-second mean of the last five minutes, so that temporary work
- * causes no moves.
+ * causes no moves. It is never more than the node uses now.
  */
 final class BackgroundCpu {
   private static final Duration WINDOW = Duration.ofSeconds(30);
@@ -38,7 +38,7 @@ final class BackgroundCpu {
   /** Of a node; 0 until enough was seen of it. */
   double cores(NodeId node) {
     Course course = courses.get(node);
-    return course == null ? 0 : course.lowest;
+    return course == null ? 0 : Math.min(course.lowest, course.latest);
   }
 
   /** One process. */
@@ -47,6 +47,7 @@ final class BackgroundCpu {
     private final double[] means = new double[WINDOWS_MAX];
     private int windows;
     private double lowest;
+    private double latest;
     private long beganNanos;
     private double sum;
     private int samples;
@@ -57,7 +58,8 @@ final class BackgroundCpu {
     }
 
     void take(LoadReport reported, long nowNanos) {
-      sum += Math.max(0, reported.used().cpu() - reported.movable().cpu());
+      latest = Math.max(0, reported.used().cpu() - reported.movable().cpu());
+      sum += latest;
       samples++;
       if (nowNanos - beganNanos >= WINDOW.toNanos()) {
         means[windows++ % WINDOWS_MAX] = sum / samples;

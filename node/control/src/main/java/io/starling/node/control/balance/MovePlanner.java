@@ -3,7 +3,6 @@ package io.starling.node.control.balance;
 import io.starling.forecast.shed.Explanation;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.storage.id.NodeId;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -11,11 +10,6 @@ import java.util.List;
  * the moves ranked above its own, so no rule has to revoke another's choice.
  */
 final class MovePlanner {
-  /** After a relief, the overload rule's levels are wrong for this long. */
-  private static final Duration LEVELS_LAG = Duration.ofSeconds(10);
-
-  /** The shed rule's means are wrong for this long. */
-  private static final Duration MEANS_LAG = Duration.ofMinutes(1);
 
   final SpreadDecisions spreading;
   final CapacityDecisions capacity;
@@ -30,10 +24,10 @@ final class MovePlanner {
     this.state = state;
     this.spreading = new SpreadDecisions(state, spread);
     this.capacity = new CapacityDecisions(state);
-    this.surge = new SurgeRelief(state);
+    this.reliefs = new Reliefs(state.memory);
+    this.surge = new SurgeRelief(state, reliefs);
     this.load = new LoadDecisions(state, surge);
     this.stall = new StallMonitor(state);
-    this.reliefs = new Reliefs(state.memory);
     this.saturation = new SaturationRelief(state, reliefs);
   }
 
@@ -72,7 +66,7 @@ final class MovePlanner {
     long nowMillis = cluster.reported.nowMillis;
     if (!plan.movesLoad()
         && !reliefs.passesRoles()
-        && !reliefs.movedLoadWithin(LEVELS_LAG, cluster)) {
+        && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)) {
       plan.offer(load.relieve(constraints(plan.cluster())));
     }
     if (!plan.movesLoad() && stall.needsLastResort(nowNanos)) {
@@ -85,7 +79,7 @@ final class MovePlanner {
     if (!plan.movesLoad()
         && !spreading.isFilling(nowNanos)
         && !reliefs.passesRoles()
-        && !state.memory.sawReliefWithin(MEANS_LAG, nowMillis)) {
+        && !state.memory.sawReliefWithin(Reliefs.SETTLING, nowMillis)) {
       plan.offer(load.shed(constraints(plan.cluster())));
     }
     return plan;

@@ -1,6 +1,7 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Move;
+import io.starling.node.load.SegmentLoad;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -8,6 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's moves of {@link Priority#SATURATION} that are in progress. */
 final class Reliefs {
+  /**
+   * For this long, averages still hold the load from before a relief, and CPU use holds the
+   * compiling that followed it. Only saturation is reason enough to move more.
+   */
+  static final Duration SETTLING = Duration.ofMinutes(1);
+
   private final TreeMap<Integer, Candidate> pending = new TreeMap<>();
   private final SegmentMemory memory;
   private @Nullable Long lastChangeNanos;
@@ -53,17 +60,23 @@ final class Reliefs {
     return relief != null && isForPresent(relief) && passesRole(relief);
   }
 
-  /** Whether a relief has lately moved load from or to this node. */
+  /** Whether a relief has lately moved present load from or to this node. */
   boolean movedLoadWithin(Duration time, ProjectedCluster cluster) {
     long nowMillis = cluster.reported.nowMillis;
     if (lastChangeNanos != null && cluster.reported.nowNanos - lastChangeNanos < time.toNanos()) {
       return true;
     }
-    return memory.sawReliefWithin(time, nowMillis)
-        && cluster.input().own().segments().stream()
-            .anyMatch(
-                each ->
-                    each.primary() && memory.wasRelievedWithin(each.segment(), time, nowMillis));
+    if (!memory.sawReliefWithin(time, nowMillis)) {
+      return false;
+    }
+    List<SegmentLoad> led =
+        cluster.input().own().segments().stream().filter(SegmentLoad::primary).toList();
+    double mean = led.stream().mapToDouble(each -> each.latest().here()).average().orElse(0);
+    return led.stream()
+        .anyMatch(
+            each ->
+                each.latest().here() >= mean / 2
+                    && memory.wasRelievedWithin(each.segment(), time, nowMillis));
   }
 
   boolean passesRoles() {

@@ -31,6 +31,9 @@ final class SaturationRelief {
   /** A target must end with clearly less work than saturated the source. */
   private static final double WORK_MAX = 0.85;
 
+  /** Work that is even over the segments differs this much between nodes by backlogs alone. */
+  private static final double EVEN_WORK_MAX = 0.7;
+
   /** Its loop and its node must also have the CPU time, by their own measurements. */
   private static final double BUSY_MAX = 0.9;
 
@@ -43,10 +46,9 @@ final class SaturationRelief {
   private static final double CONCENTRATED = 0.75;
 
   /**
-   * A saturation that begins so soon after a relief to this node may be the backlog that came with
-   * it.
+   * So soon after a relief or the start of a surge, the peers have load that their reports lack.
    */
-  private static final Duration BACKLOG = Duration.ofSeconds(3);
+  private static final Duration REPORT_LAG = Duration.ofSeconds(3);
 
   /** Copying slows a saturated node further, so passed roles get this long to show their effect. */
   private static final Duration COPY_WAIT = Duration.ofSeconds(8);
@@ -54,7 +56,7 @@ final class SaturationRelief {
   private final BalancerState state;
   private final Reliefs reliefs;
   private @Nullable Long sinceNanos;
-  private boolean followsRelief;
+  private boolean reportsLag;
 
   SaturationRelief(BalancerState state, Reliefs reliefs) {
     this.state = state;
@@ -66,7 +68,9 @@ final class SaturationRelief {
       sinceNanos = null;
     } else if (sinceNanos == null) {
       sinceNanos = cluster.reported.nowNanos;
-      followsRelief = reliefs.movedLoadWithin(BACKLOG, cluster);
+      reportsLag =
+          reliefs.movedLoadWithin(REPORT_LAG, cluster)
+              || state.outlook.hasRiseBegunWithin(REPORT_LAG);
     }
   }
 
@@ -92,7 +96,7 @@ final class SaturationRelief {
     long lastedNanos = sinceNanos == null ? 0 : cluster.reported.nowNanos - sinceNanos;
     boolean lasting = lastedNanos >= LASTING_NANOS;
     Loop saturated = new Loop(allowed, loop, lasting);
-    if ((followsRelief && !lasting) || (!saturated.concentrated && lastedNanos == 0)) {
+    if ((reportsLag && !lasting) || (!saturated.concentrated && lastedNanos == 0)) {
       return Optional.empty();
     }
     boolean copies =
@@ -228,7 +232,11 @@ final class SaturationRelief {
         freeCores = Math.min(freeCores, BUSY_MAX * report.capacity().cpu() - report.used().cpu());
       }
       double bearable =
-          capacity > 0 ? Math.min(WORK_MAX, (load + freeCores / own.busy()) / capacity) : 0;
+          capacity > 0
+              ? Math.min(
+                  concentrated ? WORK_MAX : EVEN_WORK_MAX,
+                  (load + freeCores / own.busy()) / capacity)
+              : 0;
       view.add(node, load, capacity, bearable, rivals);
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  * must have been steady for as long as gossip takes.
  */
 final class SurgeRelief {
-  /** As a share of the capacity. */
+  /** As a share of the node's capacity, and of the present load of a segment that is part of it. */
   private static final double RISE_MIN = 0.25;
 
   /**
@@ -32,11 +32,13 @@ final class SurgeRelief {
   private static final double STEADY = 0.15;
 
   private final BalancerState state;
+  private final Reliefs reliefs;
   private boolean expected;
   private long steadySinceNanos;
   private double steadyUtilisation;
 
-  SurgeRelief(BalancerState state) {
+  SurgeRelief(BalancerState state, Reliefs reliefs) {
+    this.reliefs = reliefs;
     this.state = state;
   }
 
@@ -94,7 +96,10 @@ final class SurgeRelief {
     for (int moment = 1; moment < risks.size(); moment++) {
       OverloadRisk risk = risks.get(moment);
       if (isSurge(cluster, risks, moment)) {
-        boolean copies = risk.utilisation() > risk.threshold() && moment <= momentOfCopies(cluster);
+        boolean copies =
+            risk.utilisation() > risk.threshold()
+                && moment <= momentOfCopies(cluster)
+                && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster);
         Decision<NodeId> even = view(allowed, moment, risk).decide(copies);
         Decision<NodeId> early =
             new Decision<>(
@@ -152,11 +157,13 @@ final class SurgeRelief {
           rivals);
     }
     for (SegmentView<NodeId> segment : view.smoothed().segments()) {
-      // A backup's copy moves only if its primary agrees, and carries little of a surge.
-      if (segment.primary().equals(state.self)) {
+      Outlook load = state.outlook.of(segment.segment(), /* asBackup= */ false);
+      // A backup's part of a surge is for the primary to move.
+      if (segment.primary().equals(state.self)
+          && load.mean(moment, 0) > (1 + RISE_MIN) * load.mean(0, 0)) {
         view.add(
             segment,
-            state.outlook.of(segment.segment(), /* asBackup= */ false).mean(moment, 0),
+            load.mean(moment, 0),
             state.outlook.of(segment.segment(), /* asBackup= */ true).mean(moment, 0));
       }
     }

@@ -56,6 +56,11 @@ final class CpuForecast {
     }
   }
 
+  /** The cores of a rise that has left the forecast within so many seconds; otherwise 0. */
+  double dueWithin(double seconds) {
+    return holdSeconds < HOLD_SECONDS && holdSeconds >= HOLD_SECONDS - seconds ? held : 0;
+  }
+
   /** The least that the nearest forecast may be. */
   double floor(boolean asBackup) {
     return holdSeconds <= 0 ? 0 : asBackup ? heldAsBackup : held;

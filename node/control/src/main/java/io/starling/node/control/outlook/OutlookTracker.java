@@ -152,6 +152,15 @@ public final class OutlookTracker {
     return segment == null ? Outlook.ZERO : sum(List.of(segment), asBackup);
   }
 
+  /** Whether a forecast rise of a tenth of the CPU capacity has become due within this time. */
+  public boolean hasRiseBegunWithin(Duration time) {
+    double cores = 0;
+    for (Segment segment : segments) {
+      cores += segment.cpu.dueWithin((double) time.toSeconds());
+    }
+    return cores > 0.1 * capacity.cpu();
+  }
+
   /** Whether the last measurement had this segment in this role. */
   public boolean holds(int number, boolean primary) {
     Segment segment = find(number);

@@ -92,7 +92,7 @@ class SaturationReliefTest extends BalancerFixture {
 
   @Test
   void aNodeThatHasJustReceivedLoadFirstWorksOffTheBacklog() {
-    balancer.moved(new Moved(3, 1, 1), nowMillis);
+    balancer.moved(new Moved(0, 1, 1), nowMillis);
     saturate(1);
     decide(world, 3);
     assertEquals(Set.of(), leaving());

@@ -78,8 +78,12 @@ class OutlookTrackerTest {
             List.of(new Prediction(41, 0, 0)), SegmentForecast.NONE.perCommand(), 0.1);
     run(30, segment -> 0.1);
     assertEquals(1 + 40 * 0.1, tracker.total().mean(1, 0), 1e-9);
+    assertFalse(tracker.hasRiseBegunWithin(Duration.ofSeconds(3)));
     forecast = SegmentForecast.NONE;
-    run(29, segment -> 0.1);
+    run(3, segment -> 0.1);
+    assertTrue(tracker.hasRiseBegunWithin(Duration.ofSeconds(3)));
+    run(26, segment -> 0.1);
+    assertFalse(tracker.hasRiseBegunWithin(Duration.ofSeconds(3)));
     assertEquals(5, tracker.total().mean(1, 0), 1e-9);
     run(1, segment -> 0.1);
     assertEquals(1, tracker.total().mean(1, 0), 1e-9);
