@@ -13,6 +13,7 @@ import io.starling.storage.id.proto.LayoutProto.KeyGroup;
 import io.starling.storage.id.proto.LayoutProto.SlotMove;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -128,27 +129,33 @@ public record LayoutOrders(
    * @param declined whether the prefix must never be learned again, and not just for a while
    */
   public LayoutChange removeGroup(ByteString prefix, boolean declined) {
+    LayoutDraft draft = new LayoutDraft(layout);
+    startRemoval(draft, prefix, declined);
+    return draft.done();
+  }
+
+  private void startRemoval(LayoutDraft draft, ByteString prefix, boolean declined) {
     int index = groups().stream().map(KeyGroup::getPrefix).toList().indexOf(prefix);
     require(index >= 0, "there is no group " + LayoutTask.quoted(prefix));
     KeyGroup old = groups().get(index);
     require(!old.getRemoving() || old.getSuspended(), "the group is already being removed");
     KeyGroup group = old.toBuilder().setRemoving(true).clearSuspended().setReason(reason).build();
-    LayoutDraft draft = new LayoutDraft(layout);
     draft.next.setGroups(index, group);
     if (declined) {
+      List<ByteString> earlier = List.copyOf(draft.next.getDeclinedList());
       draft
           .next
           .clearDeclined()
           .addDeclined(prefix)
           .addAllDeclined(
-              layout.state().getDeclinedList().stream()
+              earlier.stream()
                   .filter(other -> !other.equals(prefix))
                   .limit(DECLINED_MAX - 1)
                   .toList());
     } else if (!old.getSuspended()) {
       draft.postpone(prefix, wallMillis);
     }
-    return started(draft, new LayoutTask.Grouping(layout, group));
+    recordStart(draft, new LayoutTask.Grouping(layout, group));
   }
 
   /**
@@ -157,6 +164,12 @@ public record LayoutOrders(
    * @param members of a new segment, its primary first
    */
   public LayoutChange split(SegmentLayout.Range slots, double loadShare, List<NodeId> members) {
+    return split(slots, loadShare, members, spare -> true);
+  }
+
+  /** Passes over the spares that are not {@code usable}. */
+  public LayoutChange split(
+      SegmentLayout.Range slots, double loadShare, List<NodeId> members, IntPredicate usable) {
     requireFree(slots.segment());
     int count = LayoutTask.slotsOf(layout, slots);
     require(
@@ -170,6 +183,7 @@ public record LayoutOrders(
     int target =
         IntStream.range(0, layout.segmentCount())
             .filter(this::isSpare)
+            .filter(usable)
             .max()
             .orElse(layout.segmentCount());
     LayoutDraft draft = new LayoutDraft(layout);
@@ -210,8 +224,9 @@ public record LayoutOrders(
   }
 
   /**
-   * Ends the split or merge of a segment, or else the forming or removal of a group in it. The
-   * slots that have moved stay where they are, but a group that was being formed is removed.
+   * Ends the split or merge of a segment, or else the forming of all groups in it, or else the
+   * removal of one. The slots that have moved stay where they are, but groups that were being
+   * formed are removed.
    */
   public LayoutChange cancel(int segment) {
     LayoutTask task =
@@ -227,10 +242,22 @@ public record LayoutOrders(
     return switch (task) {
       case LayoutTask.Reslotting reslotting -> cancel(reslotting);
       case LayoutTask.Grouping(SegmentLayout unused, KeyGroup group) ->
-          group.getRemoving()
-              ? suspendRemoval(group)
-              : removeGroup(group.getPrefix(), /* declined= */ true);
+          formingIn(segment).isEmpty() ? suspendRemoval(group) : cancelForming(segment);
     };
+  }
+
+  private List<KeyGroup> formingIn(int home) {
+    return groups().stream()
+        .filter(
+            group ->
+                group.getHome() == home && !group.getRemoving() && !SegmentLayout.isFormed(group))
+        .toList();
+  }
+
+  private LayoutChange cancelForming(int home) {
+    LayoutDraft draft = new LayoutDraft(layout);
+    formingIn(home).forEach(group -> startRemoval(draft, group.getPrefix(), /* declined= */ true));
+    return draft.done();
   }
 
   /** A new segment keeps its first configuration, since a number must never get a second one. */

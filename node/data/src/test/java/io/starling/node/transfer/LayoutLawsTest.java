@@ -176,6 +176,26 @@ class LayoutLawsTest {
   }
 
   @Example
+  void aSplitPassesOverASpareThatIsNotUsable() {
+    SegmentLayout merged = finished(orders(new SegmentLayout(2)).merge(1, 0));
+    LayoutChange split =
+        orders(merged).split(new SegmentLayout.Range(0, 100, 0), 0.5, MEMBERS, spare -> false);
+
+    assertEquals(List.of(new SegmentLayout.Range(0, 100, 2)), finished(split).rangesOf(2));
+  }
+
+  @Example
+  void oneCancellationRemovesAllGroupsThatAHomeIsForming() {
+    List<ByteString> prefixes =
+        List.of(ByteString.copyFromUtf8("a:"), ByteString.copyFromUtf8("b:"));
+    SegmentLayout forming = orders(new SegmentLayout(2)).addGroups(prefixes, 1, true).next();
+    SegmentLayout cancelled = finished(orders(forming).cancel(1));
+
+    assertEquals(0, cancelled.state().getGroupsCount());
+    assertEquals(prefixes.reversed(), cancelled.state().getDeclinedList());
+  }
+
+  @Example
   void aCancelledRemovalStaysUntilItIsOrderedAgain() {
     ByteString prefix = ByteString.copyFromUtf8("b:");
     SegmentLayout grouped = finished(orders(new SegmentLayout(2)).addGroup(prefix, false));

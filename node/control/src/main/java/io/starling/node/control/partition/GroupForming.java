@@ -6,15 +6,18 @@ import io.starling.node.transfer.LayoutOrders;
 import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.KeyGroup;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Measures one candidate of the {@link GroupLearner}, finds it a home, and orders its groups. */
 final class GroupForming {
   private static final int SAMPLED_RANGES = 8;
+  private static final int MEASURED_HOMES_MAX = 4;
 
   /** The remaining groups are left to operators. */
   private static final int LEARNED_GROUPS_MAX = LayoutOrders.GROUPS_MAX - 32;
@@ -77,6 +80,9 @@ final class GroupForming {
 
   /** Returns whether it has begun. What operators have grouped is left to them. */
   boolean tryToBegin() {
+    if (existing.stream().map(KeyGroup::getHome).distinct().count() > 1) {
+      return tryToUnite();
+    }
     boolean wanted =
         !missing.isEmpty()
             && existing.stream().allMatch(group -> group.getLearned() && !group.getRemoving())
@@ -93,6 +99,67 @@ final class GroupForming {
       measureHotKey();
     }
     return true;
+  }
+
+  /** Removes a group of the smallest home. It is learned again later, and then joins the others. */
+  private boolean tryToUnite() {
+    List<ByteString> prefixes = existing.stream().map(KeyGroup::getPrefix).toList();
+    boolean wanted =
+        existing.stream()
+                .allMatch(
+                    group ->
+                        group.getLearned() && !group.getRemoving() && SegmentLayout.isFormed(group))
+            && !isTooBusy(prefixes);
+    if (!wanted || !context.attempts().mayTry(prefixes)) {
+      return false;
+    }
+    List<SegmentLayout.Range> homes =
+        existing.stream().map(KeyGroup::getHome).distinct().map(GroupForming::allOf).toList();
+    context.attempts().measureEach(homes, prefixes, this::removeSmallestSide);
+    return true;
+  }
+
+  private void removeSmallestSide(Map<ByteString, FoundKeys> sizes) {
+    Map<Integer, Long> bytesByHome = new TreeMap<>();
+    for (KeyGroup group : existing) {
+      long bytes =
+          sizes.getOrDefault(group.getPrefix(), FoundKeys.getDefaultInstance()).getUsualBytes();
+      bytesByHome.merge(group.getHome(), bytes, Long::sum);
+    }
+    List<KeyGroup> ordered =
+        existing.stream()
+            .sorted(
+                Comparator.comparing(
+                        (KeyGroup group) -> bytesByHome.getOrDefault(group.getHome(), 0L))
+                    .thenComparingInt(KeyGroup::getHome))
+            .toList();
+    int home = ordered.getLast().getHome();
+    long heldBytes = bytesByHome.getOrDefault(home, 0L);
+    if (fits(home, (double) (usualBytes(sizes) - heldBytes), heldBytes)) {
+      remove(
+          ordered.getFirst().getPrefix(),
+          "It was learned, and its transactions also use the groups of another home.");
+    } else {
+      context
+          .attempts()
+          .reject(
+              existing.stream().map(KeyGroup::getPrefix).toList(),
+              -1,
+              "did not unite groups",
+              candidate.reason() + " But they do not fit one home.");
+    }
+  }
+
+  private static SegmentLayout.Range allOf(int segment) {
+    return new SegmentLayout.Range(0, HashSlot.COUNT, segment);
+  }
+
+  private boolean fits(int home, double bytes, long heldBytes) {
+    return GroupRoom.GROWTH * bytes + heldBytes <= context.settings().bytesMax()
+        && context
+            .node()
+            .groupRoom()
+            .admits(context.node().membersOf(home), bytes, (double) heldBytes);
   }
 
   private boolean isTooBusy(List<ByteString> prefixes) {
@@ -161,35 +228,67 @@ final class GroupForming {
   }
 
   private void place(List<ByteString> prefixes, double bytes) {
-    GroupRoom room = context.node().groupRoom();
     List<Integer> homes =
         existing.isEmpty() ? orders.homes() : List.of(existing.getFirst().getHome());
-    Optional<Integer> home =
-        homes.stream()
-            .filter(each -> room.admits(context.node().membersOf(each), bytes))
-            .findFirst();
+    if (GroupRoom.GROWTH * bytes > context.settings().bytesMax()) {
+      reject("its keys exceed half of split-size");
+    } else {
+      placeInFirstFit(
+          prefixes,
+          bytes,
+          homes.stream().filter(home -> fits(home, bytes, 0)).limit(MEASURED_HOMES_MAX).toList());
+    }
+  }
+
+  /** A home's other learned groups count, as they do for {@link GroupRemoval}. */
+  private void placeInFirstFit(List<ByteString> prefixes, double bytes, List<Integer> homes) {
+    if (homes.isEmpty()) {
+      reject("no segment has room to spare for its keys");
+      return;
+    }
+    int home = homes.getFirst();
+    List<ByteString> held =
+        layout.state().getGroupsList().stream()
+            .filter(group -> group.getHome() == home && group.getLearned())
+            .map(KeyGroup::getPrefix)
+            .filter(old -> prefixes.stream().noneMatch(old::startsWith))
+            .toList();
+    if (held.isEmpty()) {
+      order(prefixes, home);
+      return;
+    }
+    context
+        .attempts()
+        .measureEach(
+            List.of(allOf(home)),
+            held,
+            sizes -> {
+              if (fits(home, bytes, usualBytes(sizes))) {
+                order(prefixes, home);
+              } else {
+                placeInFirstFit(prefixes, bytes, homes.subList(1, homes.size()));
+              }
+            });
+  }
+
+  private void order(List<ByteString> prefixes, int home) {
     Optional<ByteString> narrower =
         existing.stream()
             .map(KeyGroup::getPrefix)
             .filter(old -> prefixes.stream().anyMatch(old::startsWith))
             .findFirst();
-    if (GroupRoom.GROWTH * bytes > context.settings().bytesMax()) {
-      reject("its keys exceed half of split-size");
-    } else if (home.isEmpty()) {
-      reject("no segment's members have room to spare for its keys");
-    } else if (narrower.isPresent()) {
-      context
-          .node()
-          .order(
-              "It was learned, and its transactions now need a shorter prefix.",
-              latest -> latest.removeGroup(narrower.get(), /* declined= */ false));
+    if (narrower.isPresent()) {
+      remove(narrower.get(), "It was learned, and its transactions now need a shorter prefix.");
     } else {
       context
           .node()
           .order(
-              candidate.reason(),
-              latest -> latest.addGroups(prefixes, home.get(), /* learned= */ true));
+              candidate.reason(), latest -> latest.addGroups(prefixes, home, /* learned= */ true));
     }
+  }
+
+  private void remove(ByteString prefix, String reason) {
+    context.node().order(reason, latest -> latest.removeGroup(prefix, /* declined= */ false));
   }
 
   private void reject(String why) {

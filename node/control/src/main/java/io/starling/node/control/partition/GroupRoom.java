@@ -34,8 +34,19 @@ public record GroupRoom(List<NodeMemory> nodes) {
     }
   }
 
-  /** Whether a segment with these members can become the home of so many bytes. */
-  boolean admits(List<NodeId> members, double groupBytes) {
+  /** Whether the members that a split would give so many bytes for the first time have room. */
+  boolean fitsSplit(List<NodeId> source, List<NodeId> target, long bytes) {
+    return nodes.stream()
+        .filter(node -> target.contains(node.id()) && !source.contains(node.id()))
+        .allMatch(node -> bytes <= node.spareBytes());
+  }
+
+  /**
+   * Whether a segment with these members can become the home of so many bytes.
+   *
+   * @param heldBytes of the learned groups that it has already
+   */
+  boolean admits(List<NodeId> members, double groupBytes, double heldBytes) {
     List<NodeMemory> live = nodes.stream().filter(node -> members.contains(node.id())).toList();
     return !live.isEmpty()
         && live.stream()
@@ -43,7 +54,8 @@ public record GroupRoom(List<NodeMemory> nodes) {
                 node -> {
                   double extra = GROWTH * node.extraBytes(groupBytes);
                   return extra <= node.spareBytes()
-                      && !node.isBurdened(extra, node.usedBytes() + extra);
+                      && !node.isBurdened(
+                          extra + node.extraBytes(heldBytes), node.usedBytes() + extra);
                 });
   }
 

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 
 /**
  * Turns what the rules find into orders, one at a time. A candidate is first measured where its
@@ -179,7 +180,14 @@ public final class Partitioner {
             splitAtFirstFit(verdict, cuts.subList(1, cuts.size()));
           } else {
             List<NodeId> members = node.membersLike(segment);
-            node.order(verdict.reason(), orders -> orders.split(cut.slots(), cut.share(), members));
+            GroupRoom room = node.groupRoom();
+            IntPredicate usable =
+                spare ->
+                    room.fitsSplit(
+                        node.membersOf(segment), node.membersOf(spare), found.getUsualBytes());
+            node.order(
+                verdict.reason(),
+                orders -> orders.split(cut.slots(), cut.share(), members, usable));
           }
         });
   }

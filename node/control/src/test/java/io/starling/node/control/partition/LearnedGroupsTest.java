@@ -85,6 +85,42 @@ class LearnedGroupsTest extends PartitionerFixture {
   }
 
   @Test
+  void aFurtherPrefixStaysOutOfAHomeThatItWouldOverfill() {
+    pass(20, anyOf("app:logins app:session:N"));
+    finishTasks();
+    sizesByPrefix.put("app:session:", bytes(900 << 20));
+    sizesByPrefix.put("app:audit:", bytes(50 << 20));
+    pass(20, anyOf("app:logins app:audit:N"));
+    assertEquals(List.of("app:logins", "app:session:"), groups());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 1", "600, 2"})
+  void theSmallerSideOfADividedQueueJoinsTheLargerIfItFits(int mebibytes, int homeCount) {
+    for (int home = 1; home <= 2; home++) {
+      ByteString prefix = ByteString.copyFromUtf8(home == 1 ? "app:session:" : "app:logins");
+      layout =
+          new LayoutOrders(layout, nowMillis, "").addGroups(List.of(prefix), home, true).next();
+    }
+    sizesByPrefix.put("app:session:", bytes(mebibytes << 20));
+    for (int minute = 0; minute < 8; minute++) {
+      finishTasks();
+      pass(60, anyOf("app:logins app:session:N"));
+    }
+    assertEquals(List.of("app:logins", "app:session:"), groups());
+    assertEquals(homeCount, homes().size());
+    assertEquals(1, homes().getLast());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, 1, true", "99, 1, false", "99, 0, true"})
+  void aSpareNeedsRoomOnMembersThatLackTheSource(int usedMebibytes, int member, boolean usable) {
+    GroupRoom room =
+        new GroupRoom(List.of(new NodeMemory(nodeOf(member), usedMebibytes << 20, 100 << 20, 0.5)));
+    assertEquals(usable, room.fitsSplit(List.of(nodeOf(0)), List.of(nodeOf(member)), 1 << 20));
+  }
+
+  @Test
   void aShorterPrefixReplacesLongerOnes() {
     pass(20, anyOf("bull:a:wait bull:a:active"));
     for (int round = 0; round < 4; round++) {
