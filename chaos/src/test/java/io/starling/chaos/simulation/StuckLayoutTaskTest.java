@@ -148,6 +148,28 @@ class StuckLayoutTaskTest {
     assertEquals(List.of(), changes.layout().rangesOf(0));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, 99", "1, 150", "2, 99", "2, 150"})
+  void aLearnedGroupLeavesAHomeWhoseMemberIsFull(int member, int percentUsed) {
+    open();
+    place("both");
+    fill(0, "q:", 10, 100);
+    fill(1, "q:", 10, 100);
+    fill(1, "ballast:", 100, 2_000);
+    ByteString prefix = ByteString.copyFromUtf8("q:");
+    order(orders -> orders.addGroups(List.of(prefix), 0, /* learned= */ true));
+    awaitTasks();
+    NodeQuota quota = stage.cluster().machines().get(member).process().quota();
+    long limit = quota.usedBytes() * 100 / percentUsed;
+    quota.changeLimit(old -> new MemoryLimit(limit, EvictionPolicy.NOEVICTION));
+    stage.pass(Duration.ofSeconds(2));
+
+    order(orders -> orders.removeGroup(prefix, /* declined= */ false));
+    awaitTasks();
+
+    assertEquals(List.of(), changes.layout().state().getGroupsList());
+  }
+
   private Machine place(String role) {
     List<NodeId> nodes = stage.cluster().machines().stream().map(Machine::id).toList();
     move(0, nodes.get(0), nodes.subList(0, 3));

@@ -111,8 +111,8 @@ final class PrimaryServices implements PrimaryState, ObservedSegment {
   }
 
   @Override
-  public boolean hasHeadroom(long bytes, List<NodeId> sourceMembers) {
-    return space.hasHeadroom(bytes, sourceMembers);
+  public boolean hasHeadroom(long bytes, List<NodeId> sourceMembers, boolean relievesSource) {
+    return space.hasHeadroom(bytes, sourceMembers, relievesSource);
   }
 
   @Override

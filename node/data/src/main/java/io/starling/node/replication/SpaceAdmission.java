@@ -6,6 +6,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.keyspace.CommandView;
 import io.starling.node.keyspace.Footprint;
+import io.starling.node.quota.Headroom;
 import io.starling.node.quota.Shortage;
 import io.starling.node.routing.Levels.WriteLevel;
 import io.starling.node.routing.SegmentRequest;
@@ -56,15 +57,28 @@ final class SpaceAdmission {
     return backupsRefusal(followers.spareMembers());
   }
 
-  /** Whether every member has room to spare for the keys of a transfer. */
-  boolean hasHeadroom(long bytes, List<NodeId> sourceMembers) {
+  /**
+   * Whether every member has room to spare for the keys of a transfer.
+   *
+   * @param relievesSource whether the source's members need no memory for it. Otherwise a group
+   *     that has filled them could never leave.
+   */
+  boolean hasHeadroom(long bytes, List<NodeId> sourceMembers, boolean relievesSource) {
     PeerLiveness peers = context.peers();
-    return context.headroom().fits(bytes, sourceMembers.contains(context.self()))
-        && backups().stream()
-            .allMatch(
-                node ->
-                    peers.shortageOf(node) == null
-                        && peers.headroomOf(node).fits(bytes, sourceMembers.contains(node)));
+    for (NodeId node : replica.configuration().members()) {
+      boolean own = node.equals(context.self());
+      boolean holdsSource = sourceMembers.contains(node);
+      Shortage shortage = own ? context.shortage() : peers.shortageOf(node);
+      Headroom headroom = own ? context.headroom() : peers.headroomOf(node);
+      boolean fits =
+          relievesSource && holdsSource
+              ? shortage == null || shortage == Shortage.MEMORY
+              : shortage == null && headroom.fits(bytes, holdsSource);
+      if (!fits) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Counts a transfer against the backups until they report again. */

@@ -30,6 +30,16 @@ public record LayoutChange(
         .toList();
   }
 
+  /** Whether its transfer is part of the automatic removal of a group. */
+  public boolean relievesSource() {
+    Transfer moved = transfer;
+    return moved != null
+        && moved.keys().getAutomatic()
+        && before.state().getGroupsList().stream()
+            .anyMatch(
+                group -> group.getRemoving() && group.getPrefix().equals(moved.keys().getPrefix()));
+  }
+
   /** The version of the latest change in which a participant took part. */
   public int expectedVersionIn(int segment) {
     if (restores && next.generation(segment) == next.version()) {

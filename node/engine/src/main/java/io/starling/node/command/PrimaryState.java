@@ -38,7 +38,7 @@ public interface PrimaryState {
   }
 
   /** Whether every member has room to spare for so many bytes from a segment with those members. */
-  default boolean hasHeadroom(long bytes, List<NodeId> sourceMembers) {
+  default boolean hasHeadroom(long bytes, List<NodeId> sourceMembers, boolean relievesSource) {
     return true;
   }
 

@@ -79,6 +79,7 @@ final class LayoutRun extends LockingRun implements TwoPhaseCommit.Listener {
         .setLarge(true)
         .setWholeSegment(isSource(segment))
         .setNextLayout(encoded)
+        .setRelievesSource(change.relievesSource())
         .setStoredVersionMin(change.expectedVersionIn(segment));
   }
 
@@ -159,7 +160,8 @@ final class LayoutRun extends LockingRun implements TwoPhaseCommit.Listener {
     Step.Builder step =
         stepIn(transfer.target()).setImportKeys(batch.toBuilder().setHoldMillis(holdMillis()));
     send(
-        sender().write(transfer.target(), step, Access.GROW),
+        sender()
+            .write(transfer.target(), step, change.relievesSource() ? Access.EDIT : Access.GROW),
         reply -> {
           if (!reply.equals(Reply.number(batch.getDigest()))) {
             abort(reply instanceof Reply.Number ? ALTERED : reply);

@@ -40,6 +40,7 @@ final class LayoutLock {
   private final int segment;
   private final SegmentLayout before;
   private final SegmentLayout next;
+  private final boolean relievesSource;
   private final LogIndex log = new LogIndex();
   private @Nullable KeyExport export;
   private boolean hasStagedLog;
@@ -48,6 +49,14 @@ final class LayoutLock {
   private long importedBytes;
 
   LayoutLock(CommandView view, ByteString next) {
+    this(view, next, /* relievesSource= */ false);
+  }
+
+  /**
+   * @param relievesSource whether the source's members may exceed their limits by this transfer
+   */
+  LayoutLock(CommandView view, ByteString next, boolean relievesSource) {
+    this.relievesSource = relievesSource;
     this.segment = view.segment();
     this.before = view.layout();
     this.next = SegmentLayout.decode(next.asReadOnlyByteBuffer());
@@ -148,7 +157,7 @@ final class LayoutLock {
         batch.getSourceMembersList().stream()
             .map(node -> new NodeId(node.getHigh(), node.getLow()))
             .toList();
-    if (!view.primary().hasHeadroom(importedBytes, sourceMembers)) {
+    if (!view.primary().hasHeadroom(importedBytes, sourceMembers, relievesSource)) {
       throw new RefusedException(ErrorCode.OOM, LayoutChange.NO_ROOM);
     }
     if (batch.getLast()) {
@@ -157,7 +166,7 @@ final class LayoutLock {
   }
 
   Reply importBatch(CommandView view, KeyBatch batch, Consumer<Stage> stage) {
-    if (batch.getSourceMembersCount() > 0) {
+    if (relievesSource || batch.getSourceMembersCount() > 0) {
       requireHeadroom(view, batch);
     }
     byte[] bytes;

@@ -221,12 +221,12 @@ public final class Participant {
     Grant grant = locks.open(id, wait.ticket(), Grant.Kind.LARGE);
     renew(grant, lock.getHoldMillis());
     locks.lock(grant, StoredKeys.LAYOUT_LOCK);
-    grant.changes(new LayoutLock(view, lock.getNextLayout()));
+    grant.changes(new LayoutLock(view, lock.getNextLayout(), lock.getRelievesSource()));
     view.dependOnAllWrites();
     return new Reply.Bulk(
         Locked.newBuilder()
             .setGrant(grant.token())
-            .setOutOfMemory(view.primary().memoryRefusal() != null)
+            .setOutOfMemory(!lock.getRelievesSource() && view.primary().memoryRefusal() != null)
             .build()
             .toByteArray());
   }
