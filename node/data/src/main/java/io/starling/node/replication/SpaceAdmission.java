@@ -71,7 +71,7 @@ final class SpaceAdmission {
       Shortage shortage = own ? context.shortage() : peers.shortageOf(node);
       Headroom headroom = own ? context.headroom() : peers.headroomOf(node);
       boolean fits =
-          relievesSource && holdsSource
+          (relievesSource && holdsSource)
               ? shortage == null || shortage == Shortage.MEMORY
               : shortage == null && headroom.fits(bytes, holdsSource);
       if (!fits) {
