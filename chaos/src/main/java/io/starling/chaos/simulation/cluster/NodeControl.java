@@ -67,6 +67,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   private List<NodeStatus> statuses = List.of();
   private NodeLifecycle ordered = NodeLifecycle.STAYS;
   private int traced;
+  private boolean sawSaturation;
 
   NodeControl(
       Machine machine,
@@ -136,7 +137,12 @@ final class NodeControl implements ControllerInput, ControllerOutput {
 
   void receive(NodeId from, StatusMessage message) {
     exchange.onMessage(machine.now().monotonicNanos(), from, message);
+    readStatuses();
+  }
+
+  private void readStatuses() {
     statuses = exchange.statuses();
+    sawSaturation |= statuses.stream().anyMatch(each -> each.report().load().isSaturated());
   }
 
   void adopted(Configuration decided) {
@@ -231,7 +237,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
     exchange.members(members().stream().map(Member::nodeId).toList());
     exchange.publish(now.monotonicNanos(), report);
     exchange.tick();
-    statuses = exchange.statuses();
+    readStatuses();
   }
 
   @Override
@@ -249,7 +255,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
               moved.epoch(),
               context.queue().nowNanos(),
               settings.policy().freeze().toNanos(),
-              moved.reliefs() > 0 && load.mayNeedRelief());
+              moved.reliefs() > 0 && (sawSaturation || !settings.forecaster().distance().isZero()));
     }
     context.witness().tally().said(message);
     context.post().send(machine, to, new PeerMessage.Migration(message));

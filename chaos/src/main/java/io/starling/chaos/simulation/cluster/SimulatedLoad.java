@@ -40,7 +40,6 @@ final class SimulatedLoad {
   private long measuredAtNanos;
   private double processorNanos;
   private long networkBytes;
-  private boolean wasSaturated;
 
   /** What a segment was asked here beside what clients asked. */
   private record Constant(double reads, double writes, double appends) {
@@ -106,7 +105,7 @@ final class SimulatedLoad {
       }
     }
     boolean backlogged = processorNanos - processorNanosBefore > 1e9 * seconds * capacity.cpu();
-    wasSaturated |= backlogged;
+
     return new LoadSample(
         capacity,
         new MachineReading(nowNanos, (long) processorNanos, bytes, bytes, networkBytes),
@@ -126,11 +125,6 @@ final class SimulatedLoad {
                 backlogged)),
         latencyCounts.clone(),
         /* commands= */ 0);
-  }
-
-  /** Whether this process has been saturated, or may have foreseen that. */
-  boolean mayNeedRelief() {
-    return wasSaturated || !character.forecaster().distance().isZero();
   }
 
   private SegmentMeasure measure(Replica replica, long bytes, double more) {

@@ -10,6 +10,7 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -78,7 +79,7 @@ final class BackupRequests {
   }
 
   /** On the primary: accepts a request, unless it knows of an obstacle that the backup may not. */
-  void receive(
+  Optional<PendingDecision> receive(
       NodeId from, ShedWanted request, BalancerInput around, long nowNanos, long nowMillis) {
     int segment = request.segment();
     Configuration known = around.configurations().get(segment);
@@ -91,17 +92,19 @@ final class BackupRequests {
         || state.pending.concern(segment)
         || !around.stays(request.to())
         || isRuledOut(request, from, around, nowMillis)) {
-      return;
+      return Optional.empty();
     }
     MoveCopy<NodeId> move = new MoveCopy<>(segment, from, request.to());
-    state.pending.put(
+    PendingDecision decision =
         new PendingDecision(
             move,
             known,
             PendingDecision.wanted(state.self, move, known, around.bytes(segment)),
             request.to(),
             new Correction(request.to(), ResourceVector.ZERO, ResourceVector.ZERO),
-            PendingDecision.limit(move, nowNanos)));
+            PendingDecision.limit(move, nowNanos));
+    state.pending.put(decision);
+    return Optional.of(decision);
   }
 
   private boolean isRuledOut(

@@ -281,7 +281,10 @@ public final class Balancer {
   public void asked(
       NodeId from, ShedWanted request, BalancerInput around, long nowNanos, long nowMillis) {
     if (!paused) {
-      requests.receive(from, request, around, nowNanos, nowMillis);
+      requests
+          .receive(from, request, around, nowNanos, nowMillis)
+          .filter(decision -> around.load(from).isSaturated())
+          .ifPresent(planner.reliefs::startedForBackup);
     }
   }
 
@@ -317,7 +320,10 @@ public final class Balancer {
     if (now.primary().equals(self) && !former.primary().equals(self)) {
       memory.led(now.segment(), nowMillis);
     }
-    if (former.primary().equals(self) && memory.isFrozenUnderOverload(now.segment(), nowMillis)) {
+    // A relief is announced below, with its new count.
+    if (former.primary().equals(self)
+        && memory.isFrozenUnderOverload(now.segment(), nowMillis)
+        && !planner.reliefs.movesCopyInto(now)) {
       tellMembers(now, former.members(), nowMillis);
     }
     // Fills are not announced, since an announced cooldown also holds under overload.

@@ -1,6 +1,7 @@
 package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Move;
+import io.starling.gossip.agreement.Configuration;
 import io.starling.node.load.SegmentLoad;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,12 @@ final class Reliefs {
     }
   }
 
+  /** A saturated backup has asked this primary to move its copy. */
+  void startedForBackup(PendingDecision decision) {
+    pending.put(
+        decision.move().segment(), new Candidate(Priority.SATURATION, decision, Reason.NONE, null));
+  }
+
   /** Returns whether a completed move was a relief. */
   boolean completed(PendingDecision decision, long nowNanos) {
     Candidate relief = pending.remove(decision.move().segment());
@@ -53,6 +60,12 @@ final class Reliefs {
 
   private static boolean passesRole(Candidate relief) {
     return relief.decision().move() instanceof Move.PassRole;
+  }
+
+  /** Whether a configuration has the copy that a relief is moving. */
+  boolean movesCopyInto(Configuration now) {
+    Candidate relief = pending.get(now.segment());
+    return relief != null && !passesRole(relief) && now.hasMember(relief.decision().target());
   }
 
   boolean isUrgent(int segment) {
@@ -83,8 +96,9 @@ final class Reliefs {
     return pending.values().stream().anyMatch(Reliefs::passesRole);
   }
 
+  /** Whether copies that this node has chosen are on their way. */
   boolean movesCopies() {
-    return !pending.values().stream().allMatch(Reliefs::passesRole);
+    return pending.values().stream().anyMatch(each -> each.score() != null && !passesRole(each));
   }
 
   /**

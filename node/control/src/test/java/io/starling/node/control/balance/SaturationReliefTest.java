@@ -132,6 +132,8 @@ class SaturationReliefTest extends BalancerFixture {
     balancer.asked(
         id(2), new ShedWanted(0, 1, id(4)), world.around(), nowMillis * 1_000_000, nowMillis);
     assertEquals(Set.of(0), leaving());
+    comesTrue(world, 0, pending(world, MoveKind.BALANCE).get(0));
+    assertTrue(said.getFirst().endsWith("reliefs=2]"), said::toString);
   }
 
   @Test
