@@ -149,7 +149,7 @@ final class SaturationRelief {
           view.smoothed().segments().stream()
               .filter(each -> loops.loopOf(state.self, each.segment()) == number)
               .toList();
-      this.concentrated = isConcentrated();
+      this.concentrated = isConcentrated() && roleWork() >= own.work() / 2;
     }
 
     ReliefView view() {
@@ -175,6 +175,24 @@ final class SaturationRelief {
         view.add(segment, scale * work.here(), scale * work.asBackup());
       }
       return view;
+    }
+
+    /** What is left, mostly writes, has risen on the other members too. */
+    private double roleWork() {
+      return segments.stream()
+          .mapToDouble(
+              each -> cluster.segmentLoad(each.segment()).latest().moved(/* roleOnly= */ true))
+          .sum();
+    }
+
+    /**
+     * The least work that a peer has by its copies of this loop's segments, whatever it reports.
+     */
+    private double sharedWork(NodeId peer) {
+      return segments.stream()
+          .filter(each -> each.members().contains(peer))
+          .mapToDouble(each -> cluster.segmentLoad(each.segment()).latest().asBackup())
+          .sum();
     }
 
     private boolean isConcentrated() {
@@ -222,7 +240,10 @@ final class SaturationRelief {
       int[] receiving =
           segments.stream().mapToInt(each -> loops.loopOf(id, each.segment())).distinct().toArray();
       double capacity = Math.min(report.capacity().cpu(), receiving.length * loops.capacity(id));
-      double load = IntStream.of(receiving).mapToDouble(loop -> load(id, loop)).sum();
+      double load =
+          Math.max(
+              scale * sharedWork(id),
+              IntStream.of(receiving).mapToDouble(loop -> load(id, loop)).sum());
       double freeCores =
           Math.min(
               BUSY_MAX * capacity - cores(id, IntStream.of(receiving)),

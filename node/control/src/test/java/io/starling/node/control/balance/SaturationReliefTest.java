@@ -110,6 +110,14 @@ class SaturationReliefTest extends BalancerFixture {
   }
 
   @Test
+  void noRoleGoesToMembersThatBearTheSameWritesButHaveNotReportedThem() {
+    world.backupShare = 0.7;
+    saturate(1);
+    decide(world, 2);
+    assertEquals(Set.of(), leaving());
+  }
+
+  @Test
   void theCooldownYieldsAfterAStayThatDoublesWithEachRelief() {
     HOT.forEach(segment -> balancer.moved(new Moved(segment, 1, 3), nowMillis));
     saturate(1);

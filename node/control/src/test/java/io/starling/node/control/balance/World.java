@@ -89,6 +89,9 @@ final class World {
   /** Nodes whose loop 0 makes requests wait. If there is one, all report their last second. */
   final TreeSet<NodeId> saturated = new TreeSet<>();
 
+  /** The part of a segment's load that node 1 measures for a backup. Reports leave it out. */
+  double backupShare;
+
   KeyShares keyShares = KeyShares.NONE;
 
   private long version = 1;
@@ -246,7 +249,8 @@ final class World {
         (segment, known) -> {
           if (known.hasMember(self)) {
             boolean leads = known.primary().equals(self);
-            Resources nothing = new Resources(0, 1000, 1000, 0);
+            Resources nothing =
+                new Resources(backupShare * cores.getOrDefault(segment, 0.0), 1000, 1000, 0);
             Resources all = new Resources(cores.getOrDefault(segment, 0.0), 1000, 1000, 0);
             SegmentUse use = use(leads ? all : nothing, nothing, diskIoOf(segment, false));
             List<Integer> together = coAccessed.getOrDefault(segment, List.of());
