@@ -121,9 +121,13 @@ choose_jvm_options() {
       # A request passes some dozen methods, and the optimising compiler would compile each again into all that call it:
       # for minutes after a start, where processors are few. So it calls what is large, or compiled already.
       options="$options -XX:FreqInlineSize=120 -XX:InlineSmallCode=500"
-      # It goes by what this process does, not by what the rehearsal did (JEP 515): that made starts a tenth shorter, and
-      # pipelined reads a twelfth slower for good.
-      options="$options -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
+      # It leaves out the control plane, which runs once a second. That would be compiled in bursts of half a second for many
+      # minutes, each taking half of a small CPU quota from the requests. The quick compiler takes over at a node limit.
+      options="$options -XX:CompileCommand=quiet"
+      for classes in node.control. node.scaling. node.events. node.load.LoadTracker \
+        forecast.shed. forecast.growth. forecast.history. forecast.anomaly.; do
+        options="$options -XX:CompileCommand=MaxNodeLimit,io.starling.$classes*::*,1"
+      done
       # No full collection, which can outlast a lease, to free compiled code, unless the code cache is nearly full.
       options="$options -XX:SweeperThreshold=100"
       # Large requests enlarge the heap. A young generation that grew with it would take a good part of a lease to copy.
@@ -133,7 +137,8 @@ choose_jvm_options() {
   esac
 }
 
-# A cache holds the classes that one run has loaded and linked (JEP 514).
+# A cache holds the classes that one run has loaded and linked (JEP 514), and its profiles (JEP 515). From those the
+# compiler knows of handovers and overload, so a node's first ones discard no compiled code.
 supports_cache() { [ "$jdk_feature" -ge 25 ]; }
 
 create_cache() {

@@ -25,7 +25,7 @@ final class Image {
   private static final String CREATE_CACHE = "starling create-cache";
 
   /**
-   * @param withCache false saves the half minute that the start-up cache takes
+   * @param withCache false saves the minute that the start-up cache takes
    */
   Image(Sandbox sandbox, Path context, boolean withCache) throws Exception {
     String text =

@@ -26,8 +26,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
- * Three small nodes in this process, whose roles keep moving. They listen on loopback only, and
- * need a secret that never leaves the process. For one thread.
+ * Four small nodes in this process, whose roles and copies keep moving. They listen on loopback
+ * only, and need a secret that never leaves the process. For one thread.
  */
 public final class ScratchCluster implements AutoCloseable {
   /** Where all its ports are. */
@@ -35,7 +35,9 @@ public final class ScratchCluster implements AutoCloseable {
 
   static final int SEGMENTS = 8;
 
-  private static final int NODES = 3;
+  /** One more than a segment has copies. */
+  private static final int NODES = 4;
+
   private static final List<Setting> PORTS =
       List.of(Setting.PORT, Setting.CLUSTER_PORT, Setting.PEER_PORT, Setting.ADMIN_PORT);
   private static final Duration CHANGE_INTERVAL = Duration.ofMillis(200);
@@ -62,17 +64,20 @@ public final class ScratchCluster implements AutoCloseable {
     flags.put(Setting.LOOPS, String.valueOf(Math.min(2, model.process().loops())));
     flags.put(Setting.IO_URING, model.process().ioUring().name().toLowerCase(Locale.ROOT));
     flags.put(Setting.LEASE, "2s");
-    flags.put(Setting.RAMP, "0s");
-    this.planned = plan(directory, flags);
+    flags.put(Setting.RAMP, "100ms");
+    flags.put(Setting.PROBATION, "1s");
+    // So that copies last long enough to meet requests.
+    flags.put(Setting.MOVE_BANDWIDTH, "2mb");
+    this.planned = plan(directory, NODES, flags);
     this.failed = failed;
   }
 
-  /** The settings of three nodes on free ports. The first is the seed of the others. */
-  public static List<NodeSettings> plan(Path directory, Map<Setting, String> common)
+  /** The settings of nodes on free ports. The first is the seed of the others. */
+  public static List<NodeSettings> plan(Path directory, int count, Map<Setting, String> common)
       throws IOException {
-    List<Integer> ports = freePorts(NODES * PORTS.size());
+    List<Integer> ports = freePorts(count * PORTS.size());
     List<NodeSettings> all = new ArrayList<>();
-    for (int node = 0; node < NODES; node++) {
+    for (int node = 0; node < count; node++) {
       Map<Setting, String> flags = new EnumMap<>(Setting.class);
       flags.putAll(common);
       flags.put(Setting.DATA, directory.resolve("node-" + (node + 1)).toString());
@@ -114,7 +119,9 @@ public final class ScratchCluster implements AutoCloseable {
     }
   }
 
-  /** Runs a cluster under load until its roles have moved for some time, and leaves its files. */
+  /**
+   * Runs a cluster under load until its segments have moved for some time, and leaves its files.
+   */
   public static void exercise(Path directory, NodeSettings model, Duration time)
       throws IOException, StartRefusedException {
     try (ScratchCluster cluster = new ScratchCluster(directory, model, (reason, cause) -> {});
@@ -126,7 +133,7 @@ public final class ScratchCluster implements AutoCloseable {
     }
   }
 
-  /** Starts the next node or passes a role, if that is due. Returns whether it was. */
+  /** Starts the next node or moves a segment, if that is due. Returns whether it was. */
   boolean change(long nowNanos) throws StartRefusedException {
     if (!nodes.isEmpty() && nowNanos - changedAtNanos < CHANGE_INTERVAL.toNanos()) {
       return false;
@@ -136,18 +143,17 @@ public final class ScratchCluster implements AutoCloseable {
       nodes.add(node);
       ask(node, "pause-moves", Map.of());
     } else {
-      passRole(moves % SEGMENTS, id(moves % NODES));
+      int segment = moves % SEGMENTS;
+      move(segment, id((primaryOf(segment) + 1) % NODES));
       moves++;
     }
     changedAtNanos = System.nanoTime();
     return true;
   }
 
-  private void passRole(int segment, NodeId to) {
-    Configuration known = nodes.getFirst().parts().configurations().of(segment);
-    if (known != null && known.hasMember(to)) {
-      ask(nodes.get(primaryOf(segment)), "move", Map.of("segment", "" + segment, "to", to.toHex()));
-    }
+  /** A target that is no member gets a copy first. */
+  private void move(int segment, NodeId to) {
+    ask(nodes.get(primaryOf(segment)), "move", Map.of("segment", "" + segment, "to", to.toHex()));
   }
 
   private NodeId id(int node) {

@@ -16,6 +16,11 @@ import java.util.SplittableRandom;
 final class ScratchLoad implements AutoCloseable {
   private static final int KEYS = 20_000;
   private static final int PIPELINE = 16;
+
+  /** Requests at once: enough to exceed the limits of a loop's turn and of a connection. */
+  private static final int BURST = 2_000;
+
+  private static final int ROUNDS_PER_BURST = 50;
   private static final String VALUE = "v".repeat(150);
   private static final Template GET = Template.of("key", "GET");
   private static final Template SET = Template.of("key", "SET", VALUE);
@@ -68,7 +73,37 @@ final class ScratchLoad implements AutoCloseable {
     for (int segment = 0; segment < primaries.length; segment++) {
       primaries[segment] = cluster.primaryOf(segment);
     }
-    int depth = random.nextBoolean() ? PIPELINE : 1;
+    if (random.nextInt(ROUNDS_PER_BURST) == 0) {
+      addBurst();
+    } else {
+      addPipelines(random.nextBoolean() ? PIPELINE : 1);
+    }
+    for (ScratchClient client : clients) {
+      client.send();
+    }
+    for (ScratchClient client : clients) {
+      answers += client.awaitReplies();
+    }
+    return answers;
+  }
+
+  /** A hot spot: reads and writes of one node's keys, with some that it redirects or forwards. */
+  private void addBurst() {
+    int node = primaries[random.nextInt(primaries.length)];
+    ScratchClient client = clients.get(2 * node + (random.nextInt(4) == 0 ? 0 : 1));
+    int writePercent = random.nextBoolean() ? 10 : 90;
+    int keys = random.nextBoolean() ? BURST : KEYS;
+    for (int added = 0; added < BURST; ) {
+      Template command = random.nextInt(100) < writePercent ? SET : GET;
+      byte[] key = (command.prefix() + random.nextInt(keys)).getBytes(US_ASCII);
+      if (primaries[layout.segmentOfKey(key)] == node || random.nextInt(100) == 0) {
+        client.add(command.head(), key, command.tail());
+        added++;
+      }
+    }
+  }
+
+  private void addPipelines(int depth) {
     for (int node = 0; node < cluster.size(); node++) {
       Template command = nextCommand();
       boolean mixed = random.nextInt(4) == 0;
@@ -80,13 +115,6 @@ final class ScratchLoad implements AutoCloseable {
         command = mixed ? nextCommand() : command;
       }
     }
-    for (ScratchClient client : clients) {
-      client.send();
-    }
-    for (ScratchClient client : clients) {
-      answers += client.awaitReplies();
-    }
-    return answers;
   }
 
   private Template nextCommand() {

@@ -36,8 +36,8 @@ final class RehearseCommand implements Callable<Integer> {
   private static final Duration READY_MAX = Duration.ofSeconds(60);
   private static final Duration STOP_MAX = Duration.ofSeconds(5);
 
-  /** Of load that meets handovers, whose classes a node would otherwise load at its first. */
-  private static final Duration MOVES = Duration.ofSeconds(2);
+  /** Long enough for the profiles to show overload, handovers and copies. */
+  private static final Duration MOVES = Duration.ofSeconds(10);
 
   private static final long LOOK_MILLIS = 50;
 
@@ -53,7 +53,7 @@ final class RehearseCommand implements Callable<Integer> {
     Path directory = Files.createTempDirectory("starling-rehearsal");
     List<Stage> stages = new ArrayList<>();
     try {
-      ScratchCluster.plan(directory, Map.of()).forEach(node -> stages.add(new Stage(node)));
+      ScratchCluster.plan(directory, 3, Map.of()).forEach(node -> stages.add(new Stage(node)));
       perform(stages);
       stages.forEach(Stage::stop);
       ScratchCluster.exercise(directory.resolve("moves"), stages.getFirst().settings, MOVES);
