@@ -12,6 +12,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Finalizes the data directories of the releases with feature levels 1 and 2. */
@@ -66,7 +68,7 @@ class FinalizeContractIT {
         // The state of a node that crashed right after the first step.
         Path data = release.unpack("draining", scratch);
         Path identity = data.resolve("identity");
-        Files.writeString(identity, Files.readString(identity).replace("format 2", "format 4"));
+        Files.writeString(identity, Files.readString(identity).replace("format 2", "format 5"));
         try (ContractNode third = new ContractNode(data, first.asSeed())) {
           for (ContractNode node : List.of(first, second, third, newcomer)) {
             assertFinalized(release, node);
@@ -76,9 +78,10 @@ class FinalizeContractIT {
     }
   }
 
-  @Test
-  void aClusterAtLevelTwoIsFinalizedWithEveryTypeAndDatabase() throws Exception {
-    Release typed = new Release(Release.FIXTURES.resolve("2a0d317b"));
+  @ParameterizedTest
+  @ValueSource(strings = {"2a0d317b", "6c098504"})
+  void aClusterOfALaterReleaseIsFinalizedWithEveryTypeAndDatabase(String commit) throws Exception {
+    Release typed = new Release(Release.FIXTURES.resolve(commit));
     try (ContractNode first = new ContractNode(typed.unpack("member-1", scratch));
         ContractNode second = new ContractNode(typed.unpack("member-2", scratch), first.asSeed())) {
       awaitRefusal(first, "does not answer");
@@ -88,11 +91,11 @@ class FinalizeContractIT {
         List<ContractNode> nodes = List.of(first, second, third, newcomer);
         for (ContractNode node : nodes) {
           node.await("four nodes", () -> ((List<?>) node.status().get("nodes")).size() == 4);
-          assertFormat(3, node);
+          assertFormat(typed.featureLevel() + 1, node);
         }
         first.await(
             "the last switch",
-            () -> JSON.std.mapFrom(first.call(FINALIZE, CONFIRMED)).get("level").equals(3));
+            () -> JSON.std.mapFrom(first.call(FINALIZE, CONFIRMED)).get("level").equals(4));
         for (ContractNode node : nodes) {
           assertFinalized(typed, node);
         }
@@ -129,9 +132,9 @@ class FinalizeContractIT {
   }
 
   private static void assertFinalized(Release release, ContractNode node) throws Exception {
-    node.await("level 3", () -> node.call("/metrics", "").contains("starling_feature_level 3"));
-    assertEquals(3, node.status().get("featureLevel"));
-    assertFormat(4, node);
+    node.await("level 4", () -> node.call("/metrics", "").contains("starling_feature_level 4"));
+    assertEquals(4, node.status().get("featureLevel"));
+    assertFormat(5, node);
     release.assertServedBy(node);
     try (RespConnection redis = RespConnection.authenticated(node.port)) {
       assertEquals("1", redis.call("RPUSH list a").text());

@@ -11,8 +11,11 @@ public final class FeatureLevel {
   /** Adds the formats that release 2a0d317b cannot read. */
   public static final int ELASTIC = 3;
 
+  /** Adds what release 9f3c1a22 would misread: SCAN cursors that plan a second pass. */
+  public static final int RESILIENT = 4;
+
   /** The highest level that this build supports, at which it founds clusters. */
-  public static final int LATEST = ELASTIC;
+  public static final int LATEST = RESILIENT;
 
   private FeatureLevel() {}
 

@@ -14,6 +14,7 @@ import com.google.protobuf.ByteString;
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.node.command.keyspace.ScanCursor;
 import io.starling.node.command.keyspace.ScanCursor.Pass;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.util.ArrayList;
@@ -31,11 +32,19 @@ class ScanLawsTest {
 
   private static final class Scan {
     private final List<String> returned = new ArrayList<>();
+    private final int featureLevel;
     private String cursor = "0";
+
+    Scan(int featureLevel) {
+      this.featureLevel = featureLevel;
+    }
 
     /** Returns whether the scan goes on. A node whose layout is refused learns the actual one. */
     boolean call(SegmentLayout known, SegmentLayout actual) {
-      ScanCursor at = parse(cursor, known);
+      ScanCursor at = ScanCursor.parse(cursor.getBytes(UTF_8), known, featureLevel).orElseThrow();
+      assertTrue(
+          featureLevel >= FeatureLevel.RESILIENT || at.pass() == Pass.ONLY,
+          "release 0.3.0 knows no other pass");
       if (actual.generation(at.segment()) > known.version()) {
         return call(actual, actual);
       }
@@ -56,15 +65,15 @@ class ScanLawsTest {
   }
 
   private static ScanCursor parse(String text, SegmentLayout layout) {
-    return ScanCursor.parse(text.getBytes(UTF_8), layout).orElseThrow();
+    return ScanCursor.parse(text.getBytes(UTF_8), layout, FeatureLevel.LATEST).orElseThrow();
   }
 
   @Property(tries = 300)
   void aScanMeetsEveryKeyWhateverChangesAndHoweverNodesLag(
-      @ForAll long seed, @ForAll boolean withEarlierRelease) {
+      @ForAll long seed, @ForAll boolean withEarlierRelease, @ForAll boolean finalized) {
     Random random = new Random(seed);
     List<SegmentLayout> history = new ArrayList<>(List.of(new SegmentLayout(4)));
-    Scan scan = new Scan();
+    Scan scan = new Scan(finalized ? FeatureLevel.RESILIENT : FeatureLevel.ELASTIC);
     int busyCalls = random.nextInt(60);
     int calls = 0;
     do {
@@ -105,7 +114,7 @@ class ScanLawsTest {
 
   private static void assertEndsDuringTheTask(SegmentLayout ordered) {
     SegmentLayout layout = ordered;
-    Scan scan = new Scan();
+    Scan scan = new Scan(FeatureLevel.RESILIENT);
     do {
       assertFalse(LayoutTask.all(layout).isEmpty(), "the task has ended first");
       LayoutTask task = LayoutTask.all(layout).getFirst();

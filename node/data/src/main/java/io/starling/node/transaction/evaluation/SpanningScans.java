@@ -77,7 +77,7 @@ record SpanningScans(
   /** Cursors are those of a SCAN outside a transaction. */
   private Reply scan(List<byte[]> arguments) {
     ScanCursor cursor =
-        ScanCursor.parse(arguments.get(1), reads.layout())
+        ScanCursor.parse(arguments.get(1), reads.layout(), view.featureLevel())
             .orElseThrow(() -> new RefusedException("invalid cursor"));
     ScanOptions asked = ScanOptions.parse(arguments, 2, SCAN_COUNT_DEFAULT);
     ScanOptions options = new ScanOptions(SCAN_STEP_KEYS, asked.pattern(), asked.type());

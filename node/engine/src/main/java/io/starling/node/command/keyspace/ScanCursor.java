@@ -2,6 +2,7 @@ package io.starling.node.command.keyspace;
 
 import io.starling.antientropy.merkle.ScanOrder;
 import io.starling.node.command.SegmentView;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.Layout;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>As text it is a number below 2^53, which every client keeps: from the top, a stamp, the
  * segment, and the place. Zero is the beginning, and the end. The stamp is 0 until the layout has a
  * descent. From then on the stamp and the unused low bits of the place hold the count of descents,
- * lowered by one window for each later pass. Release 0.3.0 takes that for an older count, and goes
- * back at once.
+ * lowered by one window for each later pass. Those passes need feature level 4.
  *
  * @param place 0 to {@link SegmentView#CURSOR_LIMIT} - 1
  * @param descents only a later descent can have moved a key behind the cursor unseen
@@ -46,7 +46,11 @@ public record ScanCursor(int segment, long place, Pass pass, long descents) {
   }
 
   /** Reads what {@link #format} wrote, and updates it to a layout; empty if it is no number. */
-  public static Optional<ScanCursor> parse(byte[] text, SegmentLayout layout) {
+  public static Optional<ScanCursor> parse(byte[] text, SegmentLayout layout, int featureLevel) {
+    return decode(text, layout).map(cursor -> cursor.under(layout, featureLevel));
+  }
+
+  private static Optional<ScanCursor> decode(byte[] text, SegmentLayout layout) {
     long number;
     try {
       number = Long.parseUnsignedLong(new String(text, StandardCharsets.US_ASCII));
@@ -59,15 +63,25 @@ public record ScanCursor(int segment, long place, Pass pass, long descents) {
     long stamp = high / capacity;
     long place = Long.remainderUnsigned(number, SegmentView.CURSOR_LIMIT);
     if (stamp == 0) {
-      return Optional.of(new ScanCursor(segment, place, Pass.ONLY, 0).under(layout));
+      return Optional.of(new ScanCursor(segment, place, Pass.ONLY, 0));
     }
     long latest = layout.state().getDescents();
     long counted = stamp + STAMPS * (place % ScanOrder.STOP_WIDTH);
     int age = Math.floorMod(latest + WINDOW / 2 - counted, PERIOD) % (3 * WINDOW);
     long descents = Math.max(0, latest + WINDOW / 2 - age % WINDOW);
     return Optional.of(
-        new ScanCursor(segment, ScanOrder.stopOf(place), Pass.values()[age / WINDOW], descents)
-            .under(layout));
+        new ScanCursor(segment, ScanOrder.stopOf(place), Pass.values()[age / WINDOW], descents));
+  }
+
+  /**
+   * Goes back at once while the next call may reach release 0.3.0. A node of that which has yet to
+   * learn of the descent would end the scan without its second pass.
+   */
+  private ScanCursor under(SegmentLayout layout, int featureLevel) {
+    ScanCursor updated = under(layout);
+    return featureLevel < FeatureLevel.RESILIENT && pass == Pass.ONLY && updated.pass != Pass.ONLY
+        ? new ScanCursor(lowestRefilled(layout), 0, Pass.ONLY, layout.state().getDescents())
+        : updated;
   }
 
   /** Takes account of the transfers up to a layout. The other methods need that. */

@@ -129,7 +129,7 @@ public final class WholeKeyspace {
   }
 
   private void scan(List<byte[]> arguments, Caller caller, Pass pass) {
-    ScanCursor.parse(arguments.get(1), pass.layout)
+    ScanCursor.parse(arguments.get(1), pass.layout, level.current())
         .ifPresentOrElse(
             cursor -> {
               int[] scanned =
