@@ -48,7 +48,7 @@ final class Handover {
   private final ReplicaReadinessCheck readinessCheck;
   private final HandoverLatencyProbe latencyProbe;
   private @Nullable Placement<NodeId> target;
-  private long readsBefore;
+  private RampDemand demand;
   private @Nullable Ramp ramp;
   private boolean ramped;
   private long signAtNanos;
@@ -81,6 +81,7 @@ final class Handover {
     this.configuration = replica.configuration();
     this.readinessCheck = new ReplicaReadinessCheck(context, configuration);
     this.latencyProbe = new HandoverLatencyProbe(context, configuration);
+    this.demand = new RampDemand(replica.demand().count(), context.nanos());
     this.notBeforeNanos = context.nanos();
     this.stageAtNanos = context.nanos();
     this.signAtNanos = context.nanos();
@@ -135,7 +136,7 @@ final class Handover {
       end();
       sealDelay.reset();
       spoilt = null;
-      readsBefore = replica.demand().count().reads();
+      demand = new RampDemand(replica.demand().count(), context.nanos());
     }
     target = isThere ? null : desired;
     urgent = aim.urgent();
@@ -222,7 +223,7 @@ final class Handover {
 
   /**
    * Whether the reads have moved over as far as they shall. Those of a segment that nobody has read
-   * since it was to move, or that a member leads already, need not.
+   * since it was to move, that is busy, or that a member leads already, need not.
    */
   private boolean isRamped(Placement<NodeId> wanted) {
     long length = context.settings().ramp().length().toNanos();
@@ -233,17 +234,22 @@ final class Handover {
     if (ramped || renewing || length == 0 || configuration.hasMember(wanted.primary())) {
       return true;
     }
+    if (urgent || demand.isTooHigh(replica.demand().count(), context.nanos())) {
+      endRamp();
+      ramped = true;
+      return true;
+    }
     if (present == null) {
-      ramped = replica.demand().count().reads() == readsBefore;
+      ramped = !demand.hasReads(replica.demand().count());
       if (!ramped) {
         ramp = new Ramp(wanted.primary(), confirmations, length, context.nanos());
-        tellShare(ramp);
+        tellShare(wanted.primary(), ramp.percent());
       }
       return ramped;
     }
     switch (present.tick(context.nanos())) {
       case GOES_ON -> {}
-      case NEXT_STEP -> tellShare(present);
+      case NEXT_STEP -> tellShare(present.newcomer(), present.percent());
       case DONE -> ramped = true;
       case FAILED -> spoil(wanted, present);
     }
@@ -256,10 +262,6 @@ final class Handover {
       signAtNanos = context.nanos() + context.settings().resendAfter().toNanos();
       context.output().send(newcomer, new Gather(configuration));
     }
-  }
-
-  private void tellShare(Ramp present) {
-    tellShare(present.newcomer(), present.percent());
   }
 
   private void tellShare(NodeId newcomer, int percent) {

@@ -97,6 +97,16 @@ class RampTest {
   }
 
   @Test
+  void endsTheRampOfABusySegment() {
+    beginRamp();
+    for (int i = 0; i < 1_500; i++) {
+      ensemble.submit('a', "GET key-" + i % KEYS);
+    }
+    ensemble.awaitServing('d');
+    assertEquals(List.of(5, 0), percents());
+  }
+
+  @Test
   void hasNoneForAMember() {
     aim('b', "abd");
     ensemble.submit('a', "GET key-0");
