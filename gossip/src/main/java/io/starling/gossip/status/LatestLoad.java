@@ -13,8 +13,18 @@ public record LatestLoad(float busy, float work, boolean saturated) {
   /** Of an idle loop, or from a release that does not report it. */
   public static final LatestLoad NONE = new LatestLoad(0, 0, false);
 
+  private static final double JUMP = 1.3;
+
+  /** The work of a loop that is less busy matters to no decision. */
+  private static final double BUSY_MIN = 0.4;
+
   public LatestLoad {
     Amount.require("loop utilisation", busy);
     Amount.require("loop work", work);
+  }
+
+  boolean hasJumpedSince(LatestLoad earlier) {
+    return Math.max(busy, earlier.busy) >= BUSY_MIN
+        && Math.max(work, earlier.work) > JUMP * Math.min(work, earlier.work);
   }
 }

@@ -136,6 +136,16 @@ public record LoadReport(
         measured);
   }
 
+  /** Whether the last second's work of a loop has jumped, up or down, since an earlier report. */
+  boolean hasJumpedSince(LoadReport earlier) {
+    for (int loop = 0; loop < Math.min(loops.size(), earlier.loops.size()); loop++) {
+      if (loops.get(loop).latest().hasJumpedSince(earlier.loops.get(loop).latest())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether requests waited for one of its loops in the last second. */
   public boolean isSaturated() {
     for (LoopLoad loop : loops) {

@@ -25,6 +25,8 @@ public final class StatusExchange {
   private static final Comparator<Entry> LEARNED_LAST_FIRST =
       Comparator.comparingLong(Entry::turn).reversed();
 
+  private static final int TOLD_AT_ONCE_MAX = 8;
+
   private final NodeId self;
   private final int messageBytesMax;
   private final RandomGenerator random;
@@ -72,10 +74,22 @@ public final class StatusExchange {
     entries.keySet().removeIf(node -> !node.equals(self) && !isMember(node));
   }
 
-  /** This node's report from now on. */
+  /**
+   * This node's report from now on. One whose load has jumped is also sent at once: peers move load
+   * within a second, and rounds take several.
+   */
   public void publish(long nowNanos, NodeReport report) {
+    Entry before = entries.get(self);
     stamp = stamp.next();
     store(nowNanos, new NodeStatus(self, stamp, report));
+    if (before != null && report.load().hasJumpedSince(before.status().report().load())) {
+      List<NodeId> told = new ArrayList<>(others);
+      if (told.size() > TOLD_AT_ONCE_MAX) {
+        Collections.shuffle(told, random);
+      }
+      List<Known> own = List.of(before.known());
+      told.stream().limit(TOLD_AT_ONCE_MAX).forEach(node -> deliver(node, own));
+    }
   }
 
   /** The latest known status of all members, this node included, in the order of their ids. */

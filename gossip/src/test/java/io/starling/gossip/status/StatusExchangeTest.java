@@ -106,6 +106,29 @@ class StatusExchangeTest {
     assertEquals(2 * 4, network.messages);
   }
 
+  @Example
+  void aJumpOfTheLoadIsToldAtOnceToAFewAndSteadyLoadToNobody() {
+    Network network = new Network(20, 0, MESSAGE_BYTES_MAX, 1);
+    StatusExchange first = network.nodes.getFirst();
+    first.publish(NOW, report(0, withWork(0.8f)));
+    first.publish(NOW, report(0, withWork(0.7f)));
+    assertEquals(0, network.messages);
+    first.publish(NOW, report(7, withWork(0.1f)));
+    network.deliver();
+    assertEquals(8, network.messages);
+    assertEquals(
+        1 + 8,
+        network.nodes.stream()
+            .flatMap(node -> node.status(id(0)).stream())
+            .filter(status -> status.report().holdings().keys() == 7)
+            .count());
+  }
+
+  private static LoadReport withWork(float work) {
+    return LoadReport.UNKNOWN.withLoops(
+        List.of(new LoopLoad(work, work, new LatestLoad(work, work, false))));
+  }
+
   private static StatusMessage deltas(Stamp stamp, long keys) {
     return deltasOf(id(1), stamp, keys);
   }
@@ -119,13 +142,17 @@ class StatusExchangeTest {
   }
 
   private static NodeReport report(long keys) {
+    return report(keys, LoadReport.UNKNOWN);
+  }
+
+  private static NodeReport report(long keys, LoadReport load) {
     return new NodeReport(
         new Endpoints("10.1.2.3", 7946, 6379, 7379, 9379, "north"),
         new Utilisation(0.5f, 0.25f, 0.125f, 1),
         12345,
         new Holdings(1L << 40, keys, 85, 256, 0, 0),
         NodeLifecycle.STAYS,
-        LoadReport.UNKNOWN,
+        load,
         Reserve.NONE,
         MovesReport.NONE,
         HealthReport.SOUND,
