@@ -243,9 +243,22 @@ public final class Operator {
    * @param name as Prometheus has it
    */
   public static double metric(ServerProcess node, String name) {
+    return valueOf(name, HttpProbe.get(admin(node), "/metrics").orElse(""));
+  }
+
+  /** The same, but it waits as long as the command line would, and fails without an answer. */
+  public static double requireMetric(ServerProcess node, String name) throws IOException {
+    double value = valueOf(name, client(node).get("/metrics"));
+    if (value < 0) {
+      throw new IOException(node.server().name() + " does not report " + name);
+    }
+    return value;
+  }
+
+  private static double valueOf(String name, String metrics) {
     String before = name + " ";
-    return HttpProbe.get(admin(node), "/metrics").stream()
-        .flatMap(String::lines)
+    return metrics
+        .lines()
         .filter(line -> line.startsWith(before))
         .mapToDouble(line -> Double.parseDouble(line.substring(before.length())))
         .findFirst()

@@ -25,8 +25,9 @@ public final class ClosedLoop {
   }
 
   /**
-   * The answers per second with as many requests in flight as in an overload. It is the second-best
-   * of the seconds, since compilers and pauses only lower the rate. The traffic's rate is ignored.
+   * The answers per second with as many requests in flight as in an overload. It is the median of
+   * the later half of the seconds, since code is compiled in the first. The traffic's rate is
+   * ignored.
    *
    * @param nodes how many nodes lead the keys of the traffic
    */
@@ -53,8 +54,8 @@ public final class ClosedLoop {
     while (client.pending() > 0) {
       client.poll(POLL_MILLIS, counter);
     }
-    Arrays.sort(answers);
-    int capacity = answers[seconds - 2];
+    Arrays.sort(answers, seconds / 2, seconds);
+    int capacity = answers[3 * seconds / 4];
     if (capacity == 0) {
       throw new IOException("the nodes answered no request while their capacity was measured");
     }

@@ -11,20 +11,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread that submits a batch of requests every 5 ms, whatever becomes of the earlier ones.
- * Latency counts from when a request was due, and so does the second that it belongs to. Seconds
- * are numbered from 0. One thread controls the loop.
+ * A thread that submits a batch of requests at a fixed interval, whatever becomes of the earlier
+ * ones. Latency counts from when a request was due, and so does the second that it belongs to.
+ * Seconds are numbered from 0. One thread controls the loop.
  */
 public final class OpenLoop implements AutoCloseable {
   static final long SECOND_NANOS = 1_000_000_000;
 
-  private static final long BATCH_NANOS = 5_000_000;
+  /** The usual time between two batches. */
+  public static final Duration INTERVAL = Duration.ofMillis(5);
 
   /** Longer than any request can be pending. */
   private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(30);
 
   private final PipelinedClient client;
   private final ConcurrentSkipListMap<Integer, Traffic> schedule = new ConcurrentSkipListMap<>();
+  private final long batchNanos;
   private final long startNanos = System.nanoTime();
   private final Thread thread;
   private volatile boolean stopped;
@@ -39,15 +41,21 @@ public final class OpenLoop implements AutoCloseable {
   private final List<DueSecond> complete = new ArrayList<>();
   private @Nullable Exception failure;
 
-  private OpenLoop(PipelinedClient client, Traffic first) {
+  private OpenLoop(PipelinedClient client, Traffic first, Duration interval) {
     this.client = client;
+    this.batchNanos = interval.toNanos();
     schedule.put(0, first);
     thread = Thread.ofPlatform().daemon().name("open-loop").unstarted(this::run);
   }
 
   /** Takes over the client until {@link #close}. */
   public static OpenLoop start(PipelinedClient client, Traffic first) {
-    OpenLoop loop = new OpenLoop(client, first);
+    return start(client, first, INTERVAL);
+  }
+
+  /** The same with another interval, which must divide a second. */
+  public static OpenLoop start(PipelinedClient client, Traffic first, Duration interval) {
+    OpenLoop loop = new OpenLoop(client, first, interval);
     loop.thread.start();
     return loop;
   }
@@ -104,7 +112,7 @@ public final class OpenLoop implements AutoCloseable {
   }
 
   private long nextBatchNanos() {
-    return startNanos + batches * BATCH_NANOS;
+    return startNanos + batches * batchNanos;
   }
 
   private void run() {
@@ -135,7 +143,7 @@ public final class OpenLoop implements AutoCloseable {
     DueSecond second = begun.get(number);
     second.clientLagNanos = Math.max(second.clientLagNanos, nowNanos - dueNanos);
     Traffic traffic = Objects.requireNonNull(schedule.floorEntry(number)).getValue();
-    owed += traffic.perSecond().applyAsDouble((dueNanos - startNanos) / 1e9) * BATCH_NANOS / 1e9;
+    owed += traffic.perSecond().applyAsDouble((dueNanos - startNanos) / 1e9) * batchNanos / 1e9;
     for (; owed >= 1; owed--) {
       second.pending++;
       client.submit(traffic.draw(random, dueNanos));

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * The phases of one cluster.
  *
  * @param quotaCores of each node
- * @param even the control with the hot rate on all keys
+ * @param even the control with the hot rate on all nodes
  * @param off the control with the hot spot
  * @param phases those with moves
  * @param lostKeys were seen without an acknowledged write, or with a value never written

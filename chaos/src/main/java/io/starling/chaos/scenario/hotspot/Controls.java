@@ -11,13 +11,17 @@ record Controls(HotSpotRates rates, PhaseReport off, PhaseReport even) {
 
   /**
    * Plays both, and resumes moves. Compilers can take much of a quota while the capacity is
-   * measured, so a hot spot that fails no request is repeated with what it showed the nodes to
-   * serve.
+   * measured, so a hot spot that no longer fails requests at its end is repeated at a higher rate.
    *
    * @param prefix of the phases' names
+   * @param spread the segments that get the hot rate in the even control
    */
   static Controls play(
-      HotSpotCluster cluster, String prefix, List<SegmentReport> segments, int writePercent)
+      HotSpotCluster cluster,
+      String prefix,
+      List<SegmentReport> segments,
+      List<SegmentReport> spread,
+      int writePercent)
       throws IOException, InterruptedException {
     int capacity = cluster.measureCapacity(segments, writePercent);
     PhasePlayer.Timing timing = PhasePlayer.Timing.unannounced(SECONDS);
@@ -25,13 +29,13 @@ record Controls(HotSpotRates rates, PhaseReport off, PhaseReport even) {
       HotSpotRates rates = cluster.ratesFor(capacity, writePercent);
       try (PhasePlayer player = new PhasePlayer(cluster, rates)) {
         PhaseReport off = player.play(prefix + Phase.OFF, segments, timing);
-        if (off.failed() > 0 || attempt == ATTEMPTS_MAX) {
-          PhaseReport even = player.playEvenly(prefix + "even", timing);
+        if (off.timeline().getLast().failed() > 0 || attempt == ATTEMPTS_MAX) {
+          PhaseReport even = player.play(prefix + "even", spread, timing);
           player.resumeMoves();
           return new Controls(rates, off, even);
         }
-        capacity = rates.hot();
       }
+      capacity = Math.max(rates.hot(), cluster.measureCapacity(segments, writePercent));
     }
   }
 }

@@ -5,6 +5,7 @@ import io.starling.chaos.harness.traffic.PipelinedClient;
 import io.starling.chaos.harness.traffic.VersionedKeys;
 import io.starling.node.admin.SegmentReport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,15 +18,18 @@ final class CopyRun {
   static final int NODES = 5;
 
   /** Five nodes serve less than 5/3 of what three do, since their batches are smaller. */
-  static final double OVERLOAD = 1.1;
+  static final double OVERLOAD = 1.05;
+
+  /** At the usual interval, wake-ups alone would take the two further nodes' share of the CPU. */
+  static final Duration INTERVAL = Duration.ofMillis(25);
 
   private static final int WRITE_PERCENT = 90;
   private static final int SEGMENTS_PER_MEMBER = 7;
 
-  /** Storing the data warms the write path too. */
-  private static final int WARM_UP_SECONDS = 8;
+  /** Until the compilers are done, the measured capacity is far too low. */
+  private static final int WARM_UP_SECONDS = 40;
 
-  private static final int SECONDS = 50;
+  private static final int SECONDS = 60;
   private static final int BULK_VALUE_BYTES = 2_000;
 
   private final HotSpotCluster cluster;
@@ -47,7 +51,10 @@ final class CopyRun {
         .printf("Storing %d MB in each of %d segments.%n", segmentMegabytes, segments.size());
     try (PipelinedClient bulk = new PipelinedClient(cluster.nodes().seed(), bulkKeys(segments))) {
       ClosedLoop.fill(bulk);
-      Controls controls = Controls.play(cluster, Phase.COPYING + "-", segments, WRITE_PERCENT);
+      // On all keys the same rate would cost far more, since writes are batched by segment.
+      List<SegmentReport> spread = cluster.placement().spreadOverAllNodes(segments.size());
+      Controls controls =
+          Controls.play(cluster, Phase.COPYING + "-", segments, spread, WRITE_PERCENT);
       HotSpotRates rates = controls.rates();
       PhaseReport copying;
       try (PhasePlayer player = new PhasePlayer(cluster, rates)) {

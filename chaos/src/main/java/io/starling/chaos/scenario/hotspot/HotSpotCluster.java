@@ -10,6 +10,7 @@ import io.starling.chaos.harness.traffic.Traffic;
 import io.starling.node.admin.SegmentReport;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,9 @@ final class HotSpotCluster {
    * What the command line chooses.
    *
    * @param overload the hot rate as a multiple of the measured capacity
+   * @param interval between two batches of requests
    */
-  record Settings(double quotaCores, double overload, PrintWriter progress) {}
+  record Settings(double quotaCores, double overload, Duration interval, PrintWriter progress) {}
 
   HotSpotCluster(QuotaCluster nodes, PipelinedClient client, Settings settings) {
     this.nodes = nodes;
@@ -53,6 +55,10 @@ final class HotSpotCluster {
     return settings.quotaCores();
   }
 
+  OpenLoop startLoad(Traffic traffic) {
+    return OpenLoop.start(client, traffic, settings.interval());
+  }
+
   PrintWriter progress() {
     return settings.progress();
   }
@@ -67,7 +73,7 @@ final class HotSpotCluster {
     int keys = client.keys().count();
     progress().printf("Storing %,d keys, and warming up for %d s.%n", keys, warmUpSeconds);
     ClosedLoop.fill(client);
-    try (OpenLoop load = OpenLoop.start(client, Traffic.warmUp(writePercent / 100.0, keys))) {
+    try (OpenLoop load = startLoad(Traffic.warmUp(writePercent / 100.0, keys))) {
       load.sleepUntil(warmUpSeconds);
     }
   }
@@ -116,11 +122,7 @@ final class HotSpotCluster {
   long shippedBytes() throws IOException {
     long sum = 0;
     for (ServerProcess node : nodes.members()) {
-      double bytes = Operator.metric(node, "starling_moves_shipped_bytes_total");
-      if (bytes < 0) {
-        throw new IOException(node.server().name() + " does not report its metrics");
-      }
-      sum += (long) bytes;
+      sum += (long) Operator.requireMetric(node, "starling_moves_shipped_bytes_total");
     }
     return sum;
   }

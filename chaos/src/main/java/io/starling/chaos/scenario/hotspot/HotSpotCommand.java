@@ -2,12 +2,14 @@ package io.starling.chaos.scenario.hotspot;
 
 import io.starling.chaos.harness.arena.QuotaCluster;
 import io.starling.chaos.harness.arena.ScenarioCommand;
+import io.starling.chaos.harness.traffic.OpenLoop;
 import io.starling.chaos.harness.traffic.PipelinedClient;
 import io.starling.chaos.harness.traffic.VersionedKeys;
 import io.starling.node.cli.CommandFailedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -24,11 +26,11 @@ import picocli.CommandLine.Option;
     header = "Measure how soon balancing relieves an overloaded node.",
     description = {
       "%nRuns nodes with default settings and cgroup CPU quotas (requires root), measures what"
-          + " they can serve, and overloads some of them. All phases take eight to nine minutes.",
+          + " they can serve, and overloads some of them. All phases take about ten minutes.",
       "%nPhases: off (moves are paused), reacting (no warning), announced (an event, 15 s ahead),"
           + " learned (an hourly job in imported history), copying (writes that only moving"
           + " copies can spread).",
-      "%nA run is valid if the hot spot is slow with moves off, and the same rate on all keys is"
+      "%nA run is valid if the hot spot is slow with moves off, and the same rate on all nodes is"
           + " not. Exits with 0 only if it is valid, every hot spot was relieved, and no"
           + " acknowledged write was lost."
     })
@@ -103,22 +105,26 @@ public final class HotSpotCommand extends ScenarioCommand {
     List<ClusterReport> clusters = new ArrayList<>();
     if (!chosen.equals(EnumSet.of(Phase.COPYING))) {
       Run roles = cluster -> new RoleRun(cluster).run(chosen);
-      clusters.add(run(directory.resolve("roles"), RoleRun.NODES, RoleRun.OVERLOAD, roles));
+      var settings = settings(RoleRun.NODES, RoleRun.OVERLOAD, OpenLoop.INTERVAL);
+      clusters.add(run(directory.resolve("roles"), RoleRun.NODES, settings, roles));
     }
     if (chosen.contains(Phase.COPYING)) {
       Run copies = cluster -> new CopyRun(cluster, segmentMegabytes).run();
-      clusters.add(run(directory.resolve("copies"), CopyRun.NODES, CopyRun.OVERLOAD, copies));
+      var settings = settings(CopyRun.NODES, CopyRun.OVERLOAD, CopyRun.INTERVAL);
+      clusters.add(run(directory.resolve("copies"), CopyRun.NODES, settings, copies));
     }
     return HotSpotReport.of(clusters);
   }
 
-  private ClusterReport run(Path directory, int count, double defaultOverload, Run run)
+  private HotSpotCluster.Settings settings(int count, double defaultOverload, Duration interval) {
+    return new HotSpotCluster.Settings(
+        cores / count, Objects.requireNonNullElse(overload, defaultOverload), interval, progress());
+  }
+
+  private ClusterReport run(Path directory, int count, HotSpotCluster.Settings settings, Run run)
       throws IOException, InterruptedException {
     progress().printf("Starting %d nodes.%n", count);
     VersionedKeys keys = new VersionedKeys(IntStream.range(0, KEYS), VALUE_BYTES);
-    var settings =
-        new HotSpotCluster.Settings(
-            cores / count, Objects.requireNonNullElse(overload, defaultOverload), progress());
     try (QuotaCluster nodes = new QuotaCluster(Files.createDirectory(directory), count, List.of());
         PipelinedClient client = new PipelinedClient(nodes.seed(), keys)) {
       nodes.start(count);

@@ -28,10 +28,6 @@ public record HotSpotRates(int capacity, int base, int hot, int writePercent) {
     return Traffic.even(base, writePercent / 100.0, keyCount);
   }
 
-  Traffic spreadEvenly(int keyCount) {
-    return Traffic.even(base + hot, writePercent / 100.0, keyCount);
-  }
-
   Traffic withHotSpot(int[] hotKeys, int keyCount) {
     return new Traffic(
         second -> base + hot,

@@ -42,12 +42,7 @@ final class PhasePlayer implements AutoCloseable {
     this.cluster = cluster;
     this.rates = rates;
     keyCount = cluster.client().keys().count();
-    load = OpenLoop.start(cluster.client(), rates.quiet(keyCount));
-  }
-
-  /** Spreads the hot rate over all keys. */
-  PhaseReport playEvenly(String name, Timing timing) throws IOException, InterruptedException {
-    return play(name, rates.spreadEvenly(keyCount), timing);
+    load = cluster.startLoad(rates.quiet(keyCount));
   }
 
   void resumeMoves() throws IOException, InterruptedException {
@@ -57,11 +52,7 @@ final class PhasePlayer implements AutoCloseable {
 
   PhaseReport play(String name, List<SegmentReport> segments, Timing timing)
       throws IOException, InterruptedException {
-    return play(name, rates.withHotSpot(cluster.keysOf(segments), keyCount), timing);
-  }
-
-  private PhaseReport play(String name, Traffic traffic, Timing timing)
-      throws IOException, InterruptedException {
+    Traffic traffic = rates.withHotSpot(cluster.keysOf(segments), keyCount);
     cluster.progress().printf("%s: %d s, in %d s.%n", name, timing.seconds(), timing.leadSeconds());
     Placement before = cluster.placement();
     long shippedBefore = cluster.shippedBytes();

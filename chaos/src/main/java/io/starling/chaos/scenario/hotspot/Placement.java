@@ -1,6 +1,7 @@
 package io.starling.chaos.scenario.hotspot;
 
 import io.starling.node.admin.SegmentReport;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -76,6 +77,34 @@ record Placement(List<SegmentReport> segments) {
     return byPrimary.stream()
         .flatMap(led -> led.stream().limit(Math.min(each, perMemberMax)))
         .toList();
+  }
+
+  /** That many segments, whose roles and copies are spread as evenly as a greedy choice gets. */
+  List<SegmentReport> spreadOverAllNodes(int count) {
+    List<SegmentReport> left = new ArrayList<>(segments);
+    List<SegmentReport> chosen = new ArrayList<>();
+    while (chosen.size() < count && !left.isEmpty()) {
+      SegmentReport next =
+          Collections.min(left, Comparator.comparingInt(each -> overlap(each, chosen)));
+      left.remove(next);
+      chosen.add(next);
+    }
+    return chosen;
+  }
+
+  private static int overlap(SegmentReport segment, List<SegmentReport> others) {
+    int sum = 0;
+    for (SegmentReport other : others) {
+      for (String node : segment.members()) {
+        sum += weight(segment, node) * weight(other, node);
+      }
+    }
+    return sum;
+  }
+
+  /** A write costs its primary about twice as much as a backup. */
+  private static int weight(SegmentReport segment, String node) {
+    return (segment.members().contains(node) ? 1 : 0) + (segment.primary().equals(node) ? 1 : 0);
   }
 
   /** The segments that have another primary than before. */

@@ -44,7 +44,7 @@ final class RoleRun {
     List<String> nodes =
         initial.segments().stream().map(SegmentReport::primary).distinct().toList();
     List<SegmentReport> control = initial.ledBy(nodes.getFirst(), HOT_SEGMENTS, initial);
-    Controls controls = Controls.play(cluster, "", control, WRITE_PERCENT);
+    Controls controls = Controls.play(cluster, "", control, initial.segments(), WRITE_PERCENT);
     HotSpotRates rates = controls.rates();
     List<PhaseReport> phases = new ArrayList<>();
     try (PhasePlayer player = new PhasePlayer(cluster, rates)) {

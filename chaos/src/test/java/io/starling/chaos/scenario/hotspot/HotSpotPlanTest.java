@@ -57,6 +57,12 @@ class HotSpotPlanTest {
   }
 
   @Test
+  void theControlOfCopyingUsesAllNodes() {
+    Placement placement = placement("ab", "ab", "ba", "bc", "cd", "cd", "da");
+    assertEquals(List.of(0, 4), numbers(placement.spreadOverAllNodes(2)));
+  }
+
+  @Test
   void countsMovedRolesAndCopiesButNoNewSegment() {
     Placement before = placement("abc", "abc", "abc", "abc");
     Placement now = placement("bac", "abd", "dec", "acb", "cde");
