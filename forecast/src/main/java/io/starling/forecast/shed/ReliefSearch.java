@@ -16,6 +16,18 @@ final class ReliefSearch<N extends Comparable<N>> {
   /** A node that is less than this share of the source's load below it is even with it. */
   private static final double EVEN = 0.1;
 
+  /**
+   * Roles must together take this share of the source's load. Fewer would delay its requests by
+   * their handovers, and put off the copies that can help.
+   */
+  private static final double WORTHWHILE = 0.15;
+
+  /**
+   * Of the source's load, or a third of the busiest copy's if that is less. Copying a smaller one
+   * would add more than it removes.
+   */
+  private static final double COPY_MIN = 0.05;
+
   /** A segment with a larger share of the source's load would only take the overload along. */
   private static final double DOMINANT = 0.5;
 
@@ -53,18 +65,18 @@ final class ReliefSearch<N extends Comparable<N>> {
     this.before = cluster.own();
   }
 
-  Decision<N> decide(boolean copies) {
+  /** Passes roles, or else moves copies. Call it once. */
+  Decision<N> decide(boolean roleOnly) {
     if (!cluster.node(cluster.self()).accepts()) {
       return Decision.none(true, Standstill.SELF_LEAVING);
     }
-    candidates(/* roleOnly= */ true).forEach(this::tryToMove);
-    if (taken.isEmpty() && copies) {
-      for (Shift<N> copy : candidates(/* roleOnly= */ false)) {
-        if (taken.size() < policy.batchMax()
-            && policy.transferSeconds(bytes) <= MoveSearch.BATCH_SECONDS) {
-          tryToMove(copy);
-        }
+    for (Shift<N> shift : candidates(roleOnly)) {
+      if (roleOnly || wantsAnotherCopy()) {
+        tryToMove(shift);
       }
+    }
+    if (roleOnly && cluster.own() > (1 - WORTHWHILE) * before) {
+      taken.clear();
     }
     return new Decision<>(
         /* over= */ true,
@@ -72,6 +84,12 @@ final class ReliefSearch<N extends Comparable<N>> {
         taken.isEmpty() ? Standstill.NOTHING_WORTHWHILE : Standstill.NONE,
         taken.stream().map(Explanation::move).toList(),
         taken);
+  }
+
+  private boolean wantsAnotherCopy() {
+    return cluster.own() > bearable.applyAsDouble(cluster.node(cluster.self()).id())
+        && taken.size() < policy.batchMax()
+        && policy.transferSeconds(bytes) <= MoveSearch.BATCH_SECONDS;
   }
 
   /** The busiest first, so that few moves suffice. */
@@ -88,9 +106,13 @@ final class ReliefSearch<N extends Comparable<N>> {
     TreeMap<Integer, Double> shares = new TreeMap<>();
     all.forEach(each -> shares.put(each.number(), each.shareOfOwn()));
     Set<Integer> negligible = NegligibleLoads.among(shares);
-    return all.stream()
-        .filter(each -> !negligible.contains(each.number()) && each.shareOfOwn() <= DOMINANT)
-        .toList();
+    List<Shift<N>> useful =
+        all.stream()
+            .filter(each -> !negligible.contains(each.number()) && each.shareOfOwn() <= DOMINANT)
+            .toList();
+    double least =
+        roleOnly || useful.isEmpty() ? 0 : Math.min(COPY_MIN, useful.getFirst().shareOfOwn() / 3);
+    return useful.stream().filter(each -> each.shareOfOwn() >= least).toList();
   }
 
   private void tryToMove(Shift<N> shift) {

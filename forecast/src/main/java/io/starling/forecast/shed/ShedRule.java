@@ -67,11 +67,17 @@ public final class ShedRule<N extends Comparable<N>> {
    * are those of {@link #decide}, but nothing waits, and neither a bar nor the move budget applies.
    * A segment with most of the node's load stays, and so do negligible ones.
    *
-   * @param bearable the utilisation up to which each target may be filled
-   * @param copies whether copies may move if no primary role can
+   * @param bearable the utilisation up to which each target may be filled, and at which this node
+   *     moves no further copy
+   * @param copies whether copies may move if passing primary roles would help little
    */
   public Decision<N> relieve(View<N> view, ToDoubleFunction<N> bearable, boolean copies) {
-    return new ReliefSearch<>(policy, hash, view.ofThePresent(), filter, bearable).decide(copies);
+    View<N> present = view.ofThePresent();
+    Decision<N> roles =
+        new ReliefSearch<>(policy, hash, present, filter, bearable).decide(/* roleOnly= */ true);
+    return copies && roles.moves().isEmpty()
+        ? new ReliefSearch<>(policy, hash, present, filter, bearable).decide(/* roleOnly= */ false)
+        : roles;
   }
 
   private Judgement<N> judge(View<N> view) {

@@ -150,6 +150,17 @@ class ReliefTest {
   }
 
   @Test
+  void aSurgeWhoseForecastWaversIsSharedToo() {
+    List<ModelSegment> event = ledBy(2, 18);
+    for (int i = 0; i < 12; i++) {
+      List<Prediction> forecast = List.of(new Prediction(i % 2 == 0 ? 50 : 80, 0, 0));
+      event.forEach(segment -> segment.takeForecast(forecast));
+      run(2);
+    }
+    assertTrue(mostLedByOne(event) <= 6, mostLedByOne(event) + " on one node");
+  }
+
+  @Test
   void surgesOnSeveralNodesDoNotMeetOnOne() {
     List<ModelSegment> event =
         IntStream.range(0, 4).boxed().flatMap(node -> ledBy(node, 12).stream()).toList();

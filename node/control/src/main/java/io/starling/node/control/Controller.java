@@ -402,7 +402,11 @@ public final class Controller {
         placement.own().isLeaving(),
         load.isBusy(settings.policy().nodeThreshold()),
         reserve().bytes(),
-        input.freeDiskBytes());
+        input.freeDiskBytes(),
+        input.statuses().stream()
+            .filter(status -> status.report().load().isSaturated())
+            .map(NodeStatus::nodeId)
+            .toList());
   }
 
   private Reserve reserve() {

@@ -26,6 +26,11 @@ public final class LoadMonitor {
   /** An event loop that lags more is overloaded. */
   private static final double LAG_MILLIS_MAX = 250;
 
+  /**
+   * Of the CPU capacity. Above it, fitting forecasts would take the time of requests and leases.
+   */
+  private static final double FITTING_CPU_MAX = 0.9;
+
   private final LoadHistoryStore history = new LoadHistoryStore();
   private final NodeForecaster forecaster;
   private final LoadTracker tracker;
@@ -54,6 +59,7 @@ public final class LoadMonitor {
     }
     previous = sample;
     tracker.measure(sample.capacity(), sample.machine(), sample.loops(), sample.latencyCounts());
+    forecaster.pause(load().used().cpu() > FITTING_CPU_MAX * load().capacity().cpu());
   }
 
   /** See {@link LoadTracker#receivingCopy}. */

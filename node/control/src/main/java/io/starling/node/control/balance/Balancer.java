@@ -396,7 +396,7 @@ public final class Balancer {
     return !hasPendingMoves() && evaluator.count() == 0 && !planner.spreading.isFilling(nowNanos);
   }
 
-  /** Whether a segment's primary role is being passed because requests wait for this node. */
+  /** Whether a segment is moving because requests wait for this node. */
   public boolean isUrgent(int segment) {
     return planner.reliefs.isUrgent(segment);
   }

@@ -61,6 +61,9 @@ record LastResort(BalancerState state, MoveConstraints allowed)
     if (!cluster.isHealthy(move.to())) {
       return Verdict.TARGET_DISTRUSTED;
     }
+    if (allowed.isAboutAsBusy(move.to())) {
+      return Verdict.TARGET_TOO_BUSY;
+    }
     double after =
         load(move.to())
             .plus(role(move.segment()))

@@ -4,18 +4,39 @@ import io.starling.forecast.shed.Move;
 import io.starling.forecast.shed.Move.MoveCopy;
 import io.starling.forecast.shed.MoveFilter;
 import io.starling.forecast.shed.Verdict;
+import io.starling.gossip.status.LoadReport;
 import io.starling.storage.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps moves for load from delaying or undoing what has a higher {@link Priority}. */
 record MoveConstraints(ProjectedCluster cluster, SegmentMemory memory, CapacityDecisions capacity)
     implements MoveFilter<NodeId> {
+  private static final double BUSY = 0.8;
+  private static final double CLEARLY_LESS = 0.2;
+
   @Override
   public @Nullable Verdict against(Move<NodeId> move) {
     if (cluster.isMoving(move.segment())) {
       return Verdict.ALREADY_MOVING;
     }
+    if (isAboutAsBusy(move.to())) {
+      return Verdict.TARGET_TOO_BUSY;
+    }
     return cluster.gathers(move) ? Verdict.DEFERRED : againstEffects(move);
+  }
+
+  /**
+   * Whether a target is near its limit, and this node is about as busy. Projections leave out
+   * compilers and other passing work, and so find room among nodes that have none.
+   */
+  boolean isAboutAsBusy(NodeId target) {
+    double own = usedCpu(cluster.input().self());
+    return own > BUSY - CLEARLY_LESS && usedCpu(target) > Math.max(BUSY, own - CLEARLY_LESS);
+  }
+
+  private double usedCpu(NodeId node) {
+    LoadReport report = cluster.report(node);
+    return report.capacity().cpu() > 0 ? report.used().cpu() / report.capacity().cpu() : 0;
   }
 
   /** As {@link #against}, but whether or not the segment is already moving, or part of a surge. */

@@ -18,6 +18,7 @@ final class MovePlanner {
   final Reliefs reliefs;
   private final SaturationRelief saturation;
   private final SurgeRelief surge;
+  private final CapacityDrop resize = new CapacityDrop();
   private final BalancerState state;
 
   MovePlanner(BalancerState state, SpreadSettings spread) {
@@ -35,12 +36,13 @@ final class MovePlanner {
   List<Candidate> decide(ProjectedCluster cluster) {
     spreading.observe(cluster, load.observeRisk(cluster));
     capacity.observe(cluster);
+    resize.observe(cluster.ownCapacity().cpu(), cluster.reported.nowNanos);
     reliefs.observe(cluster);
     saturation.observe(cluster);
     surge.observe(cluster);
     MovePlan plan = plan(cluster);
     start(plan, cluster.reported.nowNanos, cluster.reported.nowMillis);
-    reliefs.started(plan.ranked(), cluster.reported.nowNanos);
+    reliefs.started(plan.ranked(), cluster);
     stall.explain(
         () ->
             stall.isWaiting(cluster.reported.nowNanos)
@@ -57,6 +59,10 @@ final class MovePlanner {
     MovePlan plan = new MovePlan(cluster);
     plan.offer(spreading.zoneCandidates());
     plan.offer(capacity.candidates());
+    if (resize.isRecent(cluster.reported)) {
+      plan.offer(spreading.fillCandidates());
+      return plan;
+    }
     for (int loop : saturation.dueLoops(cluster)) {
       saturation.choose(constraints(plan.cluster()), loop).ifPresent(plan::offer);
     }

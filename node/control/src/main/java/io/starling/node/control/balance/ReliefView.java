@@ -25,7 +25,7 @@ final class ReliefView implements MoveFilter<NodeId> {
   private static final int RIVALS_MAX = 4;
 
   private final BalancerState state;
-  private final boolean mayGather;
+  private final boolean pressing;
   private final MoveConstraints allowed;
   private final View<NodeId> smoothed;
   private final List<NodeView<NodeId>> nodes = new ArrayList<>();
@@ -33,10 +33,11 @@ final class ReliefView implements MoveFilter<NodeId> {
   private final TreeMap<NodeId, Double> bearable = new TreeMap<>();
 
   /**
-   * @param mayGather whether the present counts more than an even spread of a surge
+   * @param pressing whether a saturation has lasted. It then counts more than the even spread of a
+   *     surge, and does not wait for other copies that a target is receiving.
    */
-  ReliefView(BalancerState state, MoveConstraints allowed, boolean mayGather) {
-    this.mayGather = mayGather;
+  ReliefView(BalancerState state, MoveConstraints allowed, boolean pressing) {
+    this.pressing = pressing;
     this.state = state;
     this.allowed = allowed;
     this.smoothed = allowed.cluster().overloadView();
@@ -48,7 +49,7 @@ final class ReliefView implements MoveFilter<NodeId> {
   }
 
   /**
-   * @param utilisationMax up to which the node may be filled
+   * @param utilisationMax up to which a peer may be filled; for this node, where its copies stop
    * @param rivals the nodes that need relief, with this one. Each sees only its part of a peer, so
    *     that together they fill it once.
    */
@@ -65,7 +66,7 @@ final class ReliefView implements MoveFilter<NodeId> {
             node.reserveFreeBytes(),
             node.accepts(),
             node.distrusted(),
-            node.movesIn(),
+            pressing ? 0 : node.movesIn(),
             node.movesOut(),
             node.p99Millis(),
             node.roundTripMillis()));
@@ -100,6 +101,6 @@ final class ReliefView implements MoveFilter<NodeId> {
     if (cluster.isMoving(move.segment()) && !cluster.isOnlyFilling(move.segment())) {
       return Verdict.ALREADY_MOVING;
     }
-    return !mayGather && cluster.gathers(move) ? Verdict.DEFERRED : allowed.againstEffects(move);
+    return !pressing && cluster.gathers(move) ? Verdict.DEFERRED : allowed.againstEffects(move);
   }
 }

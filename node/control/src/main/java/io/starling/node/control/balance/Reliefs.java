@@ -2,8 +2,11 @@ package io.starling.node.control.balance;
 
 import io.starling.forecast.shed.Move;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.LoopLoad;
 import io.starling.node.load.SegmentLoad;
+import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +19,16 @@ final class Reliefs {
    */
   static final Duration SETTLING = Duration.ofMinutes(1);
 
+  /** Of a saturated loop's work. */
+  private static final double WHOLE_STEP_MIN = 0.45;
+
+  /** After a small step, the peers' reports can lack only little. */
+  private static final long SMALL_STEP_WAIT_NANOS = Duration.ofMillis(1_500).toNanos();
+
   private final TreeMap<Integer, Candidate> pending = new TreeMap<>();
   private final SegmentMemory memory;
   private @Nullable Long lastChangeNanos;
+  private boolean lastStepWasSmall;
 
   Reliefs(SegmentMemory memory) {
     this.memory = memory;
@@ -29,13 +39,36 @@ final class Reliefs {
     pending.values().removeIf(each -> !cluster.moves().contains(each.decision()));
   }
 
-  void started(List<Candidate> ranked, long nowNanos) {
+  void started(List<Candidate> ranked, ProjectedCluster cluster) {
+    List<Move<NodeId>> step = new ArrayList<>();
     for (Candidate each : ranked) {
       if (each.priority() == Priority.SATURATION) {
         pending.put(each.segment(), each);
-        lastChangeNanos = isForPresent(each) ? Long.valueOf(nowNanos) : lastChangeNanos;
+        if (isForPresent(each)) {
+          step.add(each.decision().move());
+        }
       }
     }
+    if (!step.isEmpty()) {
+      // Two small steps in a row may be a whole one.
+      lastStepWasSmall =
+          !changedWithin(cluster.reported.gossipNanos(), cluster.reported)
+              && isSmallStep(step, cluster);
+      lastChangeNanos = cluster.reported.nowNanos;
+    }
+  }
+
+  /** Whether moves leave most of the work of this node's busiest loop. */
+  static boolean isSmallStep(List<Move<NodeId>> moves, ProjectedCluster cluster) {
+    double moved = 0;
+    for (Move<NodeId> move : moves) {
+      moved += cluster.segmentLoad(move.segment()).latest().moved(move instanceof Move.PassRole);
+    }
+    double busiest = 0;
+    for (LoopLoad loop : cluster.report(cluster.input().self()).loops()) {
+      busiest = Math.max(busiest, loop.latest().work());
+    }
+    return moved < WHOLE_STEP_MIN * busiest;
   }
 
   /** A saturated backup has asked this primary to move its copy. */
@@ -70,13 +103,13 @@ final class Reliefs {
 
   boolean isUrgent(int segment) {
     Candidate relief = pending.get(segment);
-    return relief != null && isForPresent(relief) && passesRole(relief);
+    return relief != null && isForPresent(relief);
   }
 
   /** Whether a relief has lately moved present load from or to this node. */
   boolean movedLoadWithin(Duration time, ProjectedCluster cluster) {
     long nowMillis = cluster.reported.nowMillis;
-    if (lastChangeNanos != null && cluster.reported.nowNanos - lastChangeNanos < time.toNanos()) {
+    if (changedWithin(time.toNanos(), cluster.reported)) {
       return true;
     }
     if (!memory.sawReliefWithin(time, nowMillis)) {
@@ -105,6 +138,11 @@ final class Reliefs {
    * Whether present load moved so lately that its backlog may remain, and reports may not show it.
    */
   boolean isTooRecent(ReportedCluster reported) {
-    return lastChangeNanos != null && reported.nowNanos - lastChangeNanos < reported.gossipNanos();
+    return changedWithin(
+        lastStepWasSmall ? SMALL_STEP_WAIT_NANOS : reported.gossipNanos(), reported);
+  }
+
+  private boolean changedWithin(long nanos, ReportedCluster reported) {
+    return lastChangeNanos != null && reported.nowNanos - lastChangeNanos < nanos;
   }
 }

@@ -34,6 +34,11 @@ final class SaturationRelief {
   /** Work that is even over the segments differs this much between nodes by backlogs alone. */
   private static final double EVEN_WORK_MAX = 0.7;
 
+  /**
+   * Copies share a small rate, so each further one delays the relief that the first would bring.
+   */
+  private static final double WORK_AFTER_COPIES = 0.7;
+
   /** Its loop and its node must also have the CPU time, by their own measurements. */
   private static final double BUSY_MAX = 0.9;
 
@@ -41,6 +46,9 @@ final class SaturationRelief {
    * After this time a saturation is no burst, and the peers' reports show whether they share it.
    */
   private static final long LASTING_NANOS = Duration.ofMillis(2_500).toNanos();
+
+  /** Work that rises by this factor in a second starts a new saturation. */
+  private static final double NEW_LOAD = 1.7;
 
   /** Load is concentrated if the busier half of a loop's primaries has this share of their work. */
   private static final double CONCENTRATED = 0.75;
@@ -56,6 +64,8 @@ final class SaturationRelief {
   private final BalancerState state;
   private final Reliefs reliefs;
   private @Nullable Long sinceNanos;
+  private long lastNanos;
+  private double lastWork;
   private boolean reportsLag;
 
   SaturationRelief(BalancerState state, Reliefs reliefs) {
@@ -64,10 +74,19 @@ final class SaturationRelief {
   }
 
   void observe(ProjectedCluster cluster) {
-    if (!cluster.report(state.self).isSaturated()) {
-      sinceNanos = null;
-    } else if (sinceNanos == null) {
-      sinceNanos = cluster.reported.nowNanos;
+    long nowNanos = cluster.reported.nowNanos;
+    LoadReport own = cluster.report(state.self);
+    double work = own.loops().stream().mapToDouble(loop -> loop.latest().work()).sum();
+    sinceNanos = work > NEW_LOAD * lastWork ? null : sinceNanos;
+    lastWork = work;
+    if (!own.isSaturated()) {
+      // A loop that waits for saturated members is not busy in every second.
+      sinceNanos = nowNanos - lastNanos < LASTING_NANOS ? sinceNanos : null;
+      return;
+    }
+    lastNanos = nowNanos;
+    if (sinceNanos == null) {
+      sinceNanos = nowNanos;
       reportsLag =
           reliefs.movedLoadWithin(REPORT_LAG, cluster)
               || state.outlook.hasRiseBegunWithin(REPORT_LAG);
@@ -102,7 +121,9 @@ final class SaturationRelief {
     boolean copies =
         lasting && !reliefs.movesCopies() && !reliefs.movedLoadWithin(COPY_WAIT, cluster);
     Decision<NodeId> decision = saturated.view().decide(copies);
-    if (decision.moves().isEmpty()) {
+    // The load may just have left the peers, whose next reports would allow a whole step.
+    if (decision.moves().isEmpty()
+        || (lastedNanos == 0 && Reliefs.isSmallStep(decision.moves(), cluster))) {
       return Optional.empty();
     }
     String where =
@@ -119,6 +140,7 @@ final class SaturationRelief {
 
   /** One saturated loop, with each node as the loops that would receive its segments. */
   private final class Loop {
+    private final MoveConstraints allowed;
     private final ProjectedCluster cluster;
     private final ProjectedLoops loops;
     private final ReliefView view;
@@ -139,9 +161,10 @@ final class SaturationRelief {
     private final TreeMap<NodeId, TreeMap<Integer, Double>> moving = new TreeMap<>();
 
     Loop(MoveConstraints allowed, int number, boolean lasting) {
+      this.allowed = allowed;
       this.cluster = allowed.cluster();
       this.loops = cluster.loops();
-      this.view = new ReliefView(state, allowed, /* mayGather= */ lasting);
+      this.view = new ReliefView(state, allowed, /* pressing= */ lasting);
       this.number = number;
       this.own = cluster.report(state.self).loops().get(number).latest();
       this.scale = loops.capacity(state.self) / own.work();
@@ -164,7 +187,7 @@ final class SaturationRelief {
               node,
               scale * (own.work() + movingTo(state.self, number)),
               loops.capacity(state.self),
-              0,
+              WORK_AFTER_COPIES,
               saturated);
         } else {
           addPeer(node, saturated);
@@ -253,7 +276,7 @@ final class SaturationRelief {
         freeCores = Math.min(freeCores, BUSY_MAX * report.capacity().cpu() - report.used().cpu());
       }
       double bearable =
-          capacity > 0
+          capacity > 0 && (concentrated || !allowed.isAboutAsBusy(id))
               ? Math.min(
                   concentrated ? WORK_MAX : EVEN_WORK_MAX,
                   (load + freeCores / own.busy()) / capacity)

@@ -8,6 +8,7 @@ import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.SegmentView;
 import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,9 +32,19 @@ final class SurgeRelief {
   /** A forecast that changes by less is steady. */
   private static final double STEADY = 0.15;
 
+  /** After this many times the lag of gossip, the peers' reports show even a wavering surge. */
+  private static final int LAGS_MAX = 4;
+
+  /** For this long after a relief, the levels in the nodes' forecasts are those from before it. */
+  private static final Duration LEVEL_LAG = Duration.ofSeconds(8);
+
+  /** For this long after a rise has begun, its commands are priced by the calm before it. */
+  private static final Duration PRICE_LAG = Duration.ofSeconds(30);
+
   private final BalancerState state;
   private final Reliefs reliefs;
   private boolean expected;
+  private long waitingSinceNanos;
   private long steadySinceNanos;
   private double steadyUtilisation;
 
@@ -50,6 +61,9 @@ final class SurgeRelief {
       highest =
           Math.max(highest, isSurge(cluster, risks, moment) ? risks.get(moment).utilisation() : 0);
     }
+    // After an overload, the level that events multiply takes some seconds to fall.
+    boolean waits = expected && !state.needsRelief(cluster.report(state.self));
+    waitingSinceNanos = waits ? waitingSinceNanos : nowNanos;
     expected = highest > 0;
     if (Math.abs(highest - steadyUtilisation) > STEADY * steadyUtilisation) {
       steadyUtilisation = highest;
@@ -71,19 +85,27 @@ final class SurgeRelief {
 
   /**
    * Whether the overload rule should leave the forecast alone. It would anticipate the even spread,
-   * or trade present load for an excess that no placement avoids.
+   * trade present load for an excess that no placement avoids, or act on prices that are falling.
    */
   boolean ownsForecast(ProjectedCluster cluster) {
-    return expected && (steadyUtilisation > 1 || !isSteady(cluster));
+    return (expected && (steadyUtilisation > 1 || !isSteady(cluster)))
+        || state.outlook.hasRiseBegunWithin(PRICE_LAG);
   }
 
   private boolean isSteady(ProjectedCluster cluster) {
-    return cluster.reported.nowNanos - steadySinceNanos >= cluster.reported.gossipNanos();
+    long nowNanos = cluster.reported.nowNanos;
+    long lagNanos = cluster.reported.gossipNanos();
+    return nowNanos - steadySinceNanos >= lagNanos
+        || nowNanos - waitingSinceNanos >= LAGS_MAX * lagNanos;
   }
 
-  /** A present overload goes first, and any move would add to it. */
+  /** A present overload goes first. A move would add to it, as to a surge that has just begun. */
   private boolean isDue(ProjectedCluster cluster) {
-    return expected && isSteady(cluster) && !state.needsRelief(cluster.report(state.self));
+    return expected
+        && isSteady(cluster)
+        && !state.needsRelief(cluster.report(state.self))
+        && !state.outlook.hasRiseBegunWithin(PRICE_LAG)
+        && !reliefs.movedLoadWithin(LEVEL_LAG, cluster);
   }
 
   /** The moves for the nearest surge that has any. */
@@ -137,9 +159,30 @@ final class SurgeRelief {
             .momentOf(cluster.queuedBytes() + (double) largest * state.policy.batchMax()));
   }
 
+  /**
+   * What events add on the shared segments that a peer leads, priced like this node's own. A busy
+   * node measures far less for a command than an idle one, and would otherwise attract more.
+   */
+  private double announcedRise(ReliefView view, NodeId peer, int moment) {
+    double ownCores = 0;
+    double ownFactors = 0;
+    double peerFactors = 0;
+    for (SegmentView<NodeId> segment : view.smoothed().segments()) {
+      double more = state.outlook.factor(segment.segment(), moment) - 1;
+      if (more > RISE_MIN && segment.primary().equals(peer)) {
+        peerFactors += more;
+      } else if (more > RISE_MIN && segment.primary().equals(state.self)) {
+        Outlook load = state.outlook.of(segment.segment(), /* asBackup= */ false);
+        ownCores += load.mean(moment, 0) - load.mean(0, 0);
+        ownFactors += more;
+      }
+    }
+    return ownFactors > 0 ? ownCores * peerFactors / ownFactors : 0;
+  }
+
   private ReliefView view(MoveConstraints allowed, int moment, OverloadRisk risk) {
     ProjectedCluster cluster = allowed.cluster();
-    ReliefView view = new ReliefView(state, allowed, /* mayGather= */ false);
+    ReliefView view = new ReliefView(state, allowed, /* pressing= */ false);
     long rivals =
         view.smoothed().nodes().stream()
             .filter(
@@ -149,11 +192,13 @@ final class SurgeRelief {
             .count();
     for (NodeView<NodeId> node : view.smoothed().nodes()) {
       boolean busy = state.needsRelief(cluster.report(node.id()));
+      Outlook reported = cluster.ofNode(node.id());
+      double announced = node.id().equals(state.self) ? 0 : announcedRise(view, node.id(), moment);
       view.add(
           node,
-          cluster.ofNode(node.id()).mean(moment, 0),
+          Math.max(reported.mean(moment, 0), reported.mean(0, 0) + announced),
           node.capacity().cpu(),
-          busy ? 0 : TARGET_MAX * risk.utilisation(),
+          busy || node.id().equals(state.self) ? 0 : TARGET_MAX * risk.utilisation(),
           rivals);
     }
     for (SegmentView<NodeId> segment : view.smoothed().segments()) {

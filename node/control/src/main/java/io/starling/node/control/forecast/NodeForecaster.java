@@ -56,6 +56,8 @@ public final class NodeForecaster implements Expectations {
   private final TreeMap<Integer, List<KnownEvent>> currentEvents = new TreeMap<>();
   private long currentEdition;
   private long eventsReadMillis;
+  private boolean paused;
+  private long unpausedMillis;
   private boolean round;
   private long reckonedWith;
   private long roundBeganMillis;
@@ -79,6 +81,14 @@ public final class NodeForecaster implements Expectations {
   }
 
   /**
+   * Stops or resumes fitting. Known forecasts stay, and announced events still count in {@link
+   * #predict}. A pause puts fits off by at most one interval.
+   */
+  public void pause(boolean pause) {
+    paused = pause;
+  }
+
+  /**
    * Goes on looking; about once a second.
    *
    * @param led segments that this node is the primary of
@@ -88,7 +98,9 @@ public final class NodeForecaster implements Expectations {
     forgetOutdatedEvents(nowMillis);
     firstRunMillis = Math.min(firstRunMillis, nowMillis);
     boolean starts = nowMillis - firstRunMillis < settings.interval().toMillis() / SHARE_TO_START;
-    if (moments.isEmpty() || starts) {
+    unpausedMillis = paused ? unpausedMillis : nowMillis;
+    boolean waits = paused && nowMillis - unpausedMillis < settings.interval().toMillis();
+    if (moments.isEmpty() || starts || waits) {
       return;
     }
     segments.keySet().removeAll(histories.takePastLearned()); // They are judged anew.
@@ -187,7 +199,7 @@ public final class NodeForecaster implements Expectations {
    * @return false if there is nothing to learn
    */
   public boolean train() {
-    return network.train();
+    return !paused && network.train();
   }
 
   /**

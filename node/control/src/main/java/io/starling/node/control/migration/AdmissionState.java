@@ -1,5 +1,8 @@
 package io.starling.node.control.migration;
 
+import io.starling.storage.id.NodeId;
+import java.util.List;
+
 /**
  * The local state that decides whether a node accepts a migration offer.
  *
@@ -7,5 +10,12 @@ package io.starling.node.control.migration;
  * @param busy whether the node has reached its load threshold
  * @param reserveBytesMax limit on the total of reservations; a single replica may exceed it
  * @param freeBytes disk space available to inbound replicas
+ * @param saturated the nodes at which requests wait
  */
-public record AdmissionState(boolean leaving, boolean busy, long reserveBytesMax, long freeBytes) {}
+public record AdmissionState(
+    boolean leaving, boolean busy, long reserveBytesMax, long freeBytes, List<NodeId> saturated) {
+  /** Of a node that knows of no saturated one. */
+  public AdmissionState(boolean leaving, boolean busy, long reserveBytesMax, long freeBytes) {
+    this(leaving, busy, reserveBytesMax, freeBytes, List.of());
+  }
+}

@@ -70,7 +70,11 @@ final class InboundReservations {
     return offer.kind() == MoveKind.BALANCE ? whyNoLoad(from, admission, nowNanos) : null;
   }
 
-  /** Load comes from one source at a time, and what has come must be felt before more does. */
+  /**
+   * Load comes from one source at a time, and what has come must be felt before more does.
+   * Saturated sources do not wait for each other: each plans with only its part of this node's
+   * room.
+   */
   private @Nullable DeclineReason whyNoLoad(NodeId from, AdmissionState admission, long nowNanos) {
     if (admission.busy()) {
       return DeclineReason.BUSY;
@@ -81,7 +85,8 @@ final class InboundReservations {
     boolean ofAnother =
         grants.values().stream()
             .anyMatch(grant -> grant.isForBalance() && !grant.source.equals(from));
-    if (settlingForAnother || ofAnother || under >= settings.batchIn()) {
+    boolean waits = (settlingForAnother || ofAnother) && !admission.saturated().contains(from);
+    if (waits || under >= settings.batchIn()) {
       return DeclineReason.NOT_CAUGHT_UP;
     }
     return null;

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param fillsOut copies that a source fills at a time, and as many of those that fill a node
  * @param movesOut copies that a source moves for other reasons at a time
  * @param fillsIn copies for which a target grants room at a time
- * @param batchIn copies of one source that a target takes at a time to spread load
+ * @param batchIn copies that a target takes at a time to spread load
  */
 public record MigrationSettings(
     Duration grantLife,

@@ -148,7 +148,9 @@ final class Deadlines {
         backgroundCores.lowest(
             node, Math.clamp(load.used().cpu() - load.movable().cpu(), 0, load.movable().cpu()));
     double forecast = PeakForecast.secondsUntilOverload(load, background, threshold);
-    double seconds = forecast > 0 ? forecast : reliefSeconds;
+    // Requests that wait already lose less by a short, intense copy than by a long one.
+    double seconds =
+        load.isSaturated() ? reliefSeconds / 2 : (forecast > 0 ? forecast : reliefSeconds);
     return MoveDeadline.in(Cause.PEAK, peaks.lowest(node, nowSeconds + seconds) - nowSeconds);
   }
 }

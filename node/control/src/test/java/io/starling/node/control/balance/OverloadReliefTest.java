@@ -16,6 +16,7 @@ import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.migration.MoveView;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Node 1 becomes overloaded after various histories. It must find relief, or say why not. */
@@ -78,6 +79,33 @@ class OverloadReliefTest extends BalancerFixture {
                         "too slow"),
                     nowMillis * 1_000_000,
                     nowMillis));
+  }
+
+  @Test
+  void nothingMovesToNodesThatAreAboutAsBusyWithPassingWork() {
+    run(30);
+    load(1, 0.9);
+    for (int node = 2; node <= 3; node++) {
+      load(node, 0.4);
+      world.backgroundCpu.put(id(node), 0.45 * CORES);
+    }
+    List<Integer> before = ledBy(1);
+    run(60);
+    assertEquals(before, ledBy(1));
+    world.backgroundCpu.clear();
+    assertRelievedWithin(60);
+  }
+
+  @Test
+  void aSmallerQuotaMovesNothingUntilThePeersCanHaveReportedTheirs() {
+    IntStream.rangeClosed(1, 3).forEach(node -> load(node, 0.3));
+    run(30);
+    List<Integer> before = ledBy(1);
+    world.ownCores = 1;
+    run(3);
+    assertEquals(before, ledBy(1));
+    run(10);
+    assertTrue(ledBy(1).size() < before.size());
   }
 
   @Test

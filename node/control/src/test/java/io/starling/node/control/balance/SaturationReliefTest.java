@@ -56,6 +56,29 @@ class SaturationReliefTest extends BalancerFixture {
   }
 
   @Test
+  void aSmallStepWaitsForThePeersNextReports() {
+    IntStream.of(4, 8).forEach(segment -> world.cores.put(segment, 0.45));
+    saturate(1);
+    decide(world);
+    assertEquals(Set.of(), leaving());
+    IntStream.of(4, 8).forEach(segment -> world.cores.put(segment, 0.0002));
+    decide(world);
+    assertEquals(8, leaving().size());
+  }
+
+  @Test
+  void aSmallStepIsSoonFollowedByTheRest() {
+    IntStream.of(4, 8).forEach(segment -> world.cores.put(segment, 0.45));
+    saturate(1);
+    decide(world, 2);
+    int first = leaving().size();
+    IntStream.of(4, 8).forEach(segment -> world.cores.put(segment, 0.0002));
+    decide(world, 2);
+    assertTrue(first > 0 && first < 6, first + " roles");
+    assertEquals(8, leaving().size());
+  }
+
+  @Test
   void workThatIsOnItsWayIsNotShedAgain() {
     saturate(1);
     decide(world, 8);
@@ -115,6 +138,18 @@ class SaturationReliefTest extends BalancerFixture {
     saturate(1);
     decide(world, 2);
     assertEquals(Set.of(), leaving());
+  }
+
+  @Test
+  void copiesMoveIfRolesHelpLittleAndOnlyAsManyAsEndTheSaturation() {
+    world.nodes.add(id(4));
+    world.loopCounts.put(id(4), 4);
+    decide(world, 5);
+    world.backupShare = 0.75;
+    saturate(1);
+    decide(world, 4);
+    assertEquals(List.of(0L, 0L, 4L), List.of(sentTo(2), sentTo(3), sentTo(4)));
+    assertTrue(leaving().stream().allMatch(balancer::isUrgent));
   }
 
   @Test

@@ -92,6 +92,9 @@ final class World {
   /** The part of a segment's load that node 1 measures for a backup. Reports leave it out. */
   double backupShare;
 
+  /** Node 1's cores. */
+  double ownCores = CAPACITY.cpu();
+
   KeyShares keyShares = KeyShares.NONE;
 
   private long version = 1;
@@ -154,6 +157,12 @@ final class World {
                     .filter(node -> !behind.contains(node))
                     .toList()));
     return equal;
+  }
+
+  private Resources capacity(NodeId node) {
+    return node.equals(id(1))
+        ? new Resources(ownCores, CAPACITY.memory(), CAPACITY.disk(), CAPACITY.network())
+        : CAPACITY;
   }
 
   private double used(NodeId node) {
@@ -230,7 +239,7 @@ final class World {
             new Holdings(copies * 1000, copies, (int) roles, (int) copies, 0, 0),
             leaves.getOrDefault(node, NodeLifecycle.STAYS),
             new LoadReport(
-                    CAPACITY.withDiskIo(diskIoCapacity.getOrDefault(node, 0.0)),
+                    capacity(node).withDiskIo(diskIoCapacity.getOrDefault(node, 0.0)),
                     used,
                     movable,
                     lagMillis.getOrDefault(node, 0.0).floatValue(),
@@ -262,7 +271,7 @@ final class World {
           }
         });
     return new NodeLoad(
-        CAPACITY,
+        capacity(self),
         Resources.NONE,
         Resources.NONE,
         0,

@@ -93,6 +93,19 @@ class NodeForecasterTest {
   }
 
   @Test
+  void aPausePutsOffFitsForAnIntervalButNoEvent() {
+    remember(3, NodeForecasterTest::fromNineToTen);
+    announced.add(new KnownEvent("sale", NOW + 15_000, NOW + 2 * MINUTE, 40));
+    forecaster.run(NOW - 59 * MINUTE, TreeSet::new);
+    forecaster.pause(true);
+    forecaster.run(NOW - 50 * MINUTE, TreeSet::new);
+    assertEquals(AN_HOUR.nothing(), forecaster.of(3));
+    assertEquals(40, forecaster.predict(3, NOW).getFirst().persistence());
+    forecaster.run(NOW, TreeSet::new);
+    assertNotNull(forecaster.of(3).getFirst().demand());
+  }
+
+  @Test
   void anEventCountsOnANewNodeThatHasFittedNothing() {
     NodeForecaster fresh =
         new NodeForecaster(book, AN_HOUR, new SegmentRisks(), segment -> announced);

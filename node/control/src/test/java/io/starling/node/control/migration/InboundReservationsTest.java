@@ -97,6 +97,18 @@ class InboundReservationsTest {
   }
 
   @Test
+  void aSaturatedSourceDoesNotWaitForAnother() {
+    assertEquals(new Granted(1), balance(A, 1, 7));
+    Offer offer = new Offer(2, 8, 1, MoveKind.BALANCE, 10);
+    assertEquals(
+        new Declined(2, DeclineReason.BUSY),
+        inbound.offered(B, offer, new AdmissionState(false, true, 1000, 1000, List.of(B)), now));
+    assertEquals(
+        new Granted(2),
+        inbound.offered(B, offer, new AdmissionState(false, false, 1000, 1000, List.of(B)), now));
+  }
+
+  @Test
   void aBatchOfLoadHasABound() {
     for (int segment = 0; segment < MigrationSettings.DEFAULT.batchIn(); segment++) {
       assertEquals(new Granted(segment), balance(A, segment, segment));
