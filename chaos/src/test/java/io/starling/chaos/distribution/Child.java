@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /** A process whose output goes to a file. */
 record Child(Process process, Path log) implements AutoCloseable {
   static final boolean AS_ROOT = new UnixSystem().getUid() == 0;
-  static final Duration TIMEOUT = Duration.ofMinutes(2);
+  /** Creating the start-up cache takes a minute, and longer beside other tests. */
+  static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   /** Starts a command in a directory, which also takes its log. */
   static Child start(Path directory, List<String> command) throws IOException {

@@ -159,27 +159,6 @@ final class SurgeRelief {
             .momentOf(cluster.queuedBytes() + (double) largest * state.policy.batchMax()));
   }
 
-  /**
-   * What events add on the shared segments that a peer leads, priced like this node's own. A busy
-   * node measures far less for a command than an idle one, and would otherwise attract more.
-   */
-  private double announcedRise(ReliefView view, NodeId peer, int moment) {
-    double ownCores = 0;
-    double ownFactors = 0;
-    double peerFactors = 0;
-    for (SegmentView<NodeId> segment : view.smoothed().segments()) {
-      double more = state.outlook.factor(segment.segment(), moment) - 1;
-      if (more > RISE_MIN && segment.primary().equals(peer)) {
-        peerFactors += more;
-      } else if (more > RISE_MIN && segment.primary().equals(state.self)) {
-        Outlook load = state.outlook.of(segment.segment(), /* asBackup= */ false);
-        ownCores += load.mean(moment, 0) - load.mean(0, 0);
-        ownFactors += more;
-      }
-    }
-    return ownFactors > 0 ? ownCores * peerFactors / ownFactors : 0;
-  }
-
   private ReliefView view(MoveConstraints allowed, int moment, OverloadRisk risk) {
     ProjectedCluster cluster = allowed.cluster();
     ReliefView view = new ReliefView(state, allowed, /* pressing= */ false);
@@ -192,11 +171,9 @@ final class SurgeRelief {
             .count();
     for (NodeView<NodeId> node : view.smoothed().nodes()) {
       boolean busy = state.needsRelief(cluster.report(node.id()));
-      Outlook reported = cluster.ofNode(node.id());
-      double announced = node.id().equals(state.self) ? 0 : announcedRise(view, node.id(), moment);
       view.add(
           node,
-          Math.max(reported.mean(moment, 0), reported.mean(0, 0) + announced),
+          cluster.ofNode(node.id()).mean(moment, 0),
           node.capacity().cpu(),
           busy || node.id().equals(state.self) ? 0 : TARGET_MAX * risk.utilisation(),
           rivals);

@@ -152,14 +152,6 @@ public final class OutlookTracker {
     return segment == null ? Outlook.ZERO : sum(List.of(segment), asBackup);
   }
 
-  /**
-   * By how much a segment's forecast multiplies its present load; moment 1 is the first horizon.
-   */
-  public double factor(int number, int moment) {
-    Segment segment = find(number);
-    return segment == null ? 1 : segment.prediction(moment - 1).persistence();
-  }
-
   /** Whether a forecast rise of a tenth of the CPU capacity has become due within this time. */
   public boolean hasRiseBegunWithin(Duration time) {
     double cores = 0;
