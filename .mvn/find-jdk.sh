@@ -138,7 +138,7 @@ choose_jvm_options() {
 }
 
 # A cache holds the classes that one run has loaded and linked (JEP 514), and its profiles (JEP 515). From those the
-# compiler knows of handovers and overload, so a node's first ones discard no compiled code.
+# compiler knows of handovers and overload, so a node's first ones discard little compiled code.
 supports_cache() { [ "$jdk_feature" -ge 25 ]; }
 
 create_cache() {
