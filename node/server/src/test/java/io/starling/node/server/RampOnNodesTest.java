@@ -37,6 +37,9 @@ class RampOnNodesTest {
    */
   private static final int MOVES_AT = 20;
 
+  /** A segment with over 1,000 requests a second moves without a ramp, and a turn has six. */
+  private static final long TURN_MILLIS = 15;
+
   private static final int MOVING = 0;
   private static final int KEYS = 30;
   private static final int LOOK_EVERY = 10;
@@ -163,6 +166,7 @@ class RampOnNodesTest {
         assertEquals("value-" + turn, client.get(key));
       }
       assertEquals("value-" + turn, read(source, key));
+      Thread.sleep(TURN_MILLIS);
       if (turn % LOOK_EVERY == 0) {
         status = nodes.get(0).await(seen -> true);
       }
