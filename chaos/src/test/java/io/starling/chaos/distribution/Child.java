@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** A process whose output goes to a file. */
 record Child(Process process, Path log) implements AutoCloseable {
   static final boolean AS_ROOT = new UnixSystem().getUid() == 0;
+
   /** Creating the start-up cache takes a minute, and longer beside other tests. */
   static final Duration TIMEOUT = Duration.ofMinutes(4);
 
