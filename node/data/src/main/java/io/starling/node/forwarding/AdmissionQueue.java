@@ -42,6 +42,11 @@ public final class AdmissionQueue {
   /** Measured work after which a turn admits nothing more: about 10 ms. */
   static final long TURN_WORK_UNITS = Limits.WORK_UNITS_MAX / 20;
 
+  /**
+   * The same in time: code that is not compiled yet, within a CPU quota, is a hundred times slower.
+   */
+  static final long TURN_NANOS = 25_000_000;
+
   private static final int RECENT_EDITS_MAX = 4;
 
   /** The rest of the event loop. */
@@ -86,6 +91,8 @@ public final class AdmissionQueue {
   /** Each turn pays off one turn's worth, so a long request is followed by several idle turns. */
   private long workUnits;
 
+  private boolean charged;
+  private long firstChargeNanos;
   private long inFlightBytes;
 
   private boolean turnScheduled;
@@ -134,8 +141,14 @@ public final class AdmissionQueue {
   }
 
   /** Counts the work of an evaluated request, which for a script cannot be known beforehand. */
-  public void charge(long units) {
+  public void charge(long units, long nowNanos) {
     workUnits += units;
+    if (!charged) {
+      charged = true;
+      firstChargeNanos = nowNanos;
+    } else if (nowNanos - firstChargeNanos >= TURN_NANOS) {
+      workUnits = Math.max(workUnits, TURN_WORK_UNITS);
+    }
     scheduleTurn();
   }
 
@@ -271,6 +284,7 @@ public final class AdmissionQueue {
   /** Renews the budget and admits delayed requests; a connection that was served goes last. */
   public void nextTurn(Now now) {
     turnScheduled = false;
+    charged = false;
     turnBytes = 0;
     workUnits = Math.max(0, workUnits - TURN_WORK_UNITS);
     inFlightContended = false;

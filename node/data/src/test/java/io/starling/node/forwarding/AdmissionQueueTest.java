@@ -218,7 +218,7 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
 
   @Test
   void aLongRequestIsFollowedByIdleTurns() {
-    queue.charge(20 * AdmissionQueue.TURN_WORK_UNITS);
+    queue.charge(20 * AdmissionQueue.TURN_WORK_UNITS, 0);
     assertTrue(queue.isOverrun());
     offer(request(1, "get small"));
     turns(19);
@@ -226,6 +226,19 @@ class AdmissionQueueTest implements AdmissionQueue.Loop {
     turns(1);
     assertEquals(List.of(1L), connectionsServed());
     assertFalse(queue.isOverrun());
+  }
+
+  @Test
+  void littleWorkThatTakesLongEndsTheTurnToo() {
+    queue.charge(1_000, 0);
+    queue.charge(1_000, AdmissionQueue.TURN_NANOS / 2);
+    assertTrue(queue.admitsAtOnce(null, 1));
+    queue.charge(1_000, 40 * AdmissionQueue.TURN_NANOS);
+    assertFalse(queue.admitsAtOnce(null, 1));
+    assertFalse(queue.isOverrun());
+    turns(1);
+    queue.charge(1_000, 41 * AdmissionQueue.TURN_NANOS);
+    assertTrue(queue.admitsAtOnce(null, 1));
   }
 
   @Test

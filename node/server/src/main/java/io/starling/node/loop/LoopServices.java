@@ -135,7 +135,7 @@ final class LoopServices extends NodeCommandServices {
     scriptStatistics.flush();
     deadline.requestEnded();
     if (units >= REPORTED_UNITS_MIN && admission != null) {
-      admission.charge(units);
+      admission.charge(units, clock.monotonicNanos());
     }
   }
 
