@@ -121,13 +121,15 @@ choose_jvm_options() {
       # A request passes some dozen methods, and the optimising compiler would compile each again into all that call it:
       # for minutes after a start, where processors are few. So it calls what is large, or compiled already.
       options="$options -XX:FreqInlineSize=120 -XX:InlineSmallCode=500"
-      # It leaves out the control plane, which runs once a second. That would be compiled in bursts of half a second for many
+      # It leaves out the control plane and the loops' timers. They would be compiled in bursts of up to a second for many
       # minutes, each taking half of a small CPU quota from the requests. The quick compiler takes over at a node limit.
       options="$options -XX:CompileCommand=quiet"
-      for classes in node.control. node.scaling. node.events. node.load.LoadTracker \
-        forecast.shed. forecast.growth. forecast.history. forecast.anomaly.; do
+      for classes in node.control. node.scaling. node.events. node.history. node.load.LoadTracker node.load.Segment \
+        node.shard.SnapshotCache node.shard.SegmentSnapshot node.wire.Lease \
+        gossip.status. forecast.shed. forecast.growth. forecast.history. forecast.anomaly. forecast.calendar.; do
         options="$options -XX:CompileCommand=MaxNodeLimit,io.starling.$classes*::*,1"
       done
+      options="$options -XX:CompileCommand=MaxNodeLimit,io.starling.*::tick,1"
       # No full collection, which can outlast a lease, to free compiled code, unless the code cache is nearly full.
       options="$options -XX:SweeperThreshold=100"
       # Large requests enlarge the heap. A young generation that grew with it would take a good part of a lease to copy.

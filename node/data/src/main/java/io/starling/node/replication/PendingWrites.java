@@ -68,14 +68,13 @@ final class PendingWrites {
       return;
     }
     unindexed = null;
-    switch (pending.write()) {
-      case Write.Put put -> {
-        for (KeyedEntry entry : put.entries()) {
-          uncommittedByKey.put(entry.key(), pending);
-        }
+    // Not a switch, which is linked at its first use: that would discard the compiled write path.
+    if (pending.write() instanceof Write.Put put) {
+      for (KeyedEntry entry : put.entries()) {
+        uncommittedByKey.put(entry.key(), pending);
       }
-      case Write.Floor floor -> uncommittedFloor = pending;
-      case Write.Purge purge -> {}
+    } else if (pending.write() instanceof Write.Floor) {
+      uncommittedFloor = pending;
     }
   }
 

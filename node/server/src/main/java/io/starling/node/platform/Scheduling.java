@@ -7,6 +7,9 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Scheduling {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduling.class);
-  private static final Path THREADS = Path.of("/proc/self/task");
+  static final Path THREADS = Path.of("/proc/self/task");
 
   /** The first 15 letters of a thread's name are what the kernel has of it. */
   private static final String COMPILER = "C2 CompilerThre";
@@ -35,6 +38,8 @@ public final class Scheduling {
 
   /** One thread sees to the loops of all nodes of a process. */
   private static final AtomicBoolean FOLLOWED = new AtomicBoolean();
+
+  private static final AtomicBoolean SHARED = new AtomicBoolean();
 
   private static final int CALLER = 0;
   private static final int PRIO_PROCESS = 0;
@@ -51,6 +56,12 @@ public final class Scheduling {
 
     /** See sched_setscheduler(2). */
     int sched_setscheduler(int who, int policy, int[] priority);
+
+    /** See sched_getaffinity(2). */
+    int sched_getaffinity(int who, long bytes, long[] mask);
+
+    /** See sched_setaffinity(2). */
+    int sched_setaffinity(int who, long bytes, long[] mask);
   }
 
   private final LibC libc;
@@ -82,6 +93,21 @@ public final class Scheduling {
    */
   public void lowerCompiler() {
     forThreads(COMPILER, thread -> libc.setpriority(PRIO_PROCESS, thread, NICE));
+  }
+
+  /** Makes the compiler's low priority count within a small CPU quota: {@link QuotaAffinity}. */
+  public void shareQuota() {
+    List<Integer> compilers = new ArrayList<>();
+    List<Integer> loops = new ArrayList<>();
+    forThreads(COMPILER, compilers::add);
+    forThreads(Threads.LOOP, loops::add);
+    if (!compilers.isEmpty() && !loops.isEmpty() && !SHARED.getAndSet(true)) {
+      // Later compiler threads end when they are idle.
+      int compiler = Collections.min(compilers);
+      Threads.daemon("starling-quota")
+          .newThread(() -> QuotaAffinity.run(libc, compiler, loops.getFirst()))
+          .start();
+    }
   }
 
   /**

@@ -21,6 +21,7 @@ public final class NodeProcessLauncher {
     scheduling.ifPresent(Scheduling::lowerCompiler);
     Node node = Node.start(settings);
     scheduling.ifPresent(Scheduling::batchLoops);
+    scheduling.ifPresent(Scheduling::shareQuota);
     OldGarbage.watch(node.memory()::heldByLargeRequests, node::warnOfPause);
     node.rehearsal().start();
     return node;
