@@ -11,6 +11,7 @@ import io.starling.gossip.status.Growth;
 import io.starling.gossip.status.GrowthReport;
 import io.starling.gossip.status.LoadAhead;
 import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.PaceReport;
 import io.starling.gossip.status.Resources;
@@ -41,6 +42,24 @@ public record ClusterDemand(List<NodeReport> reports, boolean evicts) {
   ResourceVector load() {
     return ResourceVector.sum(
         reports.stream().map(report -> loadOf(report, report.load().movable())).toList());
+  }
+
+  /**
+   * The load, where a saturated loop counts as full however little it serves.
+   *
+   * @param usableShare of the CPU capacity, without lasting overhead
+   */
+  ResourceVector withWaiting(double usableShare) {
+    double cores = 0;
+    for (NodeReport report : reports) {
+      LoadReport load = report.load();
+      cores += load.movable().cpu();
+      for (LoopLoad loop : load.loops()) {
+        double unserved = loop.latest().saturated() ? Math.max(0, usableShare - loop.movable()) : 0;
+        cores += unserved * load.capacity().cpu() / load.loops().size();
+      }
+    }
+    return load().with(Resource.CPU, cores);
   }
 
   double requestsPerSecond() {

@@ -82,6 +82,7 @@ public final class ScaleAdvisor {
     wasStarting = members.starting();
     int size = members.live() + members.absent();
     ResourceVector capacity = usableCapacity(demand);
+    double cores = demand.meanCapacity().cpu();
     Duration lead = updateLead(demand);
     double leadSeconds = (double) lead.toSeconds();
     ScalingInput input =
@@ -89,7 +90,7 @@ public final class ScaleAdvisor {
             size,
             members.maintenance().size(),
             capacity,
-            recent.smooth(demand.load()),
+            recent.smooth(demand.withWaiting(cores > 0 ? capacity.cpu() / cores : 0)),
             demand.growthWithin(leadSeconds).times(1 / leadSeconds),
             demand.events(nowMillis));
     ScalingPlan plan = planner.plan(nowMillis, input);

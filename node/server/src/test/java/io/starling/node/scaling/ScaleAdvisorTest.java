@@ -13,7 +13,9 @@ import io.starling.gossip.status.Growth;
 import io.starling.gossip.status.GrowthReport;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.MoveDeadline;
 import io.starling.gossip.status.MovesReport;
 import io.starling.gossip.status.NodeLifecycle;
@@ -53,6 +55,7 @@ class ScaleAdvisorTest {
   private float requests;
   private MovesReport moves = MovesReport.NONE;
   private double diskCapacity = 100;
+  private List<LoopLoad> loops = List.of();
   private Growth growth = Growth.NONE;
   private ScalingReport scaling = ScalingReport.NONE;
 
@@ -64,6 +67,7 @@ class ScaleAdvisorTest {
                 new Resources(cpu, memory, disk, 1),
                 0,
                 0)
+            .withLoops(loops)
             .withGrowth(new GrowthReport(growth, Growth.NONE));
     NodeReport report =
         new NodeReport(
@@ -97,6 +101,17 @@ class ScaleAdvisorTest {
     cpu = 0.95;
     assertEquals(3, after(5, ALL).wanted());
     assertEquals(5, settled());
+  }
+
+  @Test
+  void saturatedNodesNeedMoreHoweverLittleTheyServe() {
+    cpu = 0.5;
+    assertEquals(3, settled());
+    loops = List.of(new LoopLoad(0.6f, 0.5f, new LatestLoad(0.6f, 0.5f, true)));
+    assertEquals(3, after(5, ALL).wanted());
+    assertEquals(5, after(45, ALL).wanted());
+    backgroundCpu = 0.5;
+    assertEquals(5, after(300, ALL).needed());
   }
 
   @Test
