@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Searches the moves for one decision of {@link ShedRule#relieve}. */
 final class ReliefSearch<N extends Comparable<N>> {
   /** A node that is less than this share of the source's load below it is even with it. */
-  private static final double EVEN = 0.1;
+  private static final double EVEN = 0.07;
 
   /**
    * Roles must together take this share of the source's load. Fewer would delay its requests by
@@ -27,6 +27,9 @@ final class ReliefSearch<N extends Comparable<N>> {
    * would add more than it removes.
    */
   private static final double COPY_MIN = 0.05;
+
+  /** Whatever the busiest copy has. Load that is even over all segments has none that large. */
+  private static final double COPY_LEAST = 0.02;
 
   /** A segment with a larger share of the source's load would only take the overload along. */
   private static final double DOMINANT = 0.5;
@@ -111,7 +114,9 @@ final class ReliefSearch<N extends Comparable<N>> {
             .filter(each -> !negligible.contains(each.number()) && each.shareOfOwn() <= DOMINANT)
             .toList();
     double least =
-        roleOnly || useful.isEmpty() ? 0 : Math.min(COPY_MIN, useful.getFirst().shareOfOwn() / 3);
+        roleOnly || useful.isEmpty()
+            ? 0
+            : Math.clamp(useful.getFirst().shareOfOwn() / 3, COPY_LEAST, COPY_MIN);
     return useful.stream().filter(each -> each.shareOfOwn() >= least).toList();
   }
 

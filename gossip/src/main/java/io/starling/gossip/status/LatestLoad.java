@@ -3,7 +3,8 @@ package io.starling.gossip.status;
 /**
  * The load of one event loop in its last second, without smoothing.
  *
- * @param busy the share of the CPU that one loop can get, 0 to 1
+ * @param busy the share of the CPU that one loop can get, 0 to 1; also 1 if it has just become
+ *     full, or is backlogged by other work
  * @param work the requests of its segments, in cores at a fixed cost for each. Unlike CPU time, it
  *     is comparable between a busy node and an idle one, which pays for a wake-up with most
  *     requests.

@@ -10,9 +10,11 @@ import java.util.List;
  * @param hasShed whether it gave up segments because of load, so that having few is no reason to
  *     fill it
  * @param stall why it starts no move although it is overloaded; otherwise empty
+ * @param workPrice the cores at which its forecasts price one core of {@link LatestLoad#work}; 0 if
+ *     unknown
  */
 public record LoadOutlook(
-    List<Estimate> estimates, boolean backedOff, boolean hasShed, String stall) {
+    List<Estimate> estimates, boolean backedOff, boolean hasShed, String stall, float workPrice) {
   public static final LoadOutlook NONE = new LoadOutlook(List.of(), false, false);
 
   public static final int ESTIMATES_MAX = 8;
@@ -21,15 +23,16 @@ public record LoadOutlook(
     if (estimates.size() > ESTIMATES_MAX) {
       throw new IllegalArgumentException("too many load estimates: " + estimates.size());
     }
+    Amount.require("price of work", workPrice);
     estimates = List.copyOf(estimates);
   }
 
   public LoadOutlook(List<Estimate> estimates, boolean backedOff, boolean hasShed) {
-    this(estimates, backedOff, hasShed, "");
+    this(estimates, backedOff, hasShed, "", 0);
   }
 
   public LoadOutlook withStall(String reason) {
-    return new LoadOutlook(estimates, backedOff, hasShed, reason);
+    return new LoadOutlook(estimates, backedOff, hasShed, reason, workPrice);
   }
 
   /** Means and standard deviations at a horizon, in the units of {@link Resources}. */

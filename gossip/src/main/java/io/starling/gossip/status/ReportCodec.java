@@ -57,6 +57,7 @@ final class ReportCodec {
         .addAllEstimates(
             report.load().outlook().estimates().stream().map(ReportCodec::encode).toList())
         .setStall(report.load().outlook().stall())
+        .setWorkPrice(report.load().outlook().workPrice())
         .setHasShed(report.load().outlook().hasShed())
         .setBackedOff(report.load().outlook().backedOff())
         .setReserveBytes(report.reserve().bytes())
@@ -110,7 +111,8 @@ final class ReportCodec {
                 wire.getEstimatesList().stream().map(ReportCodec::decode).toList(),
                 wire.getBackedOff(),
                 wire.getHasShed(),
-                bounded(wire.getStall())),
+                bounded(wire.getStall()),
+                wire.getWorkPrice()),
             wire.getLoopsList().stream().map(ReportCodec::decodeLoop).toList()),
         new Reserve(wire.getReserveBytes(), wire.getReserveUsedBytes()),
         moves(wire),

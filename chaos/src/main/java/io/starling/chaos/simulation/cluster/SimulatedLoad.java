@@ -122,7 +122,8 @@ final class SimulatedLoad {
                 shard.roundTripNanos(),
                 Collections.emptySortedMap(),
                 0,
-                backlogged)),
+                backlogged,
+                LoopMeasure.Change.NONE)),
         latencyCounts.clone(),
         /* commands= */ 0);
   }

@@ -15,7 +15,6 @@ import io.starling.node.control.balance.Peer;
 import io.starling.node.control.balance.PlacementLog;
 import io.starling.node.control.balance.Preview;
 import io.starling.node.control.capacity.GrowthMonitor;
-import io.starling.node.control.capacity.SpaceSample;
 import io.starling.node.control.learned.LearnedValues;
 import io.starling.node.control.migration.AdmissionState;
 import io.starling.node.control.migration.CopySenders;
@@ -32,7 +31,7 @@ import io.starling.node.control.progress.MigrationTracker;
 import io.starling.node.control.progress.MoveSurvey;
 import io.starling.node.control.scaling.ScalingReporter;
 import io.starling.node.load.HotSegments;
-import io.starling.node.replication.protocol.MoveProgress;
+import io.starling.node.load.LoopMeasure;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.node.replication.protocol.TargetConfiguration;
@@ -53,6 +52,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Controller {
   private static final Duration MEASURE_INTERVAL = Duration.ofSeconds(1);
+
+  /** Loops that report one after the other share a round. */
+  private static final Duration URGENT_INTERVAL = Duration.ofMillis(150);
 
   /** A round visits every segment, and a join of many segments also lasts many rounds. */
   private static final int FREQUENT_ROUNDS_SEGMENTS_MAX = 1024;
@@ -157,13 +159,16 @@ public final class Controller {
   }
 
   /**
-   * Whether a tick at this time measures, which it does once a second and when requests begin to
-   * wait.
+   * Whether a tick at this time measures, which it does once a second, when requests begin to wait
+   * and when the load jumps.
    */
   public boolean isDue(Now now) {
-    return measuredAt == null
-        || now.monotonicNanos() - measuredAt.monotonicNanos() >= MEASURE_INTERVAL.toNanos()
-        || input.hasUnreadBacklog();
+    if (measuredAt == null) {
+      return true;
+    }
+    long nanos = now.monotonicNanos() - measuredAt.monotonicNanos();
+    return nanos >= MEASURE_INTERVAL.toNanos()
+        || (nanos >= URGENT_INTERVAL.toNanos() && input.hasUrgentMeasure());
   }
 
   /** Checks whether the cluster is idle. If so, a tick that is not due does nothing. */
@@ -203,7 +208,11 @@ public final class Controller {
 
   private void measure() {
     measuredAt = now;
-    load.measure(input.sampleLoad(now));
+    LoadSample sample = input.sampleLoad(now);
+    load.measure(sample);
+    if (sample.loops().stream().anyMatch(loop -> loop.change() == LoopMeasure.Change.DROP)) {
+      balancer.outlook().loadDropped();
+    }
     health.measure(input.sampleHealth(load, now), input.pastFailures(now));
   }
 
@@ -214,7 +223,7 @@ public final class Controller {
     if (idleness.shouldPlan()) {
       load.forecast(now);
       if (!settings.forecaster().distance().isZero()) {
-        growth.observe(spaceSample(), now);
+        growth.observe(InputViews.space(input, load), now);
       }
       load.estimate(balancer.outlook(), now);
     } else {
@@ -223,18 +232,6 @@ public final class Controller {
     }
     maintenance.run(balancer, now);
     health.forecast(input.statuses(), balancer.isPaused(), now);
-  }
-
-  private SpaceSample spaceSample() {
-    return new SpaceSample(
-        input.segments().stream()
-            .filter(SegmentSnapshot::member)
-            .map(SpaceSample.Copy::of)
-            .toList(),
-        input.memoryLimit(),
-        (long) load.load().used().disk(),
-        input.reservedBytes(),
-        input.writableDiskBytes());
   }
 
   private void publish() {
@@ -276,7 +273,7 @@ public final class Controller {
                 wanted.replace(segment, request);
               }
             });
-    mover.observe(progress(segments), nanos);
+    mover.observe(InputViews.progress(segments), nanos);
     mover.want(wanted, staying::contains);
     mover.tick(admission(), nanos);
     migrations.look(
@@ -433,17 +430,6 @@ public final class Controller {
         !input.memoryLimit().evicts() || balancer.policy().balanceOn() == BalanceOn.MEMORY,
         mover.arriving(),
         growth::ofSegment);
-  }
-
-  private static SortedMap<Integer, MoveProgress> progress(List<SegmentSnapshot> segments) {
-    TreeMap<Integer, MoveProgress> progress = new TreeMap<>();
-    for (SegmentSnapshot segment : segments) {
-      MoveProgress move = segment.move();
-      if (move != null) {
-        progress.put(segment.configuration().segment(), move);
-      }
-    }
-    return progress;
   }
 
   private final class MoverOutput implements Mover.Output {

@@ -49,8 +49,8 @@ public interface ControllerInput {
   /** The size of the copies that this node holds without being a member. */
   long reservedBytes();
 
-  /** Whether a loop has become backlogged since the last sample. */
-  default boolean hasUnreadBacklog() {
+  /** Whether a loop has become backlogged, or its load has jumped, since the last sample. */
+  default boolean hasUrgentMeasure() {
     return false;
   }
 

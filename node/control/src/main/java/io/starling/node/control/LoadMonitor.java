@@ -103,6 +103,7 @@ public final class LoadMonitor {
         load().segments(),
         segment -> forecastOf(segment, now.wallMillis()),
         now.monotonicNanos());
+    outlook.setUntilEvent(forecaster.untilNextEvent(now.wallMillis()).orElse(null));
   }
 
   private SegmentForecast forecastOf(int segment, long wallMillis) {

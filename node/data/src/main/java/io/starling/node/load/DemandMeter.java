@@ -112,6 +112,11 @@ public final class DemandMeter {
     return bytes;
   }
 
+  /** The commands and appends so far. */
+  public long requests() {
+    return reads + writes + appends;
+  }
+
   /** How long writes have waited for a majority so far, all together. */
   public long commitNanos() {
     return commitNanos;

@@ -263,7 +263,7 @@ public final class LoadTracker {
       }
       for (SegmentMeasure measure : now.segments()) {
         held.add(measure.segment());
-        Demand demand = take(measure, seconds, now.atMillis());
+        Demand demand = take(measure, seconds, now);
         units += WorkCost.units(demand);
         untimedCores -= demand.extra().cores();
         written += demand.bytesWritten();
@@ -285,7 +285,7 @@ public final class LoadTracker {
     series.keySet().retainAll(held);
   }
 
-  private Demand take(SegmentMeasure measure, double seconds, long atMillis) {
+  private Demand take(SegmentMeasure measure, double seconds, LoopMeasure loop) {
     SegmentSeries known = series.get(measure.segment());
     if (known == null || !known.isContinuedBy(measure)) {
       series.put(measure.segment(), new SegmentSeries(measure));
@@ -295,10 +295,13 @@ public final class LoadTracker {
     if (seconds <= 0) {
       return Demand.NONE;
     }
+    if (loop.change() == LoopMeasure.Change.DROP) {
+      known.restartRecent();
+    }
     SegmentMeasure before = known.last();
     Demand between = known.take(measure, seconds);
     double worked = seconds * cost.recordedCores(between);
-    observer.observed(new ObservedSegment(before, measure, worked, seconds, atMillis));
+    observer.observed(new ObservedSegment(before, measure, worked, seconds, loop.atMillis()));
     return between;
   }
 

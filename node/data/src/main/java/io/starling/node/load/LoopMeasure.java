@@ -23,6 +23,7 @@ import java.util.SortedMap;
  *     among their segments, wherever those are
  * @param pacedNanos time so far in which requests waited for its work budget
  * @param backlogged whether it has lately had work nearly all the time
+ * @param change why it was taken early, other than for a backlog
  */
 public record LoopMeasure(
     long atNanos,
@@ -36,12 +37,27 @@ public record LoopMeasure(
     SortedMap<NodeId, Long> roundTripNanos,
     SortedMap<Integer, Long> coordinatedNanos,
     long pacedNanos,
-    boolean backlogged) {
+    boolean backlogged,
+    Change change) {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** A sudden change of the load, which the average since the last measure hides. */
+  public enum Change {
+    NONE,
+    /** A calm loop has become full. It may be about to report a backlog. */
+    RISE,
+    /** A steady load has ended, so that earlier measures no longer count. */
+    DROP
+  }
 
   /** Whether a turn was later than the limit, or the next measure is overdue by as much. */
   public boolean showsStall(Duration limit, long nowNanos) {
     return Math.max(lateNanos, nowNanos - atNanos - INTERVAL.toNanos()) > limit.toNanos();
+  }
+
+  /** Whether the balancer should have this measure at once, given the one that it has. */
+  public boolean isUrgentAfter(LoopMeasure known) {
+    return (backlogged && !known.backlogged) || (change != Change.NONE && atNanos != known.atNanos);
   }
 
   /** Of a loop that has coordinated no transaction and paced no request. */
@@ -67,6 +83,7 @@ public record LoopMeasure(
         roundTripNanos,
         Collections.emptySortedMap(),
         0,
-        /* backlogged= */ false);
+        /* backlogged= */ false,
+        Change.NONE);
   }
 }

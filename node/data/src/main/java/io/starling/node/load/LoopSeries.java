@@ -87,9 +87,12 @@ final class LoopSeries {
         last.backlogged()
             && used >= SATURATED_BUSY_MIN * capacityCores
             && 2 * latestSegmentCores >= used;
+    // Whatever keeps such a loop from its requests, it has no room for more.
+    boolean full = last.change() == LoopMeasure.Change.RISE || (last.backlogged() && !saturated);
+    double latestBusy = full ? 1 : Math.min(1, used / capacityCores);
     return new LoopLoad(
         (float) busy,
         (float) Math.clamp(segmentCores / capacityCores, 0, busy),
-        new LatestLoad((float) Math.min(1, used / capacityCores), (float) latestWork, saturated));
+        new LatestLoad((float) latestBusy, (float) latestWork, saturated));
   }
 }

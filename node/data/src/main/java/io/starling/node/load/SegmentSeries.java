@@ -11,6 +11,7 @@ import java.util.List;
 final class SegmentSeries {
   private SegmentMeasure last;
   private double age;
+  private double recentAge;
   private double coordinatedSeconds;
   private long pacedNanos;
   private Demand latest = Demand.NONE;
@@ -42,6 +43,11 @@ final class SegmentSeries {
     pacedNanos += nanos;
   }
 
+  /** The recent demand begins anew with the next measure. */
+  void restartRecent() {
+    recentAge = 0;
+  }
+
   /**
    * Adds a measure.
    *
@@ -59,8 +65,9 @@ final class SegmentSeries {
     pacedNanos = 0;
     last = next;
     age += seconds;
+    recentAge += seconds;
     latest = between;
-    recent = recent.towards(between, Smoothing.SECONDS.share(seconds, age));
+    recent = recent.towards(between, Smoothing.SECONDS.share(seconds, recentAge));
     ofMinute = ofMinute.towards(between, Smoothing.MINUTE.share(seconds, age));
     return between;
   }

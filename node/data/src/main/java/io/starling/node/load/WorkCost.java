@@ -89,7 +89,7 @@ public final class WorkCost {
   }
 
   /** A demand at the typical cost, which is the same on all nodes. */
-  static SegmentWork work(Demand demand, boolean primary) {
+  public static SegmentWork work(Demand demand, boolean primary) {
     double here = units(demand) * NANOS_TYPICAL / 1e9 + demand.extra().cores();
     return new SegmentWork(
         here,

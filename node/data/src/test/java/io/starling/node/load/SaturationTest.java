@@ -6,6 +6,7 @@ import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.Resources;
 import io.starling.node.chains.ChainSummary;
+import io.starling.node.load.LoopMeasure.Change;
 import io.starling.node.metrics.LatencyBuckets;
 import io.starling.storage.id.FeatureLevel;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ final class SaturationTest {
   private double pausedShare;
   private double pacedShare;
   private boolean backlogged;
+  private Change lastChange = Change.NONE;
 
   private NodeLoad run(double cores, int loops, double loopCores, double otherCores) {
     CpuCapacity cpu = CpuCapacity.of(cores, cores, loops, FeatureLevel.LATEST);
@@ -78,7 +80,8 @@ final class SaturationTest {
         new TreeMap<>(),
         coordinated,
         (long) (nanos * pacedShare),
-        backlogged);
+        backlogged,
+        second == 60 ? lastChange : Change.NONE);
   }
 
   private void read(int segment, long perSecond, long evaluationNanos) {
@@ -118,6 +121,32 @@ final class SaturationTest {
     assertEquals(new CpuCapacity(16, 0), CpuCapacity.of(16, 2, 8, FeatureLevel.DATA_TYPES));
     assertEquals(new CpuCapacity(8, 8), CpuCapacity.of(16, 16, 8, FeatureLevel.ELASTIC));
     assertEquals(new CpuCapacity(2, 0), CpuCapacity.of(16, 2, 8, FeatureLevel.ELASTIC));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DROP, 1000", "NONE, 41118"})
+  void theRecentDemandBeginsAnewAfterADrop(Change change, double expected) {
+    lastChange = change;
+    counts.put(
+        0,
+        second ->
+            new DemandCount(Math.min(second, 59) * 49_000 + second * 1_000, 0, 0, 0, 0, 0, 0));
+    run(1, 1, 0.5, 0);
+    assertEquals(expected, use(0).demand().commands(), 1);
+  }
+
+  @Test
+  void aLoopThatHasJustBecomeFullReportsNoRoom() {
+    lastChange = Change.RISE;
+    read(0, 50_000, 0);
+    assertEquals(new LatestLoad(1, 0.4f, false), run(1, 1, 0.5, 0).loops().getFirst().latest());
+  }
+
+  @Test
+  void norDoesOneThatOtherWorkKeepsFromItsRequests() {
+    backlogged = true;
+    read(0, 50_000, 0);
+    assertEquals(new LatestLoad(1, 0.4f, false), run(1, 1, 0.2, 0.8).loops().getFirst().latest());
   }
 
   @Test

@@ -263,6 +263,16 @@ public final class ControlLoop {
     controller.startQueued(now());
   }
 
+  /** Ticks at once, for a measure that cannot wait. Called on an event loop. */
+  public void loadChanged() {
+    thread.execute(
+        () -> {
+          if (controller.isDue(now())) {
+            guarded(this::tick);
+          }
+        });
+  }
+
   /** Handles an event of a replica. Called on its event loop. */
   public void happened(ReplicaEvent event) {
     if (event instanceof ReplicaEvent.Adopted adopted) {

@@ -78,8 +78,8 @@ record LiveInput(
   }
 
   @Override
-  public boolean hasUnreadBacklog() {
-    return sensors.hasUnreadBacklog();
+  public boolean hasUrgentMeasure() {
+    return sensors.hasUrgentMeasure();
   }
 
   @Override

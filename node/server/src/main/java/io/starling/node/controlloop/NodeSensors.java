@@ -85,9 +85,9 @@ final class NodeSensors {
         size.cpu(), limit == 0 ? size.memory() : limit, size.disk(), size.network(), size.diskIo());
   }
 
-  boolean hasUnreadBacklog() {
+  boolean hasUrgentMeasure() {
     for (int loop = 0; loop < sampled.size(); loop++) {
-      if (!sampled.get(loop).backlogged() && node.loops().all().get(loop).measure().backlogged()) {
+      if (node.loops().all().get(loop).measure().isUrgentAfter(sampled.get(loop))) {
         return true;
       }
     }

@@ -13,6 +13,9 @@ final class BacklogDetector {
   /** Below 1, because a loop sleeps during garbage collections. */
   private static final double OCCUPIED_MIN = 0.85;
 
+  /** A loop that was less occupied before has had a sudden rise. */
+  private static final double CALM_MAX = 0.6;
+
   private static final int SAMPLES = 8;
 
   private final long[] atNanos = new long[SAMPLES];
@@ -21,6 +24,8 @@ final class BacklogDetector {
   private long pacedNanos;
   private long runnableNanos;
   private boolean backlogged;
+  private boolean rising;
+  private boolean risen;
 
   /**
    * Takes the totals so far, about five times a second.
@@ -42,7 +47,19 @@ final class BacklogDetector {
     runnableNanos = runnable;
     pacedNanos = paced;
     backlogged = isOccupied(index);
+    boolean wasRising = rising;
+    rising =
+        samples >= SAMPLES - 1 && share(2, 0) >= OCCUPIED_MIN && share(SAMPLES - 1, 3) < CALM_MAX;
+    risen = rising && !wasRising;
     samples++;
+  }
+
+  /** How occupied the loop was between two samples, counted back from the present one. */
+  private double share(int from, int to) {
+    int start = (int) ((samples - from) % SAMPLES);
+    int end = (int) ((samples - to) % SAMPLES);
+    return (occupiedNanos[end] - occupiedNanos[start])
+        / (double) Math.max(1, atNanos[end] - atNanos[start]);
   }
 
   private boolean isOccupied(int index) {
@@ -54,6 +71,14 @@ final class BacklogDetector {
       }
     }
     return false;
+  }
+
+  /**
+   * True for one sample, when a calm loop has been full for half of the window. Peers that the same
+   * load saturates then know it before they choose a target.
+   */
+  boolean hasRisen() {
+    return risen;
   }
 
   boolean isBacklogged() {

@@ -27,6 +27,9 @@ public record LoopContext(
   public interface TransitionListener {
     void happened(ReplicaEvent event);
 
+    /** A loop has a measure that should not wait for the controller's next tick. */
+    default void loadChanged() {}
+
     /** A loop has failed for a reason that nobody foresaw: the node must stop. */
     void failed(Throwable failure);
   }

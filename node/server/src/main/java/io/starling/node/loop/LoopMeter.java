@@ -6,6 +6,7 @@ import io.starling.node.chains.ChainSummary;
 import io.starling.node.forwarding.RequestDispatcher;
 import io.starling.node.load.EvaluationTimer;
 import io.starling.node.load.LoopMeasure;
+import io.starling.node.load.LoopMeasure.Change;
 import io.starling.node.load.SegmentMeasure;
 import io.starling.node.platform.RunQueueTime;
 import io.starling.node.replication.Replica;
@@ -26,12 +27,16 @@ final class LoopMeter {
   private final LateTicks lateTicks;
   private final ChainSampler chains;
   private final BacklogDetector backlog = new BacklogDetector();
+  private final DropDetector drop = new DropDetector();
   private final RunQueueTime runQueue = new RunQueueTime();
   private final long tickNanos;
+  private final Period second;
+  private ChainSummary chainSummary = ChainSummary.NONE;
   private long tickedAtNanos;
   private final AtomicLong lateSinceTaken = new AtomicLong();
   private long lateNanos;
   private long pacedNanos;
+  private Change change = Change.NONE;
   private volatile LoopMeasure measure;
 
   /**
@@ -45,6 +50,7 @@ final class LoopMeter {
     this.chains = chains;
     this.lateTicks = new LateTicks(loop);
     this.tickNanos = tickNanos;
+    this.second = new Period(1_000, nowNanos);
     this.tickedAtNanos = nowNanos;
     this.measure =
         new LoopMeasure(
@@ -80,15 +86,39 @@ final class LoopMeter {
     tickedAtNanos += nanos - tickNanos;
   }
 
-  /** Returns whether a backlog has begun since the last measure; five times a second. */
-  boolean findsNewBacklog(long nowNanos) {
+  /** Returns whether a backlog has begun or the load has jumped; five times a second. */
+  boolean findsChange(Shard shard, long nowNanos) {
+    ageSamples(shard, nowNanos);
     backlog.sample(nowNanos, processorNanos() + runQueue.read(), pacedNanos);
-    return backlog.isBacklogged() && !measure.backlogged();
+    long requests = 0;
+    for (Replica replica : shard.replicas()) {
+      requests += replica.demand().requests();
+    }
+    boolean dropped = drop.sample(nowNanos, requests);
+    if (backlog.isBacklogged()) {
+      // If it serves less, it has been stalled.
+      return !measure.backlogged();
+    }
+    change = backlog.hasRisen() ? Change.RISE : (dropped ? Change.DROP : Change.NONE);
+    return change != Change.NONE;
   }
 
-  /** Takes a measure. */
-  void take(Shard shard, RequestDispatcher dispatcher, Now now) {
-    shard.hotKeys().letSecondPass();
+  /** Once a second, however often measures are taken. */
+  private void ageSamples(Shard shard, long nowNanos) {
+    if (second.take(nowNanos)) {
+      shard.hotKeys().letSecondPass();
+      chainSummary = chains.endSecond();
+    }
+  }
+
+  /**
+   * Takes a measure.
+   *
+   * @param urgent is run if the balancer should have it at once
+   */
+  void take(Shard shard, RequestDispatcher dispatcher, Now now, Runnable urgent) {
+    LoopMeasure before = measure;
+    ageSamples(shard, now.monotonicNanos());
     int last = shard.replicas().stream().mapToInt(Replica::segment).max().orElse(-1);
     int[] waiting = dispatcher.outstandingBySegment(last + 1);
     List<SegmentMeasure> segments = new ArrayList<>();
@@ -119,12 +149,17 @@ final class LoopMeter {
             dispatcher.outstanding(),
             segments,
             shard.hotKeys().hottest(),
-            chains.endSecond(),
+            chainSummary,
             shard.roundTripNanos(),
             evaluations.coordinatedNanos(),
             pacedNanos,
-            backlog.isBacklogged());
+            backlog.isBacklogged(),
+            change);
+    change = Change.NONE;
     lateNanos = 0;
+    if (measure.isUrgentAfter(before)) {
+      urgent.run();
+    }
   }
 
   /** How late a tick was at most since the last call; for one other thread. */

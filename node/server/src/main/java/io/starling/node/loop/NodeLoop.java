@@ -376,12 +376,12 @@ public final class NodeLoop {
     bugs.run(() -> maintainStores(now));
     if (snapshotPeriod.take(now.monotonicNanos())) {
       bugs.run(this::tell);
-      if (meter.findsNewBacklog(now.monotonicNanos())) {
+      if (meter.findsChange(shard, now.monotonicNanos())) {
         measurePeriod.advanceTo(now.monotonicNanos());
       }
     }
     if (measurePeriod.take(now.monotonicNanos())) {
-      bugs.run(() -> meter.take(shard, dispatcher, now));
+      bugs.run(() -> meter.take(shard, dispatcher, now, context.listener()::loadChanged));
     }
     return shardTicks ? sleepIfIdle() : LoopTimer.TICK_NANOS;
   }

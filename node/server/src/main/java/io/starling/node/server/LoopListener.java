@@ -6,11 +6,17 @@ import io.starling.node.replication.protocol.ReplicaEvent;
 import java.util.function.Consumer;
 
 /** Passes on the transitions that event loops report, and halts the node if a loop fails. */
-record LoopListener(Consumer<ReplicaEvent> transitions, DataDisk disk, NodeExit exit)
+record LoopListener(
+    Consumer<ReplicaEvent> transitions, Runnable urgentMeasure, DataDisk disk, NodeExit exit)
     implements LoopContext.TransitionListener {
   @Override
   public void happened(ReplicaEvent event) {
     transitions.accept(event);
+  }
+
+  @Override
+  public void loadChanged() {
+    urgentMeasure.run();
   }
 
   @Override

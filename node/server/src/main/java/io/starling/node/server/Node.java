@@ -65,7 +65,7 @@ public final class Node implements RunningNode {
 
     admin.starting("opening segments");
     NodeSettings settings = given.inClusterOf(entry.facts().replicas(), entry.facts().levels());
-    LoopListener listener = new LoopListener(this::happened, disk, exit);
+    LoopListener listener = new LoopListener(this::happened, this::loadChanged, disk, exit);
     this.data = new DataPlane(settings, storage, entry, eventLoops, metrics, listener, random);
     Member self =
         WireSettings.member(
@@ -116,6 +116,10 @@ public final class Node implements RunningNode {
   /** The loops are created before the control plane, but get their replicas only after it. */
   private void happened(ReplicaEvent event) {
     control.loop().happened(event);
+  }
+
+  private void loadChanged() {
+    control.loop().loadChanged();
   }
 
   private void serveAdminApi() {

@@ -1,5 +1,6 @@
 package io.starling.node.loop;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,6 +30,18 @@ final class BacklogDetectorTest {
     assertFalse(after(3, 1, 0));
     assertTrue(after(1, 1, 0));
     assertFalse(after(1, 0.2, 0));
+  }
+
+  @Test
+  void aRiseFromCalmIsNoticedOnceAndBeforeTheBacklog() {
+    after(20, 0.2, 0);
+    for (int step = 1; step <= 8; step++) {
+      after(1, 1, 0);
+      assertEquals(step == 2, detector.hasRisen(), "step " + step);
+    }
+    after(20, 0.7, 0);
+    after(2, 1, 0);
+    assertFalse(detector.hasRisen());
   }
 
   @Test

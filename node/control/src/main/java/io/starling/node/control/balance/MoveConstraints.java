@@ -8,8 +8,13 @@ import io.starling.gossip.status.LoadReport;
 import io.starling.storage.id.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps moves for load from delaying or undoing what has a higher {@link Priority}. */
-record MoveConstraints(ProjectedCluster cluster, SegmentMemory memory, CapacityDecisions capacity)
+/**
+ * Keeps moves for load from delaying or undoing what has a higher {@link Priority}.
+ *
+ * @param copiesWait see {@link SurgeRelief#isBeginning}
+ */
+record MoveConstraints(
+    ProjectedCluster cluster, SegmentMemory memory, CapacityDecisions capacity, boolean copiesWait)
     implements MoveFilter<NodeId> {
   private static final double BUSY = 0.8;
   private static final double CLEARLY_LESS = 0.2;
@@ -22,7 +27,9 @@ record MoveConstraints(ProjectedCluster cluster, SegmentMemory memory, CapacityD
     if (isAboutAsBusy(move.to())) {
       return Verdict.TARGET_TOO_BUSY;
     }
-    return cluster.gathers(move) ? Verdict.DEFERRED : againstEffects(move);
+    return (copiesWait && move instanceof MoveCopy) || cluster.gathers(move)
+        ? Verdict.DEFERRED
+        : againstEffects(move);
   }
 
   /**

@@ -66,6 +66,11 @@ final class MovePlanner {
     for (int loop : saturation.dueLoops(cluster)) {
       saturation.choose(constraints(plan.cluster()), loop).ifPresent(plan::offer);
     }
+    // The other rules go by averages, which do not show a new hot spot yet.
+    if (saturation.isNew(cluster)) {
+      plan.offer(spreading.fillCandidates());
+      return plan;
+    }
     if (!plan.movesLoad()) {
       surge.choose(constraints(plan.cluster())).ifPresent(plan::offer);
     }
@@ -102,7 +107,7 @@ final class MovePlanner {
   }
 
   MoveConstraints constraints(ProjectedCluster cluster) {
-    return new MoveConstraints(cluster, state.memory, capacity);
+    return new MoveConstraints(cluster, state.memory, capacity, surge.isBeginning());
   }
 
   private void start(MovePlan plan, long nowNanos, long nowMillis) {

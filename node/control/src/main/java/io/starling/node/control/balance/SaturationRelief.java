@@ -50,6 +50,11 @@ final class SaturationRelief {
   /** Work that rises by this factor in a second starts a new saturation. */
   private static final double NEW_LOAD = 1.7;
 
+  /** A nearly full loop whose work has risen by this factor may be saturated a moment later. */
+  private static final double RISE = 1.2;
+
+  private static final double NEARLY_FULL = 0.6;
+
   /** Load is concentrated if the busier half of a loop's primaries has this share of their work. */
   private static final double CONCENTRATED = 0.75;
 
@@ -65,8 +70,17 @@ final class SaturationRelief {
   private final Reliefs reliefs;
   private @Nullable Long sinceNanos;
   private long lastNanos;
+
+  /** Unlike {@link #sinceNanos}, it stays when the work jumps. */
+  private @Nullable Long firstNanos;
+
   private double lastWork;
   private boolean reportsLag;
+  private boolean rising;
+  private long observedNanos;
+
+  /** Grows while the node is saturated, and shrinks while it is not. */
+  private long saturatedNanos;
 
   SaturationRelief(BalancerState state, Reliefs reliefs) {
     this.state = state;
@@ -78,11 +92,23 @@ final class SaturationRelief {
     LoadReport own = cluster.report(state.self);
     double work = own.loops().stream().mapToDouble(loop -> loop.latest().work()).sum();
     sinceNanos = work > NEW_LOAD * lastWork ? null : sinceNanos;
+    long elapsed = Math.clamp(nowNanos - observedNanos, 0, 2 * LASTING_NANOS);
+    observedNanos = nowNanos;
+    rising =
+        elapsed < LASTING_NANOS
+            && work > RISE * lastWork
+            && own.loops().stream().anyMatch(loop -> loop.latest().busy() > NEARLY_FULL);
+    saturatedNanos =
+        Math.clamp(
+            saturatedNanos + (own.isSaturated() ? elapsed : -2 * elapsed), 0, 2 * LASTING_NANOS);
     lastWork = work;
     if (!own.isSaturated()) {
       // A loop that waits for saturated members is not busy in every second.
       sinceNanos = nowNanos - lastNanos < LASTING_NANOS ? sinceNanos : null;
       return;
+    }
+    if (firstNanos == null || nowNanos - lastNanos >= LASTING_NANOS) {
+      firstNanos = nowNanos;
     }
     lastNanos = nowNanos;
     if (sinceNanos == null) {
@@ -91,6 +117,13 @@ final class SaturationRelief {
           reliefs.movedLoadWithin(REPORT_LAG, cluster)
               || state.outlook.hasRiseBegunWithin(REPORT_LAG);
     }
+  }
+
+  /** Whether a saturation may be beginning, or {@link #choose} may still be waiting for reports. */
+  boolean isNew(ProjectedCluster cluster) {
+    return cluster.report(state.self).isSaturated()
+        ? firstNanos != null && cluster.reported.nowNanos - firstNanos < LASTING_NANOS
+        : rising;
   }
 
   /** The saturated loops, unless the effect of the last relief is still unknown. */
@@ -119,7 +152,10 @@ final class SaturationRelief {
       return Optional.empty();
     }
     boolean copies =
-        lasting && !reliefs.movesCopies() && !reliefs.movedLoadWithin(COPY_WAIT, cluster);
+        lasting
+            && saturatedNanos >= LASTING_NANOS
+            && !reliefs.movesCopies()
+            && !reliefs.movedLoadWithin(COPY_WAIT, cluster);
     Decision<NodeId> decision = saturated.view().decide(copies);
     // The load may just have left the peers, whose next reports would allow a whole step.
     if (decision.moves().isEmpty()

@@ -6,11 +6,16 @@ import io.starling.forecast.shed.Outlook;
 import io.starling.forecast.shed.OverloadRisk;
 import io.starling.forecast.shed.Resource;
 import io.starling.forecast.shed.SegmentView;
+import io.starling.gossip.status.LatestLoad;
+import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.LoopLoad;
+import io.starling.node.control.outlook.ReportedOutlook;
 import io.starling.node.load.SegmentLoad;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shares a surge evenly with other nodes before it comes. A surge is a forecast jump of this node's
@@ -24,10 +29,19 @@ final class SurgeRelief {
   /** As a share of the node's capacity, and of the present load of a segment that is part of it. */
   private static final double RISE_MIN = 0.25;
 
-  /**
-   * A target must end below this share of the source's load. Nodes price a forecast differently.
-   */
+  /** A target must end below this share of the source's load, since forecasts are rough. */
   private static final double TARGET_MAX = 0.7;
+
+  /** Prices that differ by more are not those of equal work. */
+  private static final double PRICE_RATIO_MAX = 3;
+
+  /** The busy share of a loop that has room. */
+  private static final double CALM = 0.6;
+
+  /**
+   * After another node has become saturated, its relief and the compiling for it take this long.
+   */
+  private static final Duration RELIEF_TIME = Duration.ofSeconds(30);
 
   /** A forecast that changes by less is steady. */
   private static final double STEADY = 0.15;
@@ -41,12 +55,17 @@ final class SurgeRelief {
   /** For this long after a rise has begun, its commands are priced by the calm before it. */
   private static final Duration PRICE_LAG = Duration.ofSeconds(30);
 
+  /** A small copy, its handover and the compiling that they cause take up to this long. */
+  private static final Duration COPY_TIME = Duration.ofSeconds(20);
+
   private final BalancerState state;
   private final Reliefs reliefs;
   private boolean expected;
   private long waitingSinceNanos;
   private long steadySinceNanos;
   private double steadyUtilisation;
+  private long saturatedNodes;
+  private @Nullable Long saturationNanos;
 
   SurgeRelief(BalancerState state, Reliefs reliefs) {
     this.reliefs = reliefs;
@@ -65,6 +84,12 @@ final class SurgeRelief {
     boolean waits = expected && !state.needsRelief(cluster.report(state.self));
     waitingSinceNanos = waits ? waitingSinceNanos : nowNanos;
     expected = highest > 0;
+    long saturated =
+        cluster.input().statuses().stream()
+            .filter(each -> each.report().load().isSaturated())
+            .count();
+    saturationNanos = saturated > saturatedNodes ? Long.valueOf(nowNanos) : saturationNanos;
+    saturatedNodes = saturated;
     if (Math.abs(highest - steadyUtilisation) > STEADY * steadyUtilisation) {
       steadyUtilisation = highest;
       steadySinceNanos = nowNanos;
@@ -89,6 +114,15 @@ final class SurgeRelief {
    */
   boolean ownsForecast(ProjectedCluster cluster) {
     return (expected && (steadyUtilisation > 1 || !isSteady(cluster)))
+        || state.outlook.hasRiseBegunWithin(PRICE_LAG);
+  }
+
+  /**
+   * Whether a surge is about to begin, or just has. A copy would then add to its load, which is
+   * worth it only once requests wait.
+   */
+  boolean isBeginning() {
+    return (expected && state.outlook.beginsEventWithin(COPY_TIME))
         || state.outlook.hasRiseBegunWithin(PRICE_LAG);
   }
 
@@ -120,8 +154,10 @@ final class SurgeRelief {
       if (isSurge(cluster, risks, moment)) {
         boolean copies =
             risk.utilisation() > risk.threshold()
+                && !isBeginning()
                 && moment <= momentOfCopies(cluster)
-                && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster);
+                && !reliefs.movedLoadWithin(Reliefs.SETTLING, cluster)
+                && !isAnyReliefRecent(cluster);
         Decision<NodeId> even = view(allowed, moment, risk).decide(copies);
         Decision<NodeId> early =
             new Decision<>(
@@ -145,6 +181,12 @@ final class SurgeRelief {
     return Optional.empty();
   }
 
+  /** A node that has just become saturated is passing load to nodes that a copy would slow. */
+  private boolean isAnyReliefRecent(ProjectedCluster cluster) {
+    return saturationNanos != null
+        && cluster.reported.nowNanos - saturationNanos < RELIEF_TIME.toNanos();
+  }
+
   /**
    * Copies wait until the time of a batch requires them to start, since the forecast may change.
    */
@@ -159,6 +201,32 @@ final class SurgeRelief {
             .momentOf(cluster.queuedBytes() + (double) largest * state.policy.batchMax()));
   }
 
+  /**
+   * A node's cores, with the rise that it has reported at this node's prices. Equal nodes learn
+   * marginal costs that differ twofold, depending on how busy they have been.
+   */
+  private double forecast(ProjectedCluster cluster, NodeId node, int moment) {
+    double cores = cluster.ofNode(node).mean(moment, 0);
+    double ownPrice = state.outlook.workPrice();
+    double itsPrice = cluster.report(node).outlook().workPrice();
+    if (node.equals(state.self) || ownPrice <= 0 || itsPrice <= 0) {
+      return cores;
+    }
+    Outlook reported = ReportedOutlook.decode(cluster.report(node), state.horizons);
+    double rise = Math.max(0, reported.mean(moment, 0) - reported.mean(0, 0));
+    return cores
+        + rise * (Math.clamp(ownPrice / itsPrice, 1 / PRICE_RATIO_MAX, PRICE_RATIO_MAX) - 1);
+  }
+
+  /** Its average stays over the threshold for some seconds after its load has ended. */
+  private boolean isStillOverloaded(LoadReport report) {
+    return state.needsRelief(report)
+        && (report.loops().isEmpty()
+            || report.loops().stream()
+                .map(LoopLoad::latest)
+                .anyMatch(latest -> latest.equals(LatestLoad.NONE) || latest.busy() > CALM));
+  }
+
   private ReliefView view(MoveConstraints allowed, int moment, OverloadRisk risk) {
     ProjectedCluster cluster = allowed.cluster();
     ReliefView view = new ReliefView(state, allowed, /* pressing= */ false);
@@ -166,14 +234,14 @@ final class SurgeRelief {
         view.smoothed().nodes().stream()
             .filter(
                 node ->
-                    cluster.ofNode(node.id()).mean(moment, 0)
+                    forecast(cluster, node.id(), moment)
                         >= (1 - STEADY) * risk.utilisation() * node.capacity().cpu())
             .count();
     for (NodeView<NodeId> node : view.smoothed().nodes()) {
-      boolean busy = state.needsRelief(cluster.report(node.id()));
+      boolean busy = isStillOverloaded(cluster.report(node.id()));
       view.add(
           node,
-          cluster.ofNode(node.id()).mean(moment, 0),
+          forecast(cluster, node.id(), moment),
           node.capacity().cpu(),
           busy || node.id().equals(state.self) ? 0 : TARGET_MAX * risk.utilisation(),
           rivals);

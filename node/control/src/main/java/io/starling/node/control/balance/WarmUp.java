@@ -1,5 +1,6 @@
 package io.starling.node.control.balance;
 
+import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
@@ -16,6 +17,7 @@ import java.util.List;
  * COLD -> WARM:  it has been there for a while, has ended its scratch load, and its loops have
  *                come in time for some seconds
  * WARM -> WARM:  with each further calm while it may have twice as many; none more while it is late
+ *                or has no CPU time left
  * any  -> COLD:  it has started again, or ails: well again, it gets its roles back step by step
  * </pre>
  *
@@ -28,6 +30,9 @@ final class WarmUp {
   private static final double LATE_MILLIS = 50;
 
   private static final double LATER_THAN_OTHERS = 1.5;
+
+  /** Of a node's CPU capacity. */
+  private static final double FULL = 0.95;
 
   /** Commands a second of all nodes below which nobody is disturbed. */
   private static final double COMMANDS_MIN = 20;
@@ -102,13 +107,20 @@ final class WarmUp {
     if (report.warming()) {
       return before;
     }
-    boolean late = report.load().loopLagMillis() > lateMillis;
+    boolean late =
+        report.load().loopLagMillis() > lateMillis
+            || (before.doublings > 0 && isFull(report.load()));
     long calm = nowNanos + calmNanos;
     boolean isDue = nowNanos - before.nextNanos >= 0;
     if (before.doublings > DOUBLINGS_MAX || (late ? before.nextNanos - calm > 0 : !isDue)) {
       return before;
     }
     return new Runner(before.incarnation, calm, before.doublings + (late ? 0 : 1));
+  }
+
+  /** Its compilers would then take half of the CPU time that further roles need. */
+  private static boolean isFull(LoadReport load) {
+    return load.used().cpu() > FULL * load.capacity().cpu();
   }
 
   /** How many primary roles a node may be given, those that it has included. */

@@ -14,8 +14,10 @@ import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.load.Demand;
 import io.starling.node.load.Expectations;
 import io.starling.node.load.ExpectedDemand;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -247,6 +249,16 @@ public final class NodeForecaster implements Expectations {
         .mapToDouble(each -> each.persistence() * present + each.offset())
         .max()
         .orElse(0);
+  }
+
+  /** The time until the next announced event on a segment that was predicted; empty if none. */
+  public Optional<Duration> untilNextEvent(long nowMillis) {
+    return currentEvents.values().stream()
+        .flatMap(List::stream)
+        .map(event -> event.fromMillis() - nowMillis)
+        .filter(millis -> millis >= 0)
+        .min(Long::compare)
+        .map(Duration::ofMillis);
   }
 
   /** The demand of one of a segment's typical commands per second. */

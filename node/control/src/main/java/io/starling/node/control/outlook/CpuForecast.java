@@ -15,6 +15,7 @@ final class CpuForecast {
   /** The level at the marginal cost, averaged as the level is, since costs change with the load. */
   private double marginalLevel;
 
+  private double workLevel;
   private double marginalShare = 1;
   private double level;
   private double held;
@@ -22,7 +23,8 @@ final class CpuForecast {
   private double holdSeconds;
 
   /** Takes a measurement that has just entered the level with this weight. */
-  void average(SegmentLevel series, double share, double weight) {
+  void average(SegmentLevel series, double share, double work, double weight) {
+    workLevel += weight * (work - workLevel);
     marginalLevel += weight * (series.latest * share - marginalLevel);
     marginalShare = share;
     level = series.level;
@@ -40,6 +42,14 @@ final class CpuForecast {
             0,
             (prediction.persistence() - 1) * present * share
                 + marginal(price) * prediction.offset());
+  }
+
+  double marginalLevel() {
+    return marginalLevel;
+  }
+
+  double workLevel() {
+    return workLevel;
   }
 
   double marginal(double price) {

@@ -9,6 +9,7 @@ import io.starling.gossip.status.Resources;
 import io.starling.node.control.learned.LearnedValues;
 import io.starling.node.load.SegmentLoad;
 import io.starling.node.load.SegmentUse;
+import io.starling.node.load.WorkCost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,9 @@ public final class OutlookTracker {
   /** Below this utilisation, noise is compared with it instead of the level. */
   private static final double IDLE = 0.2;
 
+  /** In cores; about ten reads a second. Less work has no meaningful price. */
+  private static final double WORK_MIN = 1e-4;
+
   private static final int CPU = 0;
 
   private final List<Duration> horizons;
@@ -50,6 +54,8 @@ public final class OutlookTracker {
   private Outlook total = Outlook.ZERO;
   private boolean backedOff;
   private boolean hasShed;
+  private boolean dropped;
+  private @Nullable Duration untilEvent;
   private long updatedNanos;
   private double untilCheckpoint;
 
@@ -113,7 +119,8 @@ public final class OutlookTracker {
     this.updatedNanos = nowNanos;
     this.capacity = capacity;
     retain(loads);
-    boolean shifted = detectShift(loads, seconds);
+    boolean shifted = detectShift(loads, seconds) || (dropped && !backedOff);
+    dropped = false;
     double window = backedOff ? BACKED_OFF_WINDOW_SECONDS : WINDOW_SECONDS;
     for (int i = 0; i < loads.size(); i++) {
       Segment segment = segments.get(i);
@@ -126,7 +133,8 @@ public final class OutlookTracker {
       for (int rate = 0; rate < RATES; rate++) {
         segment.rates[rate].average(amount(asBackup, rate), weight, varianceWeight);
       }
-      segment.cpu.average(segment.rates[CPU], segment.forecast.marginalShare(), weight);
+      double work = WorkCost.work(loads.get(i).recent().demand(), segment.primary).here();
+      segment.cpu.average(segment.rates[CPU], segment.forecast.marginalShare(), work, weight);
       segment.cpu.hold(
           segment.mean(0, CPU, /* asBackup= */ false),
           segment.mean(0, CPU, /* asBackup= */ true),
@@ -139,6 +147,11 @@ public final class OutlookTracker {
     }
     calibrate();
     total = sum(segments, /* asBackup= */ false);
+  }
+
+  /** A steady load has ended: the levels begin anew with the next measurement. */
+  public void loadDropped() {
+    dropped = true;
   }
 
   /** The movable load of this node. */
@@ -159,6 +172,15 @@ public final class OutlookTracker {
       cores += segment.cpu.dueWithin((double) time.toSeconds());
     }
     return cores > 0.1 * capacity.cpu();
+  }
+
+  /** Sets the time until the next announced event; null if there is none. */
+  public void setUntilEvent(@Nullable Duration untilEvent) {
+    this.untilEvent = untilEvent;
+  }
+
+  public boolean beginsEventWithin(Duration time) {
+    return untilEvent != null && untilEvent.compareTo(time) <= 0;
   }
 
   /** Whether the last measurement had this segment in this role. */
@@ -233,7 +255,19 @@ public final class OutlookTracker {
 
   /** The total, for gossip. */
   public LoadOutlook report() {
-    return new LoadOutlook(ReportedOutlook.encode(total, horizons), backedOff, hasShed);
+    return new LoadOutlook(
+        ReportedOutlook.encode(total, horizons), backedOff, hasShed, "", (float) workPrice());
+  }
+
+  /** See {@link LoadOutlook#workPrice}. */
+  public double workPrice() {
+    double cores = 0;
+    double work = 0;
+    for (Segment segment : segments) {
+      cores += segment.cpu.marginalLevel();
+      work += segment.cpu.workLevel();
+    }
+    return work > WORK_MIN ? cores / work : 0;
   }
 
   private @Nullable Segment find(int number) {

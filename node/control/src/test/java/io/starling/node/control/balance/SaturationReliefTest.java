@@ -67,6 +67,18 @@ class SaturationReliefTest extends BalancerFixture {
   }
 
   @Test
+  void noOtherRuleMovesLoadWhileANewSaturationWaitsForReports() {
+    IntStream.of(4, 8).forEach(segment -> world.cores.put(segment, 0.45));
+    balancer.pause(true, nowMillis);
+    IntStream.range(0, 144).forEach(i -> world.cores.put(3 * i, i % 4 == 0 ? 0.0002 : 0.03));
+    decide(world, 40);
+    balancer.pause(false, nowMillis);
+    saturate(1);
+    decide(world);
+    assertEquals(Set.of(), leaving());
+  }
+
+  @Test
   void aSmallStepIsSoonFollowedByTheRest() {
     IntStream.of(4, 8).forEach(segment -> world.cores.put(segment, 0.45));
     saturate(1);

@@ -60,6 +60,14 @@ class WarmUpTest {
   }
 
   @Test
+  void isGivenNoMoreWhileItsCompilersTakeAllOfItsCpu() {
+    world.backgroundCpu.put(id(4), 4.0);
+    assertEquals(1, rolesAfter(60));
+    world.backgroundCpu.put(id(4), 3.0);
+    assertEquals(3, rolesAfter(2));
+  }
+
+  @Test
   void getsNoRoleUntilItsScratchLoadHasEnded() {
     List<NodeStatus> warming =
         world.around().statuses().stream()

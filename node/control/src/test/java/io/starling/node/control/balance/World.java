@@ -7,6 +7,7 @@ import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
 import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoadAhead;
+import io.starling.gossip.status.LoadOutlook;
 import io.starling.gossip.status.LoadReport;
 import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.MovesReport;
@@ -94,6 +95,9 @@ final class World {
 
   /** Node 1's cores. */
   double ownCores = CAPACITY.cpu();
+
+  /** What a node takes further work to cost, where that differs from node 1. */
+  final TreeMap<NodeId, Float> workPrices = new TreeMap<>();
 
   KeyShares keyShares = KeyShares.NONE;
 
@@ -228,7 +232,8 @@ final class World {
     Resources used =
         new Resources(
             used(node) + backgroundCpu.getOrDefault(node, 0.0), memoryUsed + bytes, bytes, 0, io);
-    float more = (float) (usedInAnHour(node) - used(node));
+    float price = workPrices.getOrDefault(node, 1f);
+    float more = price * (float) (usedInAnHour(node) - used(node));
     return new NodeStatus(
         node,
         new Stamp(1, version),
@@ -245,6 +250,7 @@ final class World {
                     lagMillis.getOrDefault(node, 0.0).floatValue(),
                     p99Millis.getOrDefault(node, 0.0).floatValue(),
                     List.of(new LoadAhead(3600, more, 0, more, 0, moreIo, moreIo)))
+                .withOutlook(new LoadOutlook(List.of(), false, false, "", price))
                 .withLoops(loops(node)),
             new Reserve(1_000_000, 0),
             MovesReport.NONE,
@@ -282,6 +288,9 @@ final class World {
   }
 
   private static SegmentUse use(Resources here, Resources asBackup, double io) {
-    return new SegmentUse(Demand.NONE, here.withDiskIo(io), asBackup.withDiskIo(io));
+    return new SegmentUse(
+        new Demand(here.cpu() / 8e-6, 0, 0, 0, 0, 0, 0),
+        here.withDiskIo(io),
+        asBackup.withDiskIo(io));
   }
 }

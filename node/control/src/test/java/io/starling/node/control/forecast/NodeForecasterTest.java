@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.calendar.KnownEvent;
 import io.starling.forecast.calendar.SeenEffect;
@@ -114,6 +115,8 @@ class NodeForecasterTest {
     assertEquals(
         List.of(40.0, 1.0, 1.0),
         fresh.predict(3, NOW).stream().map(Prediction::persistence).toList());
+    assertEquals(15, fresh.untilNextEvent(NOW).orElseThrow().toSeconds());
+    assertTrue(fresh.untilNextEvent(NOW + MINUTE).isEmpty());
   }
 
   /** It begins before the next round would. */
