@@ -17,8 +17,14 @@ import java.util.stream.IntStream;
 final class CopyRun {
   static final int NODES = 5;
 
-  /** Five nodes serve less than 5/3 of what three do, since their batches are smaller. */
-  static final double OVERLOAD = 1.05;
+  /** Only three nodes use their whole quota, and the client has less to do than for reads. */
+  static final double CORES = 1.75;
+
+  /**
+   * The capacity is measured with full batches, so reaching it is already slow. Five nodes serve
+   * far less than 5/3 of it.
+   */
+  static final double OVERLOAD = 1.0;
 
   /** At the usual interval, wake-ups alone would take the two further nodes' share of the CPU. */
   static final Duration INTERVAL = Duration.ofMillis(25);
@@ -53,6 +59,8 @@ final class CopyRun {
       ClosedLoop.fill(bulk);
       // On all keys the same rate would cost far more, since writes are batched by segment.
       List<SegmentReport> spread = cluster.placement().spreadOverAllNodes(segments.size());
+      // Otherwise only the nodes of the hot spot would have compiled the code for large batches.
+      int unused = cluster.overload(spread, WRITE_PERCENT, WARM_UP_SECONDS);
       Controls controls =
           Controls.play(cluster, Phase.COPYING + "-", segments, spread, WRITE_PERCENT);
       HotSpotRates rates = controls.rates();

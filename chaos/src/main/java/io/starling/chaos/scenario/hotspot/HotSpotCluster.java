@@ -95,11 +95,16 @@ final class HotSpotCluster {
   /** Applies the quota, and measures what the primaries of these segments can serve of them. */
   int measureCapacity(List<SegmentReport> segments, int writePercent) throws IOException {
     nodes.setQuota(settings.quotaCores());
+    return overload(segments, writePercent, CAPACITY_SECONDS);
+  }
+
+  /** Sends as much as the primaries of these segments can serve, and returns that rate. */
+  int overload(List<SegmentReport> segments, int writePercent, int seconds) throws IOException {
     int[] keys = keysOf(segments);
     Traffic traffic =
         new Traffic(second -> 0, writePercent / 100.0, random -> keys[random.nextInt(keys.length)]);
     int primaries = (int) segments.stream().map(SegmentReport::primary).distinct().count();
-    return ClosedLoop.capacity(client, traffic, primaries, CAPACITY_SECONDS);
+    return ClosedLoop.capacity(client, traffic, primaries, seconds);
   }
 
   HotSpotRates ratesFor(int capacity, int writePercent) {

@@ -48,8 +48,13 @@ public final class HotSpotCommand extends ScenarioCommand {
   @Option(
       names = "--cores",
       paramLabel = "N",
-      description = "CPU quota of a cluster's nodes together, 0.5 to 4. Default: ${DEFAULT-VALUE}.")
-  private double cores = 1.4;
+      description =
+          "CPU quota of a cluster's nodes together, 0.5 to 4. Default: "
+              + RoleRun.CORES
+              + ", and "
+              + CopyRun.CORES
+              + " in the phase copying.")
+  private @Nullable Double cores;
 
   @Option(
       names = "--overload",
@@ -83,7 +88,7 @@ public final class HotSpotCommand extends ScenarioCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException, CommandFailedException {
-    require(cores >= 0.5 && cores <= 4, "--cores must be from 0.5 to 4");
+    require(cores == null || (cores >= 0.5 && cores <= 4), "--cores must be from 0.5 to 4");
     require(overload == null || (overload >= 1 && overload <= 4), "--overload must be from 1 to 4");
     require(
         segmentMegabytes >= 1 && segmentMegabytes <= 500, "--segment-size must be from 1 to 500");
@@ -105,20 +110,24 @@ public final class HotSpotCommand extends ScenarioCommand {
     List<ClusterReport> clusters = new ArrayList<>();
     if (!chosen.equals(EnumSet.of(Phase.COPYING))) {
       Run roles = cluster -> new RoleRun(cluster).run(chosen);
-      var settings = settings(RoleRun.NODES, RoleRun.OVERLOAD, OpenLoop.INTERVAL);
+      var settings = settings(RoleRun.NODES, RoleRun.CORES, RoleRun.OVERLOAD, OpenLoop.INTERVAL);
       clusters.add(run(directory.resolve("roles"), RoleRun.NODES, settings, roles));
     }
     if (chosen.contains(Phase.COPYING)) {
       Run copies = cluster -> new CopyRun(cluster, segmentMegabytes).run();
-      var settings = settings(CopyRun.NODES, CopyRun.OVERLOAD, CopyRun.INTERVAL);
+      var settings = settings(CopyRun.NODES, CopyRun.CORES, CopyRun.OVERLOAD, CopyRun.INTERVAL);
       clusters.add(run(directory.resolve("copies"), CopyRun.NODES, settings, copies));
     }
     return HotSpotReport.of(clusters);
   }
 
-  private HotSpotCluster.Settings settings(int count, double defaultOverload, Duration interval) {
+  private HotSpotCluster.Settings settings(
+      int count, double defaultCores, double defaultOverload, Duration interval) {
     return new HotSpotCluster.Settings(
-        cores / count, Objects.requireNonNullElse(overload, defaultOverload), interval, progress());
+        Objects.requireNonNullElse(cores, defaultCores) / count,
+        Objects.requireNonNullElse(overload, defaultOverload),
+        interval,
+        progress());
   }
 
   private ClusterReport run(Path directory, int count, HotSpotCluster.Settings settings, Run run)

@@ -13,13 +13,16 @@ import io.starling.storage.id.HashSlot;
 public record HotSpotRates(int capacity, int base, int hot, int writePercent) {
   private static final double BASE_SHARE = 0.05;
 
+  /** Writes to all keys are not batched: at the usual share they would take a third of a quota. */
+  private static final double BASE_SHARE_OF_WRITES = 0.005;
+
   /**
    * @param overload the hot rate as a multiple of the capacity
    */
   static HotSpotRates of(int capacity, double overload, int writePercent) {
     return new HotSpotRates(
         capacity,
-        (int) Math.ceil(BASE_SHARE * capacity),
+        (int) Math.ceil((writePercent > 50 ? BASE_SHARE_OF_WRITES : BASE_SHARE) * capacity),
         (int) Math.ceil(overload * capacity),
         writePercent);
   }

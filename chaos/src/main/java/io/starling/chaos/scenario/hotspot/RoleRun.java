@@ -16,6 +16,7 @@ import java.util.Set;
  */
 final class RoleRun {
   static final int NODES = 4;
+  static final double CORES = 1.4;
   static final double OVERLOAD = 1.25;
 
   private static final int HOT_SEGMENTS = 18;

@@ -2,11 +2,13 @@ package io.starling.chaos.scenario.scaling;
 
 import io.starling.chaos.harness.traffic.ClosedLoop;
 import io.starling.chaos.harness.traffic.OpenLoop;
+import io.starling.chaos.harness.traffic.SecondReport;
 import io.starling.chaos.harness.traffic.Traffic;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Finds a peak rate that overloads the static cluster on this machine. It uses a cluster of its
@@ -17,7 +19,11 @@ final class PeakRate {
   private static final double OVERLOAD = 1.2;
 
   private static final int WARM_UP_SECONDS = 25;
-  private static final int CAPACITY_SECONDS = 30;
+  private static final int CAPACITY_SECONDS = 20;
+  private static final int RAMP_SECONDS = 35;
+
+  /** The ramp ends at this multiple of the rate that the nodes serve with a backlog. */
+  private static final double RAMP_END = 1.7;
 
   private PeakRate() {}
 
@@ -30,13 +36,36 @@ final class PeakRate {
       try (OpenLoop load = OpenLoop.start(cluster.client(), traffic)) {
         load.sleepUntil(WARM_UP_SECONDS);
       }
+      // The replayed nodes are minutes old at the peak, and have compiled far more.
+      int unused = withBacklog(cluster, traffic);
       cluster.nodes().setQuota(settings.quotaCores());
-      int capacity =
-          ClosedLoop.capacity(
-              cluster.client(), traffic, ReplayCluster.NODES_MAX - 1, CAPACITY_SECONDS);
-      int peakRate = (int) Math.ceil(OVERLOAD * capacity);
+      long capacity = withoutBacklog(cluster, traffic, withBacklog(cluster, traffic));
+      int peakRate = (int) Math.ceil(OVERLOAD * (double) capacity);
       progress.printf("They serve %,d requests/s. The peak will be %,d.%n", capacity, peakRate);
       return peakRate;
     }
+  }
+
+  private static int withBacklog(ReplayCluster cluster, Traffic traffic) throws IOException {
+    return ClosedLoop.capacity(
+        cluster.client(), traffic, ReplayCluster.NODES_MAX - 1, CAPACITY_SECONDS);
+  }
+
+  /** Nodes that keep up serve more than backlogged ones: the most in a second that is not slow. */
+  private static long withoutBacklog(ReplayCluster cluster, Traffic traffic, int least)
+      throws IOException, InterruptedException {
+    Traffic ramp =
+        new Traffic(
+            second -> least * (0.8 + (RAMP_END - 0.8) * second / RAMP_SECONDS),
+            traffic.writeShare(),
+            traffic.keys());
+    long most = least;
+    try (OpenLoop load = OpenLoop.start(cluster.client(), ramp)) {
+      for (int second = 0; second < RAMP_SECONDS; second++) {
+        SecondReport report = SecondReport.of(second, load.result(second), List.of());
+        most = report.slow() ? most : Math.max(most, report.answered());
+      }
+    }
+    return most;
   }
 }

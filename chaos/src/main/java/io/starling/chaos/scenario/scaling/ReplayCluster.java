@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Three nodes, a spare and their client. The settings are the defaults, except for times. */
 final class ReplayCluster implements AutoCloseable {
   static final int NODES_MAX = 4;
-  static final double WRITE_SHARE = 0.05;
+  static final double WRITE_SHARE = 0.15;
 
   private static final int VALUE_BYTES = 100;
 
