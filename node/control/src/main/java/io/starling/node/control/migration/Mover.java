@@ -126,7 +126,7 @@ public final class Mover {
   /** Lets time pass. */
   public void tick(AdmissionState own, long nowNanos) {
     standing = own;
-    probations.tick(nowNanos);
+    probations.tick(own, nowNanos);
     if (own.leaving()) {
       inbound.revoke();
     }

@@ -39,9 +39,19 @@ final class Probations {
     }
   }
 
-  /** Ends what is over. */
-  void tick(long nowNanos) {
-    running.values().removeIf(probation -> nowNanos - probation.untilNanos >= 0);
+  /** Ends what is over, or costs too much. */
+  void tick(AdmissionState own, long nowNanos) {
+    running.values().removeIf(each -> nowNanos - each.untilNanos >= 0 || burdens(each, own));
+  }
+
+  /**
+   * A kept copy gets every write, so the move relieves nobody yet. A fill is never rolled back, and
+   * therefore not worth adding to a busy node.
+   */
+  private boolean burdens(Probation probation, AdmissionState own) {
+    return own.saturated().contains(self)
+        || probation.departed.stream().anyMatch(own.saturated()::contains)
+        || (own.busy() && probation.view.kind() == MoveKind.SPREAD);
   }
 
   /** Who is to keep a copy of a segment that it is no member of, as far as it stays. */
