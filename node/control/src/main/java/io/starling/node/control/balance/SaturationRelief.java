@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shares the last second's work of a saturated event loop evenly with other nodes.
@@ -42,19 +41,6 @@ final class SaturationRelief {
   /** Its loop and its node must also have the CPU time, by their own measurements. */
   private static final double BUSY_MAX = 0.9;
 
-  /**
-   * After this time a saturation is no burst, and the peers' reports show whether they share it.
-   */
-  private static final long LASTING_NANOS = Duration.ofMillis(2_500).toNanos();
-
-  /** Work that rises by this factor in a second starts a new saturation. */
-  private static final double NEW_LOAD = 1.7;
-
-  /** A nearly full loop whose work has risen by this factor may be saturated a moment later. */
-  private static final double RISE = 1.2;
-
-  private static final double NEARLY_FULL = 0.6;
-
   /** Load is concentrated if the busier half of a loop's primaries has this share of their work. */
   private static final double CONCENTRATED = 0.75;
 
@@ -68,19 +54,8 @@ final class SaturationRelief {
 
   private final BalancerState state;
   private final Reliefs reliefs;
-  private @Nullable Long sinceNanos;
-  private long lastNanos;
-
-  /** Unlike {@link #sinceNanos}, it stays when the work jumps. */
-  private @Nullable Long firstNanos;
-
-  private double lastWork;
+  private final SaturationTracker tracker = new SaturationTracker();
   private boolean reportsLag;
-  private boolean rising;
-  private long observedNanos;
-
-  /** Grows while the node is saturated, and shrinks while it is not. */
-  private long saturatedNanos;
 
   SaturationRelief(BalancerState state, Reliefs reliefs) {
     this.state = state;
@@ -88,31 +63,10 @@ final class SaturationRelief {
   }
 
   void observe(ProjectedCluster cluster) {
-    long nowNanos = cluster.reported.nowNanos;
-    LoadReport own = cluster.report(state.self);
-    double work = own.loops().stream().mapToDouble(loop -> loop.latest().work()).sum();
-    sinceNanos = work > NEW_LOAD * lastWork ? null : sinceNanos;
-    long elapsed = Math.clamp(nowNanos - observedNanos, 0, 2 * LASTING_NANOS);
-    observedNanos = nowNanos;
-    rising =
-        elapsed < LASTING_NANOS
-            && work > RISE * lastWork
-            && own.loops().stream().anyMatch(loop -> loop.latest().busy() > NEARLY_FULL);
-    saturatedNanos =
-        Math.clamp(
-            saturatedNanos + (own.isSaturated() ? elapsed : -2 * elapsed), 0, 2 * LASTING_NANOS);
-    lastWork = work;
-    if (!own.isSaturated()) {
-      // A loop that waits for saturated members is not busy in every second.
-      sinceNanos = nowNanos - lastNanos < LASTING_NANOS ? sinceNanos : null;
-      return;
-    }
-    if (firstNanos == null || nowNanos - lastNanos >= LASTING_NANOS) {
-      firstNanos = nowNanos;
-    }
-    lastNanos = nowNanos;
-    if (sinceNanos == null) {
-      sinceNanos = nowNanos;
+    tracker.observe(
+        cluster.report(state.self).loops().stream().map(LoopLoad::latest).toList(),
+        cluster.reported.nowNanos);
+    if (tracker.hasJustBegun()) {
       reportsLag =
           reliefs.movedLoadWithin(REPORT_LAG, cluster)
               || state.outlook.hasRiseBegunWithin(REPORT_LAG);
@@ -120,10 +74,8 @@ final class SaturationRelief {
   }
 
   /** Whether a saturation may be beginning, or {@link #choose} may still be waiting for reports. */
-  boolean isNew(ProjectedCluster cluster) {
-    return cluster.report(state.self).isSaturated()
-        ? firstNanos != null && cluster.reported.nowNanos - firstNanos < LASTING_NANOS
-        : rising;
+  boolean isNew() {
+    return tracker.isNew();
   }
 
   /** The saturated loops, unless the effect of the last relief is still unknown. */
@@ -145,21 +97,19 @@ final class SaturationRelief {
 
   Optional<LoadDecisions.Choice> choose(MoveConstraints allowed, int loop) {
     ProjectedCluster cluster = allowed.cluster();
-    long lastedNanos = sinceNanos == null ? 0 : cluster.reported.nowNanos - sinceNanos;
-    boolean lasting = lastedNanos >= LASTING_NANOS;
+    boolean lasting = tracker.isLasting();
     Loop saturated = new Loop(allowed, loop, lasting);
-    if ((reportsLag && !lasting) || (!saturated.concentrated && lastedNanos == 0)) {
+    if ((reportsLag && !lasting) || (!saturated.concentrated && tracker.hasJustBegun())) {
       return Optional.empty();
     }
     boolean copies =
-        lasting
-            && saturatedNanos >= LASTING_NANOS
+        tracker.isSteady()
             && !reliefs.movesCopies()
             && !reliefs.movedLoadWithin(COPY_WAIT, cluster);
     Decision<NodeId> decision = saturated.view().decide(copies);
     // The load may just have left the peers, whose next reports would allow a whole step.
     if (decision.moves().isEmpty()
-        || (lastedNanos == 0 && Reliefs.isSmallStep(decision.moves(), cluster))) {
+        || (tracker.hasJustBegun() && Reliefs.isSmallStep(decision.moves(), cluster))) {
       return Optional.empty();
     }
     String where =

@@ -11,8 +11,10 @@ import io.starling.gossip.status.Growth;
 import io.starling.gossip.status.GrowthReport;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
+import io.starling.gossip.status.LatestLoad;
 import io.starling.gossip.status.LoadAhead;
 import io.starling.gossip.status.LoadReport;
+import io.starling.gossip.status.LoopLoad;
 import io.starling.gossip.status.MoveCause;
 import io.starling.gossip.status.MoveDeadline;
 import io.starling.gossip.status.MoveDeadline.Cause;
@@ -145,6 +147,13 @@ class MovePacerTest {
     runUntil(10);
     assertEquals(Cause.PEAK, pace().deadline().cause());
     assertEquals(25e6, rate, 2e6);
+  }
+
+  @Test
+  void aSaturatedNodeIsRelievedWithHalfOfTheCpu() {
+    departing(load(0.9).withLoops(List.of(new LoopLoad(1, 1, new LatestLoad(1, 1, true)))));
+    runUntil(10);
+    assertEquals(40e6, rate, 2e6);
   }
 
   @Test
