@@ -20,10 +20,11 @@ final class PeakRate {
 
   private static final int WARM_UP_SECONDS = 25;
   private static final int CAPACITY_SECONDS = 20;
-  private static final int RAMP_SECONDS = 35;
+  private static final int RAMP_SECONDS_MAX = 90;
+  private static final double RISE_PER_SECOND = 1.02;
 
-  /** The ramp ends at this multiple of the rate that the nodes serve with a backlog. */
-  private static final double RAMP_END = 1.7;
+  /** The ramp ends when requests have failed in this many seconds in a row. */
+  private static final int FAILING_SECONDS = 3;
 
   private PeakRate() {}
 
@@ -56,14 +57,16 @@ final class PeakRate {
       throws IOException, InterruptedException {
     Traffic ramp =
         new Traffic(
-            second -> least * (0.8 + (RAMP_END - 0.8) * second / RAMP_SECONDS),
+            second -> least * Math.pow(RISE_PER_SECOND, second),
             traffic.writeShare(),
             traffic.keys());
     long most = least;
     try (OpenLoop load = OpenLoop.start(cluster.client(), ramp)) {
-      for (int second = 0; second < RAMP_SECONDS; second++) {
+      int failing = 0;
+      for (int second = 0; second < RAMP_SECONDS_MAX && failing < FAILING_SECONDS; second++) {
         SecondReport report = SecondReport.of(second, load.result(second), List.of());
         most = report.slow() ? most : Math.max(most, report.answered());
+        failing = report.failed() > 0 ? failing + 1 : 0;
       }
     }
     return most;
