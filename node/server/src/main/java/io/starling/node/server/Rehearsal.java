@@ -34,6 +34,7 @@ final class Rehearsal {
 
   private static final Duration LENGTH = Duration.ofSeconds(15);
   private static final Duration CLEAN_UP_MAX = Duration.ofSeconds(4);
+  private static final Duration STOP_MAX = Duration.ofMinutes(1);
   private static final Duration LOOK = Duration.ofMillis(200);
 
   /** The node that is warmed. */
@@ -95,18 +96,24 @@ final class Rehearsal {
   }
 
   private void supervise() {
+    deleteFiles();
     try {
-      ScratchCluster.delete(directory);
       if (!settings.balance().warmUp().isZero()
           && awaitSettled()
           && host.isWorthwhile()
           && host.obstacle().isEmpty()) {
         rehearse();
       }
-    } catch (IOException e) {
-      LOG.warn("Could not delete the scratch data in {}", directory, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void deleteFiles() {
+    try {
+      ScratchCluster.delete(directory);
+    } catch (IOException e) {
+      LOG.warn("Could not delete the scratch data in {}", directory, e);
     }
   }
 
@@ -120,7 +127,7 @@ final class Rehearsal {
     return !over;
   }
 
-  private void rehearse() throws InterruptedException, IOException {
+  private void rehearse() throws InterruptedException {
     LOG.info("Warming up on scratch data for up to {} s", LENGTH.toSeconds());
     long start = System.nanoTime();
     Thread player = new Thread(work.begin(), this::play, "starling-scratch");
@@ -130,16 +137,17 @@ final class Rehearsal {
       player.start();
       reason = watch(start + LENGTH.toNanos());
       over = true;
-      if (!player.join(CLEAN_UP_MAX)) {
-        player.interrupt();
-      }
+      boolean unused = player.join(CLEAN_UP_MAX);
     } finally {
       over = true;
       work.end();
     }
-    ScratchCluster.delete(directory);
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     LOG.info("Warm-up ended after {} ms and {} requests: {}", millis, answers, reason);
+    // Nodes that are still stopping would report missing files as a disk failure.
+    if (player.join(STOP_MAX)) {
+      deleteFiles();
+    }
   }
 
   /** Returns why the rehearsal ends. */

@@ -22,6 +22,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -189,15 +191,20 @@ public final class ScratchCluster implements AutoCloseable {
     return 0;
   }
 
-  /** Stops the nodes, and leaves their files. */
+  /** Stops the nodes together, since each takes over a second, and leaves their files. */
   @Override
   public void close() {
-    for (Node node : nodes) {
-      try {
-        node.stop(Duration.ZERO);
-      } catch (RuntimeException e) {
-        failed.accept("failure to stop a scratch node", e);
-      }
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
+      nodes.forEach(node -> threads.execute(() -> stop(node)));
+    }
+  }
+
+  private void stop(Node node) {
+    try {
+      node.stop(Duration.ZERO);
+    } catch (RuntimeException e) {
+      failed.accept("failure to stop a scratch node", e);
     }
   }
 }
