@@ -45,7 +45,7 @@ final class MovePlanner {
     reliefs.started(plan.ranked(), cluster);
     stall.explain(
         () ->
-            stall.isWaiting(cluster.reported.nowNanos)
+            stall.isWaiting(cluster.reported.nowNanos) && !cluster.report(state.self).isSaturated()
                 ? "its load has been erratic, so it waits to see whether the overload lasts"
                 : StallReason.of(state, load, constraints(plan.cluster())),
         cluster.reported.nowNanos,

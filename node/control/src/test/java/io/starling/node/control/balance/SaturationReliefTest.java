@@ -145,6 +145,20 @@ class SaturationReliefTest extends BalancerFixture {
   }
 
   @Test
+  void ifAllAreSaturatedTheReasonSaysToGrowEvenAfterABurst() {
+    world.cores.replaceAll((segment, cores) -> 0.03);
+    decide(world, 8);
+    world.cores.replaceAll((segment, cores) -> 0.0002);
+    decide(world, 20);
+    assertTrue(balancer.outlook().isBursty());
+    world.cores.replaceAll((segment, cores) -> 0.03);
+    world.saturated.addAll(world.nodes);
+    decide(world, 15);
+    assertEquals(Set.of(), leaving());
+    assertEquals("no other node has spare capacity; add nodes", balancer.stallWarning());
+  }
+
+  @Test
   void noRoleGoesToMembersThatBearTheSameWritesButHaveNotReportedThem() {
     world.backupShare = 0.7;
     saturate(1);
