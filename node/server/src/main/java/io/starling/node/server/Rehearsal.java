@@ -34,7 +34,7 @@ final class Rehearsal {
 
   private static final Duration LENGTH = Duration.ofSeconds(15);
   private static final Duration CLEAN_UP_MAX = Duration.ofSeconds(4);
-  private static final Duration STOP_MAX = Duration.ofMinutes(1);
+  private static final Duration STOP_MAX = Duration.ofSeconds(15);
   private static final Duration LOOK = Duration.ofMillis(200);
 
   /** The node that is warmed. */
@@ -144,9 +144,19 @@ final class Rehearsal {
     }
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
     LOG.info("Warm-up ended after {} ms and {} requests: {}", millis, answers, reason);
-    // Nodes that are still stopping would report missing files as a disk failure.
+    cleanUpAfter(player);
+  }
+
+  /** Nodes that are still running would report missing files as a disk failure. */
+  private void cleanUpAfter(Thread player) throws InterruptedException {
+    if (!player.join(STOP_MAX)) {
+      // A node whose seed has failed tries to join until it is interrupted.
+      player.interrupt();
+    }
     if (player.join(STOP_MAX)) {
       deleteFiles();
+    } else {
+      LOG.warn("The scratch nodes have not stopped. The next start deletes {}", directory);
     }
   }
 

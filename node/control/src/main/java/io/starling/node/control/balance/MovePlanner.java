@@ -67,7 +67,7 @@ final class MovePlanner {
       saturation.choose(constraints(plan.cluster()), loop).ifPresent(plan::offer);
     }
     // The other rules go by averages, which do not show a new hot spot yet.
-    if (saturation.isNew()) {
+    if (saturation.isNew(nowNanos)) {
       plan.offer(spreading.fillCandidates());
       return plan;
     }

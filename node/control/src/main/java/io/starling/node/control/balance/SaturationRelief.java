@@ -74,8 +74,8 @@ final class SaturationRelief {
   }
 
   /** Whether a saturation may be beginning, or {@link #choose} may still be waiting for reports. */
-  boolean isNew() {
-    return tracker.isNew();
+  boolean isNew(long nowNanos) {
+    return tracker.isNew(nowNanos);
   }
 
   /** The saturated loops, unless the effect of the last relief is still unknown. */

@@ -81,8 +81,10 @@ final class SaturationTracker {
   }
 
   /** Whether a saturation may be about to begin, or the peers may not have reported theirs yet. */
-  boolean isNew() {
-    return saturated ? span != null && nowNanos - span.firstNanos < LASTING_NANOS : rising;
+  boolean isNew(long atNanos) {
+    return saturated
+        ? span != null && atNanos - span.firstNanos < LASTING_NANOS
+        : rising && atNanos - nowNanos < LASTING_NANOS;
   }
 
   private long lastedNanos() {

@@ -10,7 +10,7 @@ public enum MoveKind {
   DRAIN,
   /** Load is spread. */
   BALANCE,
-  /** A move has hurt: it is taken back, to where the copy still is. */
+  /** A move has hurt: it is taken back. */
   UNDO,
   /** An operator wants it. */
   MANUAL

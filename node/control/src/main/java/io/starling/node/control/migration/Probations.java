@@ -45,12 +45,11 @@ final class Probations {
   }
 
   /**
-   * A kept copy gets every write, so the move relieves nobody yet. A fill is never rolled back, and
-   * therefore not worth adding to a busy node.
+   * A kept copy gets every write, so its node is not relieved yet. Sending them also costs the
+   * primary, which is worth it only for a move that may be rolled back.
    */
-  private boolean burdens(Probation probation, AdmissionState own) {
-    return own.saturated().contains(self)
-        || probation.departed.stream().anyMatch(own.saturated()::contains)
+  private static boolean burdens(Probation probation, AdmissionState own) {
+    return probation.departed.stream().anyMatch(own.saturated()::contains)
         || (own.busy() && probation.view.kind() == MoveKind.SPREAD);
   }
 

@@ -9,10 +9,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A character is a second. The loop is calm (.), nearly full (n), saturated (s), or saturated with
- * twice the work (S). The answer in each second is y or -.
+ * twice the work (S). While moves are paused (_), it is not observed. The answer in each second is
+ * y or -.
  */
 final class SaturationTrackerTest {
-  private static String answers(String seconds, Predicate<SaturationTracker> question) {
+  private long nowNanos;
+
+  private String answers(String seconds, Predicate<SaturationTracker> question) {
     SaturationTracker tracker = new SaturationTracker();
     StringBuilder answers = new StringBuilder();
     for (int second = 0; second < seconds.length(); second++) {
@@ -23,7 +26,10 @@ final class SaturationTrackerTest {
             case 'S' -> new LatestLoad(1, 2, true);
             default -> new LatestLoad(0.2f, 0.2f, false);
           };
-      tracker.observe(List.of(LatestLoad.NONE, load), (100 + second) * 1_000_000_000L);
+      nowNanos = (100 + second) * 1_000_000_000L;
+      if (seconds.charAt(second) != '_') {
+        tracker.observe(List.of(LatestLoad.NONE, load), nowNanos);
+      }
       answers.append(question.test(tracker) ? 'y' : '-');
     }
     return answers.toString();
@@ -38,12 +44,18 @@ final class SaturationTrackerTest {
   @Test
   void aJumpOfTheWorkBeginsAgainButDoesNotHoldBackTheOtherRulesAgain() {
     assertEquals("-y---y--", answers(".ssssSSS", SaturationTracker::hasJustBegun));
-    assertEquals("-yyy----", answers(".ssssSSS", SaturationTracker::isNew));
+    assertEquals("-yyy----", answers(".ssssSSS", tracker -> tracker.isNew(nowNanos)));
   }
 
   @Test
   void aRiseToNearlyFullIsNewForOneMeasure() {
-    assertEquals("--y--", answers("..nn.", SaturationTracker::isNew));
+    assertEquals("--y--", answers("..nn.", tracker -> tracker.isNew(nowNanos)));
+  }
+
+  @Test
+  void nothingStaysNewWhileMovesArePaused() {
+    assertEquals("-yyy-", answers(".s___", tracker -> tracker.isNew(nowNanos)));
+    assertEquals("-yyy-", answers(".n___", tracker -> tracker.isNew(nowNanos)));
   }
 
   @Test

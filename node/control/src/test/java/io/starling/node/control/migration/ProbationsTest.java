@@ -31,8 +31,8 @@ final class ProbationsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, false", "3, false", "2, true"})
-  void endsWhenThePrimaryOrTheFormerMemberIsSaturated(int saturated, boolean kept) {
+  @CsvSource({"1, true", "2, true", "3, false"})
+  void endsWhenTheFormerMemberIsSaturated(int saturated, boolean kept) {
     assertEquals(kept, keepsCopy(MoveKind.BALANCE, true, ids(saturated)));
   }
 
