@@ -76,7 +76,7 @@ class SimulationTest {
    */
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(longs = {27, 31, 761, 3218, 5050, 5534, 9007, 11094})
+  @ValueSource(longs = {27, 31, 761, 3218, 5050, 5534, 9007, 11094, 22903})
   void nothingIsViolatedInRareSituationsOfTransfers(long seed) {
     assertNull(Simulation.run(RunSetup.of(seed).transferring(true)).failure());
   }

@@ -123,6 +123,7 @@ public final class Faults {
   public void stop() {
     stopped = true;
     InjectedFault.heal(cluster);
+    cluster.machines().forEach(machine -> machine.disk().stopWorkerFailures());
   }
 
   /** How many faults there were, those that were left out among them. */

@@ -64,7 +64,7 @@ public final class SimulatedDisk implements WriteAheadLog {
   private final EventQueue queue;
   private final RandomGenerator random;
   private final Observer observer;
-  private final CopyWorker worker;
+  private final SimulatedWorker worker;
   private final List<DiskRecord> journal = new ArrayList<>();
   private final TreeMap<Integer, SegmentRecord> records = new TreeMap<>();
   private final TreeSet<Integer> copies = new TreeSet<>();
@@ -432,6 +432,11 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** The thread that encodes and stores bulk transfers. */
   public CopyWorker worker() {
     return worker;
+  }
+
+  /** Its worker fails no more jobs at random. */
+  public void stopWorkerFailures() {
+    worker.stopFailing();
   }
 
   /** Takes a copy that is filled past the journal; the ordinary one if there is a copy. */

@@ -18,11 +18,16 @@ final class SimulatedWorker implements CopyWorker {
   private final SimulatedDisk disk;
   private final EventQueue queue;
   private final RandomGenerator random;
+  private boolean failing = true;
 
   SimulatedWorker(SimulatedDisk disk, EventQueue queue, RandomGenerator random) {
     this.disk = disk;
     this.queue = queue;
     this.random = random;
+  }
+
+  void stopFailing() {
+    failing = false;
   }
 
   @Override
@@ -43,7 +48,7 @@ final class SimulatedWorker implements CopyWorker {
     if (disk.isFull() && random.nextBoolean()) {
       return new StoreFullException("the simulated disk is full");
     }
-    return random.nextInt(FAILS_ONE_OF) == 0
+    return random.nextInt(FAILS_ONE_OF) == 0 && failing
         ? new IllegalStateException("the simulated worker failed")
         : null;
   }
