@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param leftOut what would be done to the cluster, and is not
  * @param gossips whether ScaleCube's own code tells nodes who is there, and not a model of it
  * @param large whether its limits are so small that most requests are large
- * @param transfers whether groups, splits and merges change its layout
+ * @param transfers whether an operator certainly orders groups, splits and merges
  * @param detail how much of what happened is told if it fails
  */
 public record RunSetup(
@@ -26,6 +26,13 @@ public record RunSetup(
     boolean transfers,
     Detail detail) {
   private static final int LARGE_ONE_IN = 16;
+
+  private static final int PARTITIONED_ONE_IN = 3;
+
+  /** Whether its nodes group, split and merge by their own rules. */
+  public boolean changesLayout() {
+    return transfers || Math.floorMod(seed, PARTITIONED_ONE_IN) == 0;
+  }
 
   /** A run of nodes as they are. */
   public static RunSetup of(long seed) {

@@ -52,7 +52,11 @@ public final class Simulation {
   private static final long CHECKER_STEPS_MAX = 5_000_000;
 
   private static final Duration RUN_MAX = Duration.ofMinutes(10);
-  private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
+  
+/** For the rules to form a group, or to split a segment and merge it again. */
+private static final Duration PARTITIONED_RUN_MIN = Duration.ofSeconds(35);
+
+private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
 
   private static final Duration TASKS_MAX = Duration.ofMinutes(5);
@@ -84,7 +88,7 @@ public final class Simulation {
     SplittableRandom random = new SplittableRandom(setup.seed());
     SplittableRandom casting = random.split();
     RunCharacter drawn = RunCharacter.draw(casting);
-    if (setup.transfers() && !drawn.large().isTiny() && casting.nextBoolean()) {
+    if (setup.changesLayout() && !drawn.large().isTiny() && casting.nextBoolean()) {
       drawn = drawn.with(LargeCharacter.SHORT_STEPS);
     }
     this.cluster =
@@ -96,14 +100,14 @@ public final class Simulation {
             setup.sabotage().get(),
             new Incidents(setup.leftOut()),
             setup.gossips());
-    this.clients = new Clients(cluster, random.split(), /* flushesSegments= */ !setup.transfers());
+    this.clients = new Clients(cluster, random.split(), /* flushesSegments= */ !setup.changesLayout());
     LossBudget budget = new LossBudget(cluster);
     this.faults = new Faults(cluster, budget, random.split());
     this.moves = new Moves(cluster, random.split());
     this.turnover = new Turnover(cluster, budget, random.split());
-    this.upgrade = new Upgrade(cluster, random.split(), setup.transfers());
+    this.upgrade = new Upgrade(cluster, random.split(), setup.changesLayout());
     this.applications = new Applications(cluster, random.split());
-    this.connections = new ConnectionWorkloads(cluster, random.split(), setup.transfers());
+    this.connections = new ConnectionWorkloads(cluster, random.split(), setup.changesLayout());
     this.repartitioning = new Repartitioning(cluster, random.split());
     this.health = new Health(cluster);
     this.availability = new Availability(cluster);
@@ -186,9 +190,9 @@ public final class Simulation {
 
   private void live() {
     upgrade.start();
-    if (setup.transfers()) {
+    if (setup.changesLayout()) {
       applications.expectTransfers();
-      repartitioning.start();
+      repartitioning.start(/* withOperator= */ setup.transfers() || setup.seed() % 2 == 0);
     }
     clients.start();
     applications.draw();
@@ -203,17 +207,18 @@ public final class Simulation {
     moves.stop();
     turnover.stop();
     faults.stop();
-    clients.stop();
+runUntil(this::isUsedEnough, RUN_MAX, () -> everywhere("clients did not finish"));
+clients.stop();
     applications.stop();
     connections.stop();
     cluster.witness().moves().calm(queue.nowNanos());
     runUntil(upgrade::isComplete, RECOVERY_MAX, () -> everywhere("the upgrade is not finalized"));
-    if (setup.transfers()) {
+    if (setup.changesLayout()) {
       awaitEndOf(repartitioning::unfinished, Invariant.I38, TASKS_MAX);
     }
     recover();
     if (setup.large()
-        || setup.transfers()
+        || setup.changesLayout()
         || applications.spanSegments()
         || connections.spanSegments()) {
       runUntil(new TransactionCleanup(cluster)::isComplete, RECOVERY_MAX, health::whyNotWhole);
@@ -225,10 +230,10 @@ public final class Simulation {
     runUntil(this::isIdle, RECOVERY_MAX, () -> everywhere("reads get no reply"));
     judge();
     recover();
-    if (setup.transfers()) {
+    if (setup.changesLayout()) {
       repartitioning.audit();
     }
-    if (setup.large() || setup.transfers()) {
+    if (setup.large() || setup.changesLayout()) {
       awaitEndOf(health::leftOfLargeRequests, Invariant.I37, RECOVERY_MAX);
     }
     runUntil(health::auditPages, RECOVERY_MAX, () -> everywhere("garbage is not freed"));
@@ -249,8 +254,13 @@ public final class Simulation {
   }
 
   private boolean hasSeenEnough() {
-    boolean used = clients.operations() + applications.operations() >= OPERATIONS_MIN;
-    return (used || isFoundingOverdue()) && faults.count() >= FAULTS_MIN;
+    return (isUsedEnough() || isFoundingOverdue())
+        && faults.count() >= FAULTS_MIN
+        && (!setup.changesLayout() || queue.nowNanos() >= PARTITIONED_RUN_MIN.toNanos());
+  }
+
+  private boolean isUsedEnough() {
+    return clients.operations() + applications.operations() >= OPERATIONS_MIN;
   }
 
   /**

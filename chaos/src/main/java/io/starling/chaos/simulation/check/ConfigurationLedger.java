@@ -12,7 +12,6 @@ import java.util.TreeMap;
 public final class ConfigurationLedger {
   private final TreeMap<Integer, TreeMap<Long, Configuration>> decided = new TreeMap<>();
 
-  private final BitSet split = new BitSet();
   private long decisions;
   private int foundingCopies;
 
@@ -21,15 +20,9 @@ public final class ConfigurationLedger {
     foundingCopies = copies;
   }
 
-  /** A split has created a segment. It starts with as many members as its source has. */
-  public void splitOff(int segment) {
-    split.set(segment);
-  }
-
   /** Checks I25 for a write that a client was told has succeeded. */
   public void acknowledged(int segment) {
-    if (!split.get(segment)
-        && Objects.requireNonNull(decided.get(segment)).values().stream()
+    if (Objects.requireNonNull(decided.get(segment)).values().stream()
             .noneMatch(each -> each.members().size() >= foundingCopies)) {
       throw new InvariantViolatedException(
           Invariant.I25,

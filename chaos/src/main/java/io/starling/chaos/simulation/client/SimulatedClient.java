@@ -127,10 +127,10 @@ final class SimulatedClient {
               .in(request.context()),
           reply -> replied(number, process, request, reply));
     } else {
-      process.submit(
-          request.with(followerRead),
+      SegmentRequest marked = request.with(followerRead);
+      process.inLoop(() -> process.evaluation().submit(marked,
           reply -> replied(number, process, request, reply),
-          refusal -> onTheWay(() -> refused(number, refusal)));
+          refusal -> onTheWay(() -> refused(number, refusal))));
     }
   }
 

@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.cluster;
+import io.starling.node.command.observe.ChangeNotice;
 
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.world.EventQueue;
@@ -150,7 +151,9 @@ public final class Cluster implements Post {
           note(InvariantViolatedException.NO_SEGMENT, way, said);
       case PeerMessage.Forwarding(ForwardMessage said) -> note(segmentOf(said), way, said);
       case PeerMessage.WakeUp wakeUp -> note(InvariantViolatedException.NO_SEGMENT, way, wakeUp);
-      case PeerMessage.Lease lease -> {}
+      case PeerMessage.Notice(ChangeNotice said) -> note(said.segment(), way, said);
+case PeerMessage.PubSub pubSub -> {}
+case PeerMessage.Lease lease -> {}
       case PeerMessage.Assignment assignment -> {}
       case PeerMessage.Status status -> {}
       case PeerMessage.Membership membership -> {}

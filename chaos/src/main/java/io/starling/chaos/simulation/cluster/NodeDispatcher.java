@@ -1,4 +1,6 @@
 package io.starling.chaos.simulation.cluster;
+import io.starling.node.routing.RunReceiver;
+import io.starling.node.routing.RequestRun;
 
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
@@ -29,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the real {@link RequestDispatcher} on a simulated node, for plain clients and forwarded
  * requests. Schedules no events while it is idle.
  */
-final class NodeDispatcher implements DispatcherHost {
+public final class NodeDispatcher implements DispatcherHost {
   /** Requests of one process at most: an answer to the one before it must not pass for another. */
   private static final int IDS_SHIFT = 32;
 
@@ -59,18 +61,28 @@ final class NodeDispatcher implements DispatcherHost {
     this.runs = new NodeRuns(machine, context, process, dispatcher, incarnation);
   }
 
-  /** Takes a request of a client. */
+  /** Takes a request of a client without a connection, or of a transaction driver. */
   void ask(SegmentRequest request, ReplyReceiver client) {
     // Arrays are equal only to themselves: the same question, asked once more, is another request.
     List<byte[]> words = request.arguments().stream().map(byte[]::clone).toList();
     asked.add(words);
-    runs.serve(
+    runs.serveAlone(
         new SegmentRequest(request.segment(), words, request.levels(), request.connection())
             .in(request.context()),
         reply -> {
           asked.remove(words);
           client.receive(context.sabotage().reply(reply));
         });
+  }
+
+  /** Takes a request of a connection, in the process' loop. */
+  public void serve(SegmentRequest request, ReplyReceiver client) {
+    dispatcher.serve(request, client, machine.now());
+  }
+
+  /** The same for a run. */
+  public void serve(RequestRun run, RunReceiver client) {
+    runs.serve(run, client);
   }
 
   /** Takes what another node forwards, or its answer. */
@@ -116,7 +128,7 @@ final class NodeDispatcher implements DispatcherHost {
 
   /** The connection to a node broke. */
   void disconnected(NodeId peer) {
-    process.inLoop(() -> process.shard().disconnected(peer, machine.now()));
+    process.inLoop(() -> { process.shard().disconnected(peer, machine.now()); process.port().disconnected(peer); });
     if (dispatcher.outstanding() > 0) {
       process.inLoop(() -> dispatcher.disconnected(peer, machine.now()));
     }
@@ -125,9 +137,9 @@ final class NodeDispatcher implements DispatcherHost {
   @Override
   public Evaluation submit(SegmentRequest request, ReplyReceiver reply, Now now) {
     if (context.sabotage().reportsOutgrown()) {
-      return process.evaluate(request, reply);
+      return process.evaluation().evaluate(request, reply);
     }
-    return process.evaluate(
+    return process.evaluation().evaluate(
         request,
         answer -> {
           if (Outgrown.is(answer) && Objects.requireNonNull(request.command()).runsAgainAsItIs()) {

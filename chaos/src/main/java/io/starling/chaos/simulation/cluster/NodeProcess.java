@@ -1,4 +1,7 @@
 package io.starling.chaos.simulation.cluster;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.chaos.simulation.services.PortInputs;
+import io.starling.node.command.observe.ChangeNotice;
 
 import io.starling.chaos.simulation.services.SimulatedServices;
 import io.starling.gossip.agreement.Configuration;
@@ -48,19 +51,20 @@ public final class NodeProcess {
 
   private final Machine machine;
   private final SimulationContext context;
-  private final long incarnation;
   private final PeerView peers;
   private final LeaseWatch leases;
   private final SimulatedServices services;
   private final NodeQuota quota;
   private final Shard shard;
   private final NodeDispatcher dispatcher;
-  private final NodeControl control;
+  private final NodeEvaluation evaluation;
+private final NodeControl control;
   private final NodeTransactions transactions;
   private final AssignmentMap map;
   private final AssignmentExchange exchange;
   private final Deque<Runnable> backlog = new ArrayDeque<>();
-  private boolean alive = true;
+  private PortInputs port = PortInputs.NONE;
+private boolean alive = true;
   private boolean sleeping;
   private long wakeAtNanos;
 
@@ -75,7 +79,6 @@ public final class NodeProcess {
       RandomGenerator random) {
     this.machine = machine;
     this.context = context;
-    this.incarnation = incarnation;
     this.peers =
         context.gossips()
             ? new GossipedPeers(machine, context, incarnation, this::inLoop, random)
@@ -87,7 +90,7 @@ public final class NodeProcess {
             new KnownLayout(context.character().layout()),
             context.large().turn(),
             context.large().limits(),
-            this::wake);
+            this::wake, this::notify);
     this.dispatcher = new NodeDispatcher(machine, context, this, incarnation);
     NodeOutput output = new NodeOutput(machine, context, this);
     Sabotage sabotage = context.sabotage();
@@ -100,7 +103,8 @@ public final class NodeProcess {
             random,
             quota.ofLoop(0),
             now());
-    this.control = new NodeControl(machine, context, incarnation, peers, shard, random);
+    this.evaluation = new NodeEvaluation(machine, context, shard, incarnation);
+this.control = new NodeControl(machine, context, incarnation, peers, shard, random);
     shard.limitMoves(
         random.nextBoolean()
             ? Double.POSITIVE_INFINITY
@@ -193,21 +197,13 @@ public final class NodeProcess {
     if (!sleeping || now.monotonicNanos() - wakeAtNanos >= 0) {
       shard.tick(now);
       QuiescenceCheck.run(shard);
-      shard.replicas().forEach(this::watch);
+      shard.replicas().forEach(evaluation::watch);
       sleeping = true;
       wakeAtNanos = now.monotonicNanos() + shard.sleep(Long.MAX_VALUE, () -> sleeping = false);
     }
     machine.ticked(shard.replicas());
     dispatcher.tick();
     transactions.tick();
-  }
-
-  /** To be called after a step of the shard: only then does it know what time it is. */
-  private void watch(Replica replica) {
-    if (replica.isServing()) {
-      long epoch = replica.configuration().epoch();
-      context.witness().serving().serves(replica.segment(), epoch, machine.id(), incarnation);
-    }
   }
 
   /** Takes a message of another node. */
@@ -231,7 +227,9 @@ public final class NodeProcess {
           control.controller().receive(from, migration.message(), now);
       case PeerMessage.Status status -> control.receive(from, status.message());
       case PeerMessage.Membership membership -> peers.receive(from, membership);
-      case PeerMessage.WakeUp wakeUp -> services.waiters().wake(wakeUp.number());
+      case PeerMessage.WakeUp wakeUp -> port.wake(wakeUp.number());
+case PeerMessage.Notice notice -> port.receive(notice.notice());
+case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
       case PeerMessage.Probe probe -> {}
       case PeerMessage.Assignment assignment -> exchange.onMessage(from, assignment.message());
     }
@@ -245,28 +243,6 @@ public final class NodeProcess {
     inLoop(() -> dispatcher.ask(request, receiver));
   }
 
-  /**
-   * Takes the request of a client that asks who it thinks serves it. The receiver is called at most
-   * once; never if the process dies first.
-   */
-  public void submit(SegmentRequest asked, ReplyReceiver receiver, RefusalReceiver refusals) {
-    inLoop(
-        () -> {
-          SegmentRequest request = understood(asked);
-          Acknowledgement acknowledgement =
-              new Acknowledgement(
-                  machine,
-                  context,
-                  shard,
-                  asked,
-                  reply -> receiver.receive(context.sabotage().reply(reply)));
-          if (evaluate(request, acknowledgement) instanceof Evaluation.NotServed refused
-              && !isReadHere(request, acknowledgement, refusals, refused)) {
-            refusals.refused(refused);
-          }
-        });
-  }
-
   /** Learns the layout that a segment has, unless that fails. */
   public void refreshLayout(int segment, Runnable then) {
     inLoop(() -> transactions.refreshLayout(segment, then));
@@ -277,89 +253,14 @@ public final class NodeProcess {
     inLoop(() -> request.accept(transactions.runner()));
   }
 
-  /** Evaluates a request that has come to the desk of this node. */
-  Evaluation evaluate(SegmentRequest asked, ReplyReceiver receiver) {
-    return evaluate(
-        understood(asked), new Acknowledgement(machine, context, shard, asked, receiver));
-  }
-
-  private Evaluation evaluate(SegmentRequest request, Acknowledgement acknowledgement) {
-    machine.takeWrites(request.segment());
-    Evaluation evaluation = submitted(request, acknowledgement);
-    shard.replicas().forEach(this::watch);
-    acknowledgement.rests(machine.takeWrites(request.segment()));
-    if (evaluation instanceof Evaluation.NotServed refused) {
-      context.witness().coverage().happened(refused.reason());
-    }
-    return evaluation;
-  }
-
-  /** Gives it to the shard, whose refusal stands, unless this node is broken on purpose. */
-  private Evaluation submitted(SegmentRequest request, ReplyReceiver receiver) {
-    Evaluation evaluation = shard.submit(request, receiver, now());
-    Replica replica = shard.replica(request.segment());
-    return evaluation instanceof Evaluation.NotServed
-            && replica != null
-            && context.sabotage().evaluatesAllTheSame(replica, request, receiver)
-        ? new Evaluation.Taken()
-        : evaluation;
-  }
-
-  /** What this node takes a request for: nothing else, unless it is broken on purpose. */
-  private SegmentRequest understood(SegmentRequest asked) {
-    SegmentRequest request = context.sabotage().request(asked);
-    Replica replica = shard.replica(asked.segment());
-    return replica != null && replica.isServing()
-        ? context
-            .sabotage()
-            .evaluated(context.sabotage().servedBy(replica, request), now().wallMillis())
-        : request;
-  }
-
-  /** Whether a planted bug changes a request, which only the general evaluation would then see. */
-  @SuppressWarnings("ReferenceEquality") // Arguments are equal only to themselves anyway.
-  boolean misunderstands(SegmentRequest asked) {
-    return understood(asked) != asked;
-  }
-
-  /** A shortcut has evaluated a request: this node serves its segment, whatever it says itself. */
-  void evaluated(SegmentRequest request) {
-    long epoch = Objects.requireNonNull(shard.replica(request.segment())).configuration().epoch();
-    context.witness().serving().serves(request.segment(), epoch, machine.id(), incarnation);
-  }
-
-  /** Whether the request is a read that this node is to answer from its copy, and takes. */
-  private boolean isReadHere(
-      SegmentRequest request,
-      ReplyReceiver receiver,
-      RefusalReceiver refusals,
-      Evaluation.NotServed refused) {
-    ReadReceiver reader =
-        new ReadReceiver() {
-          @Override
-          public void receive(Reply reply) {
-            receiver.receive(reply);
-          }
-
-          @Override
-          public void notConfirmed() {
-            refusals.refused(refused);
-          }
-        };
-    return request.levels().followerRead() == FollowerRead.TAKEN
-        && shard.readConfirmed(request, reader, now());
-  }
-
   /** The turn of the loop ends when it has taken what comes in meanwhile. */
   void endTurnSoon() {
     long turn = context.character().turn().toNanos();
     context.queue().after(turn, () -> inLoop(() -> shard.endTurn(now())));
   }
 
-  /** Told that a request was certainly not evaluated. */
-  @FunctionalInterface
-  public interface RefusalReceiver {
-    void refused(Evaluation.NotServed refusal);
+  public NodeEvaluation evaluation() {
+    return evaluation;
   }
 
   /** The replicas of this process, to look at. */
@@ -376,18 +277,47 @@ public final class NodeProcess {
     map.adopt(decided);
     dispatcher.adopted(decided.segment(), decided.primary());
     control.adopted(decided);
-    if (!services.waiters().isEmpty()) {
-      soon(() -> services.waiters().epochChanged(decided.segment()));
-    }
     soon(() -> control.controller().startQueued(now()));
   }
 
   private void wake(WaiterId waiter) {
     if (waiter.node().equals(machine.id())) {
-      soon(() -> services.waiters().wake(waiter.number()));
-    } else if (alive) {
-      context.post().send(machine, waiter.node(), new PeerMessage.WakeUp(waiter.number()));
+      soon(() -> port.wake(waiter.number()));
+    } else {
+      send(waiter.node(), new PeerMessage.WakeUp(waiter.number()));
     }
+  }
+
+  private void notify(NodeId subscriber, ChangeNotice notice) {
+    if (subscriber.equals(machine.id())) {
+      port.receive(notice);
+    } else {
+      send(subscriber, new PeerMessage.Notice(notice));
+    }
+  }
+
+  /** The message may be lost. */
+  public void send(NodeId to, PeerMessage message) {
+    if (alive) {
+      context.post().send(machine, to, message);
+    }
+  }
+
+  /** The true time at which its latest pause ends. */
+public long pausedUntilNanos() {
+return machine.pausedUntilNanos();
+}
+
+public PortInputs port() {
+    return port;
+  }
+
+  public void open(PortInputs opened) {
+    port = opened;
+  }
+
+  public KnownConfigurations configurations() {
+    return control.configurations();
   }
 
   private void soon(Runnable input) {
@@ -407,7 +337,7 @@ public final class NodeProcess {
   }
 
   /** Where clients ask that ask any node. */
-  NodeDispatcher dispatcher() {
+  public NodeDispatcher dispatcher() {
     return dispatcher;
   }
 

@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.cluster;
+import io.starling.node.routing.RunReceiver;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.Shortcut;
@@ -23,9 +24,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the real {@link RunDispatcher} on a simulated node. Three processes in four pack every
- * request that can form a run, so shortcuts and the general evaluation meet in one segment's
- * history.
+ * Runs the real {@link RunDispatcher} on a simulated node. Connections form their own runs. Three
+ * processes in four also pack forwarded requests, as a bundle does, and those of clients without a
+ * connection. So shortcuts and the general evaluation meet in one segment's history.
  */
 final class NodeRuns implements RunDispatcher.Loop {
   private static final int UNPACKED_ONE_IN = 4;
@@ -49,17 +50,19 @@ final class NodeRuns implements RunDispatcher.Loop {
     this.dispatcher = dispatcher;
     this.runs = new RunDispatcher(dispatcher, this);
     boolean usual = (machine.index() + incarnation) % UNPACKED_ONE_IN != 0;
-    // A request that takes a shortcut cannot become large.
     this.packs = context.large().isTiny() != usual;
   }
 
-  /** Serves the request of a client. */
-  void serve(SegmentRequest request, ReplyReceiver client) {
+  void serve(RequestRun run, RunReceiver client) {
+runs.serve(run, run.all(), client, machine.now());
+}
+
+void serveAlone(SegmentRequest request, ReplyReceiver client) {
     RequestRun run = pack(request);
     if (run == null) {
       dispatcher.serve(request, client, machine.now());
     } else {
-      runs.serve(run, run.all(), answered -> client.receive(run.reply(0)), machine.now());
+      serve(run, answered -> client.receive(run.reply(0)));
     }
   }
 
@@ -97,7 +100,8 @@ final class NodeRuns implements RunDispatcher.Loop {
 
   @Override
   public @Nullable Shortcut shortcutOf(Command command) {
-    return command.shortcut();
+    // A request that takes a shortcut cannot become large.
+return packs ? command.shortcut() : null;
   }
 
   /** The witness sees it as it does any evaluation. */
@@ -105,7 +109,7 @@ final class NodeRuns implements RunDispatcher.Loop {
   public ShortcutOutcome shortcut(
       RequestRun run, int index, @Nullable Shortcut shortcut, Deferral deferral, Now now) {
     SegmentRequest request = run.request(index);
-    if (process.misunderstands(request)) {
+    if (process.evaluation().misunderstands(request)) {
       return ShortcutOutcome.DECLINED;
     }
     List<ReplyReceiver> deferred = new ArrayList<>(1);
@@ -134,7 +138,7 @@ final class NodeRuns implements RunDispatcher.Loop {
       acknowledgement.receive(run.reply(index));
     }
     if (outcome == ShortcutOutcome.ANSWERED || outcome == ShortcutOutcome.DEFERRED) {
-      process.evaluated(request);
+      process.evaluation().evaluated(request);
       acknowledgement.rests(machine.takeWrites(request.segment()));
     }
     return outcome;

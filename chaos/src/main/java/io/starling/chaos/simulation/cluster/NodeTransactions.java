@@ -31,7 +31,6 @@ final class NodeTransactions {
   private final NodeWorkers workers;
   private final TransactionDriver driver;
   private final TransactionRecovery recovery;
-  private @Nullable LayoutAgent agent;
   private final Deque<Runnable> unadmitted = new ArrayDeque<>();
 
   NodeTransactions(
@@ -57,16 +56,8 @@ final class NodeTransactions {
             this::route, process.shard()::transactionRecords, machine.now().monotonicNanos());
   }
 
-  TransactionRunner runner() {
+  TransactionDriver runner() {
     return driver;
-  }
-
-  /** Created on first use, since most runs keep their layout. */
-  LayoutAgent agent(LayoutAgent.Host host, long transferBytes, RandomGenerator random) {
-    if (agent == null) {
-      agent = new LayoutAgent(driver, host, transferBytes, random);
-    }
-    return agent;
   }
 
   void refreshLayout(int segment, Runnable then) {

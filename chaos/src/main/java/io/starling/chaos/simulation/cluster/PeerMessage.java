@@ -1,4 +1,6 @@
 package io.starling.chaos.simulation.cluster;
+import io.starling.node.pubsub.PubSubMessage;
+import io.starling.node.command.observe.ChangeNotice;
 
 import io.starling.antientropy.sync.SyncMessage.SyncAbort;
 import io.starling.gossip.agreement.AgreementMessage;
@@ -33,6 +35,8 @@ public sealed interface PeerMessage {
       case Status status -> {}
       case Membership membership -> {}
       case WakeUp wakeUp -> {}
+case Notice notice -> {}
+case PubSub pubSub -> {}
       case Probe probe -> {}
     }
   }
@@ -72,6 +76,10 @@ public sealed interface PeerMessage {
   /** Has a blocked client of the receiver try again. */
   record WakeUp(long number) implements PeerMessage {}
 
-  /** I am there: stands for what membership sends. */
+  record Notice(ChangeNotice notice) implements PeerMessage {}
+
+record PubSub(PubSubMessage message) implements PeerMessage {}
+
+/** I am there: stands for what membership sends. */
   record Probe() implements PeerMessage {}
 }

@@ -1,4 +1,12 @@
 package io.starling.chaos.simulation.cluster;
+import java.util.LinkedHashMap;
+import io.starling.node.controlloop.PartitionService;
+import io.starling.node.controlloop.LayoutService;
+import io.starling.node.replication.protocol.Now;
+import io.starling.node.control.partition.PartitionSettings;
+import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
@@ -34,8 +42,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders groups, splits and merges at random nodes, whose real {@link LayoutAgent}s carry them out,
- * and checks the owners of all keys (I38).
+ * Runs the server's {@link PartitionService} on every process, gives an operator's orders at random
+ * ones, and checks the owners of all keys (I38).
  */
 public final class Repartitioning {
   /** Of the keys and hash tags that the workloads use. */
@@ -44,62 +52,119 @@ public final class Repartitioning {
 
   private static final int SEGMENTS_ADDED_MAX = 2;
   private static final int TASKS_MAX = 2;
-  private static final Duration POLL = Duration.ofSeconds(1);
+  private static final Duration ROUND = Duration.ofSeconds(1);
+  private static final String BY_OPERATOR = "simulated";
+  private static final double SPLIT_LOAD = 0.5;
+  private static final PartitionSettings NO_RULES =
+      new PartitionSettings(/* learnsGroups= */ false, /* splits= */ false, SPLIT_LOAD, Long.MAX_VALUE, Duration.ZERO);
+
+  /** A run is too short for rules that wait half a minute, so their clock runs this much faster. */
+  private static final int RULES_SPEEDUP = 10;
 
   private final Cluster cluster;
   private final SplittableRandom random;
-  private final SplittableRandom jitter;
   private final long transferBytes;
   private final long pauseNanosMax;
   private final NavigableMap<Integer, SegmentLayout> committed = new TreeMap<>();
-  private final List<NodeProcess> ordering = new ArrayList<>();
+  private final Map<NodeProcess, PartitionService> services = new LinkedHashMap<>();
+private PartitionSettings rules = NO_RULES;
   private boolean stopped;
 
-  /** No further transfer starts, so that the audit meets none. */
+  /** No further round begins, so that the audit meets no transfer. */
   private boolean frozen;
 
   public Repartitioning(Cluster cluster, SplittableRandom random) {
     this.cluster = cluster;
     this.random = random;
-    this.jitter = new SplittableRandom(0);
     this.transferBytes = 500L << random.nextInt(8);
     this.pauseNanosMax = Duration.ofMillis(500L << random.nextInt(3)).toNanos();
   }
 
-  public void start() {
-    start(this::draw);
+  /**
+   * Lets the nodes decide, with a {@code split-size} that fits a run's few keys.
+   *
+   * @param withOperator whether random orders come too
+   */
+  public void start(boolean withOperator) {
+    rules =
+        new PartitionSettings(
+            /* learnsGroups= */ true,
+            /* splits= */ true,
+            SPLIT_LOAD,
+            random.nextLong(4_000, 16_000),
+            Duration.ofSeconds(random.nextInt(1, 60)));
+    cluster.machines().forEach(machine -> runLater(machine, random.nextLong(ROUND.toNanos())));
+    if (withOperator) {
+      orderLater(this::draw);
+    }
   }
 
   /** Gives scripted orders instead of random ones. */
   public void start(BiFunction<SegmentLayout, SplittableRandom, LayoutChange> orders) {
-    orderLater(orders);
-    cluster.machines().forEach(this::pollLater);
+    orderLater((service, layout, once) -> orders.apply(layout, once));
+    cluster.machines().forEach(machine -> runLater(machine, random.nextLong(ROUND.toNanos())));
   }
 
   public void stop() {
     stopped = true;
   }
 
-  private void pollLater(Machine machine) {
-    cluster
-        .queue()
-        .after(
-            random.nextLong(2 * POLL.toNanos()),
+  private void runLater(Machine machine, long delayNanos) {
+    cluster.queue().after(
+            delayNanos,
             () -> {
               NodeProcess process = machine.process();
-              if (process != null && isElastic()) {
-                process.refreshLayout(0, () -> agentOf(process).proceed());
+              if (process != null && !frozen && !machine.isPaused()) {
+                process.inLoop(() -> runRound(process));
               }
-              pollLater(machine);
+              runLater(machine, ROUND.toNanos());
             });
   }
 
-  private boolean isElastic() {
-    return cluster.witness().configurations().latest().stream()
-        .allMatch(each -> each.featureLevel() >= FeatureLevel.ELASTIC && !each.isFounding());
+  private void runRound(NodeProcess process) {
+    PartitionService service = serviceOf(process);
+    Now now = process.now();
+    if (!stopped) {
+      service.run(new Now(RULES_SPEEDUP * now.monotonicNanos(), now.wallMillis()));
+    } else if (service.layouts().isElastic()) {
+      service.layouts().poll();
+    }
   }
 
-  private void orderLater(BiFunction<SegmentLayout, SplittableRandom, LayoutChange> orders) {
+  private PartitionService serviceOf(NodeProcess process) {
+    services.keySet().removeIf(each -> !each.isAlive());
+    return services.computeIfAbsent(process, this::newService);
+  }
+
+  private PartitionService newService(NodeProcess process) {
+    NodeLayout node = new NodeLayout(cluster, process, transferBytes, this::changed);
+    PartitionService service =
+        new PartitionService(
+            node,
+            rules,
+            process.control().controller(),
+            task -> node.run(() -> {
+                      if (!stopped) {
+                        task.run();
+                      }
+                    }));
+    service.findColdWith(() -> CompletableFuture.completedFuture(coldAsSeenBy(node)));
+    return service;
+  }
+
+  /** Stands for the call to all nodes that it takes for alive. */
+  private List<Integer> coldAsSeenBy(NodeLayout asker) {
+    return services.entrySet().stream()
+        .filter(each -> asker.liveNodes().contains(each.getKey().id()))
+        .flatMap(each -> each.getValue().partitioner().cold().stream())
+        .toList();
+  }
+
+  private interface Orders {
+    LayoutChange next(LayoutService at, SegmentLayout layout, SplittableRandom once);
+  }
+
+  private void orderLater(Orders orders) {
     SplittableRandom once = random.split();
     cluster
         .queue()
@@ -111,26 +176,19 @@ public final class Repartitioning {
               }
               NodeProcess process =
                   cluster.machines().get(once.nextInt(cluster.machines().size())).process();
-              if (cluster.incidents().happens(Incidents.Source.MOVE)
-                  && process != null
-                  && isElastic()) {
-                ordering.add(process);
-                process.inLoop(
-                    () ->
-                        agentOf(process)
-                            .order(
-                                layout -> orders.apply(layout, once),
-                                reply -> ordering.remove(process)));
+              if (cluster.incidents().happens(Incidents.Source.MOVE) && process != null) {
+                LayoutService at = serviceOf(process).layouts();
+                var unused = at.order(BY_OPERATOR, latest -> orders.next(at, latest.layout(), once));
               }
               orderLater(orders);
             });
   }
 
-  private LayoutChange draw(SegmentLayout layout, SplittableRandom once) {
+  private LayoutChange draw(LayoutService at, SegmentLayout layout, SplittableRandom once) {
     // Only a memory limit tells automatic orders from an operator's.
     boolean automatic =
         !cluster.character().memory().equals(MemoryLimit.NONE) && layout.version() % 2 == 0;
-    LayoutOrders orders = new LayoutOrders(layout, 0, "simulated", automatic);
+    LayoutOrders orders = new LayoutOrders(layout, 0, BY_OPERATOR, automatic);
     List<KeyGroup> groups = layout.state().getGroupsList();
     SegmentLayout.Range range = layout.ranges().get(once.nextInt(layout.ranges().size()));
     if (stopped || LayoutTask.all(layout).size() >= TASKS_MAX) {
@@ -162,20 +220,7 @@ public final class Repartitioning {
         new SegmentLayout.Range(
             once.nextInt(range.first(), range.end()), range.end(), range.segment()),
         0.5,
-        membersLike(range.segment()));
-  }
-
-  /** None while one is being drained, as in the server. */
-  private List<NodeId> membersLike(int segment) {
-    List<NodeId> members = cluster.witness().configurations().latest().get(segment).members();
-    return cluster.machines().stream()
-            .anyMatch(machine -> machine.stay().isLeaving() && members.contains(machine.id()))
-        ? List.of()
-        : members;
-  }
-
-  private LayoutAgent agentOf(NodeProcess process) {
-    return process.transactions().agent(new Host(process), transferBytes, jitter);
+        at.membersLike(range.segment()));
   }
 
   /** What has yet to end; null if nothing. */
@@ -183,7 +228,7 @@ public final class Repartitioning {
     SegmentCopy first = copyOf(cluster.witness().configurations().latest().getFirst());
     if (first == null
         || !first.census().intents().isEmpty()
-        || ordering.stream().anyMatch(NodeProcess::isAlive)) {
+        || liveServices().anyMatch(LayoutService::hasOpenOrders)) {
       return "an order";
     }
     List<LayoutTask> tasks = LayoutTask.all(layoutIn(first));
@@ -193,12 +238,12 @@ public final class Repartitioning {
         : tasks.stream().map(task -> task.title() + " " + obstacles(task)).toList().toString();
   }
 
+  private Stream<LayoutService> liveServices() {
+    return services.entrySet().stream().filter(each -> each.getKey().isAlive()).map(each -> each.getValue().layouts());
+  }
+
   private List<String> obstacles(LayoutTask task) {
-    return cluster.machines().stream()
-        .map(Machine::process)
-        .filter(Objects::nonNull)
-        .flatMap(process -> Stream.ofNullable(agentOf(process).obstacles().get(task.title())))
-        .toList();
+    return liveServices().flatMap(service -> Stream.ofNullable(service.obstacles().get(task.title()))).toList();
   }
 
   /** To be called when all changes have ended, and the cluster is whole. */
@@ -246,32 +291,7 @@ public final class Repartitioning {
     return primary == null || !primary.isServing() ? null : primary.copy();
   }
 
-  private final class Host implements LayoutAgent.Host {
-    private final NodeProcess process;
-
-    Host(NodeProcess process) {
-      this.process = process;
-    }
-
-    @Override
-    public boolean leads(int segment) {
-      Replica replica = process.shard().replica(segment);
-      return !frozen && replica != null && replica.isPrimary();
-    }
-
-    @Override
-    public void create(Configuration first) {
-      cluster.witness().configurations().splitOff(first.segment());
-      after(0, () -> process.shard().learn(first, process.now()));
-    }
-
-    @Override
-    public void after(long delayNanos, Runnable task) {
-      cluster.queue().after(delayNanos, () -> process.inLoop(task));
-    }
-
-    @Override
-    public void changed(LayoutChange change, long keys, long tookNanos) {
+private void changed(LayoutChange change, long keys) {
       SegmentLayout next = change.next();
       if (committed.put(next.version(), next) != null) {
         throw new InvariantViolatedException(
@@ -285,6 +305,10 @@ public final class Repartitioning {
       } else if (LayoutTask.all(next).size() < LayoutTask.all(change.before()).size()) {
         coverage.happened(TransferEvent.TASK_FINISHED);
       }
+      LayoutEvent latest = next.state().getEventsList().getLast();
+      if (latest.getVersion() == next.version() && !latest.getReason().equals(BY_OPERATOR)) {
+        TransferEvent.ofRule(latest.getWhat()).ifPresent(coverage::happened);
+      }
       cluster
           .witness()
           .trace()
@@ -294,4 +318,3 @@ public final class Repartitioning {
               () -> (next + ": " + keys + " keys in " + change.transfer()).replace('\n', ' '));
     }
   }
-}

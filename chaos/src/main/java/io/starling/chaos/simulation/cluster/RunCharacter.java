@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.cluster;
+import java.util.List;
 
 import io.starling.antientropy.sync.SyncSettings;
 import io.starling.gossip.agreement.ChainSettings;
@@ -78,7 +79,9 @@ public record RunCharacter(
   /** With few, tombstones are purged without absent members all the time. */
   private static final int[] TOMBSTONES_MAX = {0, 2, 1_000};
 
-  private static final int SEGMENTS_LOG_MAX = 3;
+  private static final List<EvictionPolicy> POLICIES = List.of(EvictionPolicy.NOEVICTION, EvictionPolicy.ALLKEYS_LRU, EvictionPolicy.VOLATILE_LRU);
+
+private static final int SEGMENTS_LOG_MAX = 3;
   private static final int DISTANCES = 4;
   private static final int FEW = 2;
   private static final int MEMORY_SPREAD = 4_000;
@@ -219,8 +222,7 @@ public record RunCharacter(
     if (drawn % 6 != 0) {
       return MemoryLimit.NONE;
     }
-    EvictionPolicy policy =
-        drawn % 12 == 0 ? EvictionPolicy.NOEVICTION : EvictionPolicy.ALLKEYS_LRU;
+    EvictionPolicy policy = POLICIES.get((int) (drawn / 6 % POLICIES.size()));
     return new MemoryLimit(500 + 37 * drawn % MEMORY_SPREAD, policy);
   }
 

@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.cluster;
+import io.starling.node.level.NodeLevel;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.Shortcut;
@@ -143,7 +144,7 @@ public interface Sabotage {
   }
 
   /** The feature level by which a node's blocking pops work. */
-  default int levelOfPops(int real) {
+  default NodeLevel levelOfPops(NodeLevel real) {
     return real;
   }
 

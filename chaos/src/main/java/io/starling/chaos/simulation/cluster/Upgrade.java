@@ -16,15 +16,13 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * Founds half of the clusters at an older feature level, finalizes most of those while faults go
+ * Founds a fifth of the clusters at an older feature level, finalizes most of those while faults go
  * on, and checks each switch (I16). The admin calls are modelled: each process learns after a
  * random delay that all nodes are raised.
  */
 public final class Upgrade {
-  private static final List<Integer> FOUNDING_LEVELS =
-      List.of(
-          FeatureLevel.STRINGS, FeatureLevel.DATA_TYPES, FeatureLevel.LATEST, FeatureLevel.LATEST);
-  private static final long START_NANOS_MAX = Duration.ofSeconds(20).toNanos();
+  private static final int OLD_ONE_IN = 5;
+private static final long START_NANOS_MAX = Duration.ofSeconds(20).toNanos();
   private static final long NEWS_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
   private final Cluster cluster;
@@ -38,9 +36,10 @@ public final class Upgrade {
   public Upgrade(Cluster cluster, RandomGenerator random, boolean transfers) {
     this.cluster = cluster;
     this.random = random;
-    int drawn = FOUNDING_LEVELS.get(random.nextInt(FOUNDING_LEVELS.size()));
+    
     boolean elastic = transfers || cluster.character().large().isTiny();
-    this.foundingLevel = elastic && drawn == FeatureLevel.STRINGS ? FeatureLevel.LATEST : drawn;
+    int oldest = elastic ? FeatureLevel.DATA_TYPES : FeatureLevel.STRINGS;
+this.foundingLevel = random.nextInt(OLD_ONE_IN) == 0 ? random.nextInt(oldest, FeatureLevel.LATEST) : FeatureLevel.LATEST;
     boolean stays = foundingLevel == FeatureLevel.DATA_TYPES && random.nextBoolean() && !elastic;
     this.finalLevel = stays ? foundingLevel : FeatureLevel.LATEST;
   }

@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.connection;
-
+import io.starling.node.client.io.TaskLoop;
+import java.util.concurrent.atomic.AtomicBoolean;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.NodeProcess;
 import io.starling.node.command.observe.DatabaseKey;
@@ -12,30 +13,46 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * A process as a client connection sees it. Replies come in later steps of the loop, as from
+ * A process as the loop of its client connections. Replies come in later steps of the loop, as from
  * another event loop, so no request is submitted from within a shard.
  */
-record PortNode(Cluster cluster, NodeProcess process) implements Executor {
-
+record PortNode(Cluster cluster, NodeProcess process) implements TaskLoop {
   @Override
   public void execute(Runnable task) {
-    after(0, task);
+    cluster.queue().after(0, () -> process.inLoop(task));
   }
 
-  void after(long delayNanos, Runnable task) {
-    cluster.queue().after(delayNanos, () -> process.inLoop(task));
+  /** A clock that drifts may not be there yet, so it gets time to move before the next look. */
+  @Override
+  public Timer schedule(Runnable task, long delayNanos) {
+    AtomicBoolean cancelled = new AtomicBoolean();
+    Runnable due =
+        () -> {
+          if (!cancelled.get()) {
+            task.run();
+          }
+        };
+    cluster.queue().after(Math.max(0, delayNanos) + 1_000, () -> process.inLoop(due));
+    return () -> cancelled.set(true);
   }
 
-  long nanoTime() {
+  @Override
+  public long nanoTime() {
     return process.now().monotonicNanos();
   }
 
+  @Override
+  public boolean isCurrent() {
+    return true;
+  }
+
+  @Override
+  public boolean isStopping() {
+    return !process.isAlive();
+  }
+
   SegmentRouter router() {
-    return cluster
-        .sabotage()
-        .router(
-            (request, receiver) ->
-                process.ask(request, reply -> execute(() -> receiver.receive(reply))));
+    return cluster.sabotage().router(new PortRouter(this));
   }
 
   KnownLayout layouts() {

@@ -1,6 +1,11 @@
 package io.starling.chaos.simulation.connection;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import io.starling.node.command.reply.ErrorCode;
+import io.starling.chaos.simulation.cluster.Machine;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.starling.chaos.application.Application;
 import io.starling.chaos.application.ApplicationClient.Fate;
@@ -32,32 +37,67 @@ public final class SimulatedConnection {
   public static final int DATABASE = 5;
 
   /** What a client selects when it connects. */
-  public record Options(Ordering ordering, int database) {}
+  public record Options(Ordering ordering, int database, boolean anyCopy) {
+    public Options(Ordering ordering, int database) {
+      this(ordering, database, /* anyCopy= */ false);
+    }
+  }
 
   private static final long WAY_NANOS_MAX = 500_000;
   private static final long GAP_NANOS_MAX = 200_000;
   private static final long RESET_NOTICED_NANOS = 250_000_000;
-  private static final int PIPELINES_A_CONNECTION = 20;
+  private static final long BLOCKED_POLL_NANOS = 2_000_000;
+private static final int PIPELINES_A_CONNECTION = 20;
 
   private final Cluster cluster;
   private final EventQueue queue;
   private final Options options;
   private final RandomGenerator random;
-  private final LongSupplier ids;
-  private @Nullable PortConnection port;
+  private @Nullable SimulatedSocket socket;
   private @Nullable Pipeline open;
   private @Nullable Runnable onBlocked;
+  private @Nullable Consumer<List<String>> onPush;
 
-  /**
-   * @param ids rising numbers that no other client of the run uses
-   */
-  public SimulatedConnection(
-      Cluster cluster, Options options, RandomGenerator random, LongSupplier ids) {
+  private boolean sticky;
+private int sockets;
+
+/** The replies that are still to come to what the client sent when it connected. */
+  private int greetings;
+
+  public SimulatedConnection(Cluster cluster, Options options, RandomGenerator random) {
     this.options = options;
     this.cluster = cluster;
     this.queue = cluster.queue();
     this.random = random;
-    this.ids = ids;
+  }
+
+  /** Has every running process take part in pub/sub. */
+  public static void startPubSub(Cluster cluster) {
+    cluster.machines().stream()
+        .map(Machine::process)
+        .filter(Objects::nonNull)
+        .forEach(process -> SimulatedPort.of(cluster, process).startPubSub());
+  }
+
+  /** It connects to another node only when it must. */
+public void stayWithNode() {
+sticky = true;
+}
+
+/** Makes it speak RESP3, and stay with its first node. It must not have connected yet. */
+  public void receivePushes(Consumer<List<String>> listener) {
+    onPush = listener;
+  }
+
+  /** The process that it is connected to; null if it is not, or no longer. */
+  public @Nullable NodeProcess process() {
+    return socket != null && socket.isOpen() ? socket.process() : null;
+  }
+
+  public void close() {
+    if (socket != null) {
+      socket.close();
+    }
   }
 
   /** Sends one command. Spaces separate its words. */
@@ -67,17 +107,31 @@ public final class SimulatedConnection {
 
   /** Sends commands without waiting in between, and calls back with a response for each. */
   public void pipeline(List<String> commands, Consumer<List<Response>> then) {
-    start(commands.stream().map(command -> List.of(command.split(" "))).toList(), then);
+    start(wordsOf(commands), /* inOnePacket= */ false, then);
+  }
+
+  /** The same, but the node certainly has all commands before it answers one. */
+  public void pipelineAtOnce(List<String> commands, Consumer<List<Response>> then) {
+    start(wordsOf(commands), /* inOnePacket= */ true, then);
+  }
+
+  private static List<List<String>> wordsOf(List<String> commands) {
+    return commands.stream().map(command -> List.of(command.split(" "))).toList();
   }
 
   /** Sends one command whose words may hold spaces. */
   public void call(List<String> words, Consumer<Response> then) {
-    start(List.of(words), responses -> then.accept(responses.getFirst()));
+    start(List.of(words), /* inOnePacket= */ true, responses -> then.accept(responses.getFirst()));
   }
 
   /** Pipelines a transaction, and calls back with the response to its EXEC. */
   public void transaction(List<String> commands, Consumer<Response> then) {
     pipeline(multi(commands), responses -> then.accept(responses.getLast()));
+  }
+
+  /** The same on the socket that has sent WATCH. It is not applied if that has closed. */
+  public void watchedTransaction(List<String> commands, Consumer<Response> then) {
+    start(socket, wordsOf(multi(commands)), /* inOnePacket= */ false, responses -> then.accept(responses.getLast()));
   }
 
   /** The commands between MULTI and EXEC. */
@@ -100,34 +154,92 @@ public final class SimulatedConnection {
           onBlocked = null;
           then.accept(response, blocked);
         });
+    pollBlocked(open);
   }
 
-  private void blocked() {
+  private void pollBlocked(@Nullable Pipeline pop) {
     Runnable listener = onBlocked;
-    if (listener != null) {
+    if (listener == null || !Objects.equals(open, pop)) {
+      return;
+    }
+    if (socket != null && socket.isBlocked()) {
       onBlocked = null;
       queue.after(way(), listener);
+    } else {
+      queue.after(BLOCKED_POLL_NANOS, () -> pollBlocked(pop));
     }
   }
 
-  private void start(List<List<String>> commands, Consumer<List<Response>> then) {
+  private void start(List<List<String>> commands, boolean inOnePacket, Consumer<List<Response>> then) {
+    boolean stays =
+        onPush == null
+            ? process() != null && (sticky || random.nextInt(PIPELINES_A_CONNECTION) > 0)
+            : socket != null;
+    if (!stays) {
+      connect();
+    }
+    start(socket, commands, inOnePacket, then);
+  }
+
+  private void start(@Nullable SimulatedSocket to, List<List<String>> commands, boolean inOnePacket, Consumer<List<Response>> then) {
     if (open != null) {
       throw new IllegalStateException("a pipeline is in flight: " + open.commands);
     }
-    if (port == null || !port.isAlive() || random.nextInt(PIPELINES_A_CONNECTION) == 0) {
-      NodeProcess process =
-          cluster.machines().get(random.nextInt(cluster.machines().size())).process();
-      port =
-          process == null
-              ? null
-              : new PortConnection(new PortNode(cluster, process), options, ids, this::blocked);
-    }
     Pipeline pipeline = new Pipeline(commands, then);
     open = pipeline;
-    if (port == null) {
+    if (to == null || !to.isOpen()) {
       queue.after(way(), () -> pipeline.endWith(Fate.NOT_APPLIED));
     } else {
-      pipeline.sendTo(port);
+      pipeline.sendTo(to, inOnePacket);
+    }
+  }
+
+  /** At feature level 1 it could not select its database. */
+  private void connect() {
+    close();
+    socket = null;
+    NodeProcess process = cluster.machines().get(random.nextInt(cluster.machines().size())).process();
+    if (process == null || !cluster.level().hasDataTypes()) {
+      return;
+    }
+    ClientCodec codec = new ClientCodec();
+    int number = ++sockets;
+    socket =
+        new SimulatedSocket(
+            SimulatedPort.of(cluster, process),
+            way(),
+            bytes -> codec.decode(bytes).forEach(message -> receive(number, message)));
+    List<String> greeting =
+        List.of(
+            onPush == null ? "HELLO 2" : "HELLO 3",
+            "SELECT " + options.database(),
+            "CLIENT LEVELS READ " + (options.anyCopy() ? "one" : "primary"),
+            "CLIENT ORDERING " + cluster.sabotage().ordering(options.ordering()).word());
+    greetings = greeting.size();
+    socket.send(encode(wordsOf(greeting)).getBytes(ISO_8859_1), 0);
+  }
+
+  private static String encode(List<List<String>> commands) {
+    return commands.stream().map(ClientCodec::encode).collect(Collectors.joining());
+  }
+
+  private void receive(int fromSocket, ClientCodec.Message message) {
+    if (fromSocket != sockets) {
+      return;
+    }
+    if (message.type() == '>' && onPush != null) {
+      onPush.accept(message.values());
+      // Only a push confirms a subscription.
+      if (!message.values().getFirst().equals("subscribe")) {
+        return;
+      }
+    }
+    if (greetings > 0 && message.type() != '-') {
+      greetings--;
+    } else if (greetings == 0 && open != null) {
+      open.answered(message);
+    } else if (process() != null) {
+      throw new IllegalStateException("a reply that nobody expects: " + message);
     }
   }
 
@@ -146,40 +258,47 @@ public final class SimulatedConnection {
       this.then = then;
     }
 
-    /** Most commands arrive in one packet with the one before. */
-    void sendTo(PortConnection node) {
-      long back = way();
+    /** A packet may end anywhere. */
+    void sendTo(SimulatedSocket to, boolean inOnePacket) {
+      byte[] bytes = encode(commands).getBytes(ISO_8859_1);
       long delay = way();
-      for (List<String> command : commands) {
-        List<byte[]> words = command.stream().map(word -> word.getBytes(UTF_8)).toList();
-        queue.after(
-            delay, () -> node.receive(words, reply -> queue.after(back, () -> answered(reply))));
-        delay += random.nextInt(4) == 0 ? random.nextLong(GAP_NANOS_MAX) : 0;
+      for (int from = 0; from < bytes.length; delay += random.nextLong(GAP_NANOS_MAX)) {
+        int end =
+            inOnePacket || random.nextBoolean() ? bytes.length : random.nextInt(from, bytes.length) + 1;
+        to.send(Arrays.copyOfRange(bytes, from, end), delay);
+        from = end;
       }
-      watch(node);
+      watch(to);
     }
 
-    private void watch(PortConnection node) {
+    private void watch(SimulatedSocket to) {
       queue.after(
           RESET_NOTICED_NANOS,
           () -> {
-            if (open == this && node.isAlive()) {
-              watch(node);
+            if (open == this && to.isOpen()) {
+              watch(to);
             } else {
               endWith(Fate.UNKNOWN);
             }
           });
     }
 
-    private void answered(Reply reply) {
-      if (open == this) {
-        Response response = Responses.of(reply, sentNanos, queue.nowNanos());
-        if (Application.isUnexpected(response)) {
-          throw new IllegalStateException(
-              commands.get(responses.size()) + " got the unexpected reply " + response.values());
-        }
-        add(response);
+    void answered(ClientCodec.Message reply) {
+      boolean aborted =
+          reply.type() == ClientCodec.NIL && commands.get(responses.size()).getFirst().equals("EXEC");
+      Fate fate = aborted ? Fate.NOT_APPLIED : Fate.APPLIED;
+      if (reply.type() == '-') {
+        fate =
+            reply.values().getFirst().startsWith(Response.ERROR + ErrorCode.UNKNOWN)
+                ? Fate.UNKNOWN
+                : Fate.NOT_APPLIED;
       }
+      Response response = new Response(fate, reply.values(), sentNanos, queue.nowNanos());
+      if (Application.isUnexpected(response)) {
+        throw new IllegalStateException(
+            commands.get(responses.size()) + " got the unexpected reply " + response.values());
+      }
+      add(response);
     }
 
     void endWith(Fate fate) {

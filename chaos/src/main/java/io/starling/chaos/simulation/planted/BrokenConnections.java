@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.planted;
+import io.starling.node.level.NodeLevel;
 
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.node.command.Command;
@@ -29,9 +30,9 @@ final class BrokenConnections {
 
   private BrokenConnections() {}
 
-  /** Every command goes to its segment at once. */
+  /** Every command of a pipeline on lists goes to its segment at once. */
   static Sabotage tracksNothing() {
-    return untracked(command -> true);
+    return untracked(command -> List.of("rpush", "lrange").contains(command.name()));
   }
 
   static Sabotage overlooksHashWrites() {
@@ -79,8 +80,8 @@ final class BrokenConnections {
   static Sabotage guardsNoAttempt() {
     return new Sabotage() {
       @Override
-      public int levelOfPops(int real) {
-        return Math.min(real, FeatureLevel.ELASTIC - 1);
+      public NodeLevel levelOfPops(NodeLevel real) {
+        return NodeLevel.inMemory(FeatureLevel.ELASTIC - 1);
       }
     };
   }

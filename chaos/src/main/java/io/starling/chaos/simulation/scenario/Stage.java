@@ -295,7 +295,8 @@ public final class Stage {
   public void write(Machine machine, int segment) {
     NodeProcess process = machine.process();
     if (process != null) {
-      process.submit(stagedWrite(segment), reply -> {}, refusal -> {});
+      SegmentRequest write = stagedWrite(segment);
+process.inLoop(() -> process.evaluation().submit(write, reply -> {}, refusal -> {}));
     }
   }
 

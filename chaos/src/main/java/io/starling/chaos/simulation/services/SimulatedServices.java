@@ -1,4 +1,7 @@
 package io.starling.chaos.simulation.services;
+import io.starling.node.command.observe.ChangeNotice;
+import io.starling.storage.id.NodeId;
+import java.util.function.BiConsumer;
 
 import io.starling.node.catalog.MemoryCatalog;
 import io.starling.node.client.server.InfoReport;
@@ -32,7 +35,7 @@ public final class SimulatedServices implements CommandServices {
   private final TurnLimits turnLimits;
   private final LargeLimits limits;
   private final Consumer<WaiterId> wakeUps;
-  private final Waiters waiters = new Waiters();
+  private final BiConsumer<NodeId, ChangeNotice> notices;
   private final SnapshotParts snapshots;
 
   /** Created for the first script, since most runs have none. */
@@ -47,17 +50,14 @@ public final class SimulatedServices implements CommandServices {
       KnownLayout layouts,
       TurnLimits turnLimits,
       LargeLimits limits,
-      Consumer<WaiterId> wakeUps) {
+      Consumer<WaiterId> wakeUps, BiConsumer<NodeId, ChangeNotice> notices) {
+this.notices = notices;
     this.turnLimits = turnLimits;
     this.limits = limits;
     this.machine = machine;
     this.layouts = layouts;
     this.wakeUps = wakeUps;
     this.snapshots = new SnapshotParts(machine);
-  }
-
-  public Waiters waiters() {
-    return waiters;
   }
 
   public SnapshotParts snapshots() {
@@ -90,21 +90,26 @@ public final class SimulatedServices implements CommandServices {
   }
 
   @Override
-  public Programs programs() {
+public void sendNotice(NodeId to, ChangeNotice notice) {
+notices.accept(to, notice);
+}
+
+@Override
+public Programs programs() {
     if (programs == null) {
-      programs = newPrograms();
+      programs = newScripting().programs();
     }
     return programs;
   }
 
-  private static Programs newPrograms() {
-    return new Scripting(new MemoryCatalog(), () -> new LuaEngine(LUA), new SplittableRandom(0))
-        .programs();
+  /** With a catalog that no other process shares. */
+  public static Scripting newScripting() {
+    return new Scripting(new MemoryCatalog(), () -> new LuaEngine(LUA), new SplittableRandom(0));
   }
 
   /** Those of a worker. It has an engine of its own, since its script may be suspended. */
   public SimulatedServices forWorker() {
-    return new SimulatedServices(machine, layouts, turnLimits, limits, wakeUps);
+    return new SimulatedServices(machine, layouts, turnLimits, limits, wakeUps, notices);
   }
 
   @Override

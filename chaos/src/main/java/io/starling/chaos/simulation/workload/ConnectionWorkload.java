@@ -41,7 +41,10 @@ abstract class ConnectionWorkload {
   /** Uses an idle connection, and runs {@code done} when it is idle again. */
   abstract void step(SimulatedConnection connection, SplittableRandom random, Runnable done);
 
-  /** Makes the final checks. The cluster is whole, and no step is in flight. */
+  /** No further step follows. */
+void stop() {}
+
+/** Makes the final checks. The cluster is whole, and no step is in flight. */
   void audit(SimulatedConnection connection, Runnable done) {
     done.run();
   }
@@ -57,7 +60,7 @@ abstract class ConnectionWorkload {
 
   final SimulatedConnection connect(SplittableRandom random) {
     return new SimulatedConnection(
-        cluster, new SimulatedConnection.Options(ordering(), database()), random.split(), ids);
+        cluster, new SimulatedConnection.Options(ordering(), database()), random.split());
   }
 
   /** A key that was never used. */

@@ -19,7 +19,7 @@ public final class ConnectionWorkloads {
 
   private static final int ONE_RUN_IN = 12;
   private static final int ONE_LARGE_RUN_IN = 6;
-  private static final int ONE_TRANSFERRING_RUN_IN = 4;
+  private static final int ONE_TRANSFERRING_RUN_IN = 6;
   private static final int CONNECTIONS = 3;
 
   /** Above the numbers of all other clients. */
@@ -39,12 +39,13 @@ public final class ConnectionWorkloads {
     this.cluster = cluster;
     this.random = random;
     for (WorkloadKind kind : WorkloadKind.values()) {
-      if ((kind == WorkloadKind.FLUSHES || kind == WorkloadKind.STABLE_KEYS) && !transfers) {
+      if (kind.needsTransfers() && !transfers) {
         continue;
       }
       SplittableRandom own = random.split();
       int oneIn = cluster.character().large().isTiny() ? ONE_LARGE_RUN_IN : ONE_RUN_IN;
-      if (own.nextInt(transfers ? ONE_TRANSFERRING_RUN_IN : oneIn) == 0
+      oneIn = transfers ? ONE_TRANSFERRING_RUN_IN : oneIn;
+      if (own.nextInt(kind == WorkloadKind.JOB_WAVES ? 2 : oneIn) == 0
           && kind.fits(cluster.character())) {
         drawn.put(kind, own);
       }
@@ -110,6 +111,7 @@ public final class ConnectionWorkloads {
 
   public void stop() {
     stopped = true;
+running.forEach(ConnectionWorkload::stop);
     cluster.peerQueues().stop();
   }
 

@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.workload;
+import io.starling.node.transaction.Steps;
 
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
@@ -8,7 +9,7 @@ import java.util.SplittableRandom;
 
 /**
  * One transaction gives two keys the same short lifetime, and others read what is left of both.
- * They must find the same (I30). One key may be gone early by as much as wall clocks differ.
+ * They must find the same (I30). One key may be gone early by as much as wall clocks differ. Clocks that are too far apart to share a time each judge their own key.
  */
 final class TwinDeadlines extends ConnectionWorkload {
 
@@ -46,8 +47,9 @@ final class TwinDeadlines extends ConnectionWorkload {
     long shorter = lifetimes.getFirst();
     long longer = lifetimes.getLast();
     long apartMillis = cluster.witness().wallClocks().apart().toMillis();
+    boolean shareTime = shorter != MISSING && apartMillis <= Steps.CLOCK_SKEW_MILLIS_MAX;
     if (lifetimes.stream().anyMatch(each -> each < 0 && each != MISSING)
-        || (shorter == MISSING ? longer > apartMillis : shorter != longer)) {
+        || longer - Math.max(0, shorter) > (shareTime ? 0 : apartMillis)) {
       throw violation(
           Invariant.I30,
           "in one transaction, keys with one deadline had the PTTLs %s; clocks were up to %s ms apart"

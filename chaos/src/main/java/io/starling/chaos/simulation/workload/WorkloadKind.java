@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.workload;
+import io.starling.storage.eviction.EvictionPolicy;
 
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.cluster.RunCharacter;
@@ -18,6 +19,13 @@ enum WorkloadKind {
   SCANS,
   SCRIPTED_TRANSFERS,
   SNAPSHOTS_OF_TRANSFERS,
+DEPENDENT_WRITES,
+STRICT_DEPENDENT_WRITES,
+CACHING_CLIENTS,
+BROADCASTS,
+EXPIRING_FIELDS,
+/** Only in runs with transfers, and in half of those. */
+JOB_WAVES,
   /** Only in runs with transfers. The string workload flushes in the others. */
   FLUSHES,
   /** Only in runs with transfers. */
@@ -35,7 +43,13 @@ enum WorkloadKind {
       case KEY_PRIORITY -> new KeyPriority(setup);
       case FLUSHES -> new Flushes(setup);
       case STABLE_KEYS -> new StableKeys(setup);
-      case SCANS -> new Scans(setup);
+      case DEPENDENT_WRITES -> new DependentWrites(setup, Ordering.DEFAULT);
+case STRICT_DEPENDENT_WRITES -> new DependentWrites(setup, Ordering.STRICT);
+case CACHING_CLIENTS -> new CachingClients(setup);
+case BROADCASTS -> new Broadcasts(setup);
+case EXPIRING_FIELDS -> new ExpiringFields(setup);
+case JOB_WAVES -> new JobWaves(setup);
+case SCANS -> new Scans(setup);
       case SCRIPTED_TRANSFERS -> new ScriptedTransfers(setup);
       case SNAPSHOTS_OF_TRANSFERS -> new SnapshotsOfTransfers(setup);
     };
@@ -45,8 +59,8 @@ enum WorkloadKind {
   List<Invariant> invariants() {
     return switch (this) {
       case PIPELINED_LISTS -> List.of(Invariant.I26);
-      case JOB_HANDOVER -> List.of(Invariant.I27);
-      case STRICT_PIPELINES -> List.of(Invariant.I28);
+      case JOB_HANDOVER, DEPENDENT_WRITES -> List.of(Invariant.I27);
+      case STRICT_PIPELINES, STRICT_DEPENDENT_WRITES -> List.of(Invariant.I28);
       case STRICT_SPLIT_READS -> List.of(Invariant.I26, Invariant.I28);
       case SPLIT_READS -> List.of(Invariant.I26, Invariant.I29);
       case TWIN_DEADLINES -> List.of(Invariant.I30);
@@ -54,31 +68,30 @@ enum WorkloadKind {
       case KEY_PRIORITY -> List.of(Invariant.I32, Invariant.I33);
       case FLUSHES -> List.of(Invariant.I39);
       case STABLE_KEYS -> List.of(Invariant.I40);
-      case SCANS -> List.of(Invariant.I34);
+      case CACHING_CLIENTS -> List.of(Invariant.I41);
+case BROADCASTS -> List.of(Invariant.I42);
+case EXPIRING_FIELDS -> List.of(Invariant.I43);
+case JOB_WAVES -> List.of(); // The applications check I22 in other runs too.
+case SCANS -> List.of(Invariant.I34);
       case SCRIPTED_TRANSFERS -> List.of(Invariant.I35);
       case SNAPSHOTS_OF_TRANSFERS -> List.of(Invariant.I36);
     };
   }
 
-  /**
-   * Whether it is of use in such a cluster. Every check would take an eviction for a loss, and no
-   * key has a deadline where disks fill.
-   */
+  boolean needsTransfers() {
+    return this == JOB_WAVES || this == FLUSHES || this == STABLE_KEYS;
+  }
+
+  /** Whether it is of use in such a cluster. Nothing is promised of a key that may be evicted. */
   boolean fits(RunCharacter character) {
     boolean severalSegments = character.layout().segmentCount() > 1;
-    return !character.memory().evicts()
-        && switch (this) {
-          case FLUSHES,
-              STABLE_KEYS,
-              PIPELINED_LISTS,
-              BLOCKING_QUEUES,
-              SCANS,
-              SCRIPTED_TRANSFERS,
-              SNAPSHOTS_OF_TRANSFERS ->
-              true;
-          case JOB_HANDOVER, STRICT_PIPELINES, STRICT_SPLIT_READS, SPLIT_READS, KEY_PRIORITY ->
-              severalSegments;
-          case TWIN_DEADLINES -> severalSegments && !character.disksFill();
-        };
+    EvictionPolicy policy = character.memory().policy();
+    boolean keepsKeys = policy != EvictionPolicy.ALLKEYS_LRU;
+    return switch (this) {
+      case BROADCASTS -> true;
+      case JOB_HANDOVER, STRICT_PIPELINES, STRICT_SPLIT_READS, SPLIT_READS, KEY_PRIORITY -> keepsKeys && severalSegments;
+      case TWIN_DEADLINES -> policy == EvictionPolicy.NOEVICTION && severalSegments;
+      default -> keepsKeys;
+    };
   }
 }

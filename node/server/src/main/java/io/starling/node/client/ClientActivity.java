@@ -1,4 +1,5 @@
 package io.starling.node.client;
+import io.starling.node.client.io.ClientSocket;
 
 import io.netty.channel.Channel;
 import io.starling.node.client.connection.Session;
@@ -25,14 +26,14 @@ final class ClientActivity implements CommandRecorder.Client {
   private final CommandRecorder recorder;
   private @Nullable MonitorQueue monitor;
 
-  ClientActivity(ClientPort port, Channel channel, Session session) {
+  ClientActivity(ClientPort port, ClientSocket socket, ClientLoop loop, Session session) {
     this.port = port;
     this.session = session;
-    this.address = KillFilter.address(channel.remoteAddress());
-    this.metrics = port.metrics().of(channel.eventLoop());
+    this.address = KillFilter.address(socket.remoteAddress());
+    this.metrics = loop.metrics;
     CommandStatistics statistics = port.statistics().commands();
     this.feed = statistics.monitors();
-    this.recorder = new CommandRecorder(statistics, channel.eventLoop(), metrics, this);
+    this.recorder = new CommandRecorder(statistics, loop.tasks, metrics, this);
   }
 
   @Override

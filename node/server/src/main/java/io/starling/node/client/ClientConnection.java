@@ -1,4 +1,7 @@
 package io.starling.node.client;
+import io.netty.util.DefaultAttributeMap;
+import io.starling.node.client.io.TaskLoop;
+import io.starling.node.client.io.ClientSocket;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -34,13 +37,16 @@ import org.slf4j.LoggerFactory;
  * it is a packet or two.
  *
  * <p>Once it is ending (QUIT, broken protocol) no more requests are taken; when the last reply was
- * given, it takes its {@link LingeringClose}.
+ * given, it closes its socket.
+ *
+ * <p>It knows no channel, thread or clock of its own, so the simulator runs it too.
  */
-final class ClientConnection implements ReplyStream.Listener {
+public final class ClientConnection implements ReplyStream.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
   private final ClientPort port;
-  private final ChannelHandlerContext context;
+  private final ClientSocket socket;
+private final TaskLoop tasks;
   private final long id;
   private final RequestDecoder decoder;
   private final RequestIntake intake;
@@ -52,7 +58,6 @@ final class ClientConnection implements ReplyStream.Listener {
   private final ConnectionClock clock;
   private final ConnectionDrain draining = new ConnectionDrain();
   private final LoopMetrics metrics;
-  private final LingeringClose lingeringClose;
 
   private final Runnable sendAsScheduled = this::sendAsScheduled;
 
@@ -70,45 +75,41 @@ final class ClientConnection implements ReplyStream.Listener {
   private boolean sendScheduled;
   private boolean inputEnded;
   private boolean ending;
-  private boolean aborted;
+  private boolean closing;
+private boolean aborted;
 
-  ClientConnection(ClientPort port, ChannelHandlerContext context) {
-
+  ClientConnection(ClientPort port, ClientSocket socket, ClientLoop loop) {
     long now = port.nanoTime().getAsLong();
     this.port = port;
-    this.context = context;
+    this.socket = socket;
+    this.tasks = loop.tasks;
     this.id = port.directory().nextId();
-    ClientLoop loop = port.loops().apply(context.channel().eventLoop());
-    this.metrics = port.metrics().of(context.channel().eventLoop());
-    this.session = port.newSession(id, context.channel().eventLoop());
-    this.activity = new ClientActivity(port, context.channel(), session);
+    this.metrics = loop.metrics;
+    this.session = port.newSession(id, loop);
+    this.activity = new ClientActivity(port, socket, loop, session);
     this.replies =
         new ReplyStream(
-            context,
+            socket,
             this,
             () -> port.settings().get().limits().outputBufferBytes(),
-            loop.turns().newWindow(),
+            loop.turns.newWindow(),
             port.memory(),
             activity.recorder(),
-            loop.replies());
+            loop.replies);
     this.throttle = new ErrorThrottle(now);
     this.clock = new ConnectionClock(now);
-    this.inputMemory =
-        new InputMemory(port.memory(), session, context.executor(), this::memoryReady);
+    this.inputMemory = new InputMemory(port, session, tasks, this::memoryReady);
     this.decoder = new RequestDecoder(inputMemory);
     this.timeouts =
-        new ConnectionTimeouts(
-            port, context.channel(), clock, replies, inputMemory, this::mayTakeRequest);
-    this.lingeringClose = new LingeringClose(context);
-    this.input = new ClientInput(context.alloc());
-
+        new ConnectionTimeouts(port, socket, tasks, clock, replies, inputMemory, this::mayTakeRequest);
+    this.input = new ClientInput(socket.allocator());
     this.barrier = new RequestBarrier(replies);
-    this.handle = new ConnectionHandle(this, port, context.channel(), replies);
-    this.intake = new RequestIntake(this, port, loop, replies, metrics);
+    this.handle = new ConnectionHandle(this, port, socket, tasks, replies, new DefaultAttributeMap());
+    this.intake = new RequestIntake(this, port, loop, replies);
   }
 
   /** Takes over bytes that arrived. */
-  void receive(ByteBuf packet) {
+  public void receive(ByteBuf packet) {
     int bytes = packet.readableBytes();
     metrics.inputBytes().add(bytes);
     clock.received(port.nanoTime().getAsLong(), bytes);
@@ -123,24 +124,19 @@ final class ClientConnection implements ReplyStream.Listener {
   }
 
   /** All that arrived together was received: what was answered leaves soon. */
-  void completeBatch() {
+  public void completeBatch() {
     sendSoon();
   }
 
   /** The client will send no more; what it has asked for is still answered. */
-  void endOfInput() {
+  public void endOfInput() {
     inputEnded = true;
     attendBlocked();
-    if (lingeringClose.isSent()) {
-      context.close();
-    } else {
-      decode();
-      send();
-    }
+    decode(); send();
   }
 
   /** Perhaps there is room again for requests; also called in the middle of writing. */
-  void resume() {
+  public void resume() {
     // Before more replies fill the room again: a client that reads slowly does read.
     timeouts.noteOutput(port.nanoTime().getAsLong());
     sendSoon();
@@ -248,7 +244,7 @@ final class ClientConnection implements ReplyStream.Listener {
    */
   private boolean mayKeepForLater() {
     boolean readsAhead =
-        (!context.channel().isWritable() || session.isBlocked())
+        (!socket.isWritable() || session.isBlocked())
             && port.memory().hasRoomToReadAhead();
     long bytesMax =
         readsAhead ? port.settings().get().limits().queryBufferBytes() : ClientInput.SMALL_BYTES;
@@ -285,7 +281,7 @@ final class ClientConnection implements ReplyStream.Listener {
     long waitNanos = throttle.onError(port.nanoTime().getAsLong());
     if (waitNanos > 0 && !throttled) {
       throttled = true;
-      context.executor().schedule(this::endThrottling, waitNanos, TimeUnit.NANOSECONDS);
+      tasks.schedule(this::endThrottling, waitNanos);
     }
   }
 
@@ -311,7 +307,7 @@ final class ClientConnection implements ReplyStream.Listener {
   private void sendSoon() {
     if (!sendScheduled) {
       sendScheduled = true;
-      context.executor().execute(sendAsScheduled);
+      tasks.execute(sendAsScheduled);
     }
   }
 
@@ -357,23 +353,19 @@ final class ClientConnection implements ReplyStream.Listener {
     boolean answeredAll = replies.isIdle() && barrier.isOpen();
     boolean nothingBegun = input.size() == 0 && !decoder.inRequest();
     boolean nothingToDecode = inputEnded && mayTakeRequest() && (tookAll || input.size() == 0);
-    if (answeredAll
-        && (ending
+    if (answeredAll && !closing && (ending
             || nothingToDecode
             || (nothingBegun && draining.isGoodAfter(session.lastCommand())))) {
       end();
-      lingeringClose.begin(inputEnded);
+      closing = true;
+socket.closeAfterOutput(inputEnded);
     }
   }
 
   private void regulateReading() {
-    if (inputEnded) {
-      // Nothing more comes, and Netty has let go of the socket: it would fail to wait for it.
-      return;
-    }
-    boolean wanted = lingeringClose.begun() || mayTakeRequest() || mayKeepForLater();
-    if (context.channel().config().isAutoRead() != wanted) {
-      context.channel().config().setAutoRead(wanted);
+    // After the end of input, Netty has let go of the socket: it would fail to wait for it.
+    if (!inputEnded) {
+      socket.setReading(closing || mayTakeRequest() || mayKeepForLater());
     }
   }
 
@@ -415,12 +407,12 @@ final class ClientConnection implements ReplyStream.Listener {
       LOG.info("Closing client connection {}: {}", handle.remoteAddress(), reason);
       end();
       replies.release();
-      context.close();
+      socket.close();
     }
   }
 
   void schedule(Runnable task, Duration delay) {
-    context.executor().schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    tasks.schedule(task, delay.toNanos());
   }
 
   /** Output is scheduled, so that the loop serves its sockets and timers between two steps. */
@@ -452,7 +444,7 @@ final class ClientConnection implements ReplyStream.Listener {
     return session;
   }
 
-  Connection handle() {
+  public Connection handle() {
     return handle;
   }
 
@@ -469,12 +461,12 @@ final class ClientConnection implements ReplyStream.Listener {
 
   /** Closes the connection without regard to replies. */
   void kill(String reason) {
-    context.executor().execute(() -> abort(reason));
+    tasks.execute(() -> abort(reason));
   }
 
   /** Closes the connection at a good moment; see {@link ConnectionDrain}. */
   void drain() {
-    context.executor().execute(this::beginDrain);
+    tasks.execute(this::beginDrain);
     schedule(this::part, ConnectionDrain.TIMEOUT);
   }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The open connections, in the order of their numbers. Any thread. */
-final class ClientDirectory {
+public final class ClientDirectory {
   private final AtomicLong lastId = new AtomicLong();
   private final ConcurrentSkipListMap<Long, ClientConnection> connections =
       new ConcurrentSkipListMap<>();

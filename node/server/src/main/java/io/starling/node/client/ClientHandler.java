@@ -34,9 +34,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
           + " then has full access.\r\n";
 
   private final ClientPort port;
+  private final ClientLoop loop;
+  private @Nullable ChannelSocket socket;
   private @Nullable ClientConnection connection;
 
-  ClientHandler(ClientPort port) {
+  ClientHandler(ClientPort port, ClientLoop loop) {
+    this.loop = loop;
     this.port = port;
   }
 
@@ -48,11 +51,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     } else if (!port.statistics().connect(settings.limits().maxclients())) {
       refuse(context, TOO_MANY);
     } else {
-      ClientConnection admitted = new ClientConnection(port, context);
-      port.dispatch().extensions().forEach(extension -> extension.onOpen(admitted.handle()));
-      port.directory().add(admitted);
-      connection = admitted;
-    }
+      socket = new ChannelSocket(context);
+connection = port.open(socket, loop);
+}
   }
 
   private static boolean deniedByProtectedMode(ConnectionSettings settings, SocketAddress remote) {
@@ -102,7 +103,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     ClientConnection admitted = connection;
     if (event instanceof ChannelInputShutdownEvent && admitted != null) {
-      admitted.endOfInput();
+      boolean lingers = socket != null && socket.isLingering();
+admitted.endOfInput();
+if (lingers) { context.close(); }
     }
   }
 
@@ -111,11 +114,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     ClientConnection admitted = connection;
     if (admitted != null) {
       connection = null;
-      port.directory().remove(admitted);
-      port.statistics().disconnect();
-      admitted.release();
-      port.dispatch().extensions().forEach(extension -> extension.onClose(admitted.handle()));
-    }
+      port.closed(admitted);
+}
   }
 
   @Override

@@ -1,4 +1,8 @@
 package io.starling.node.client;
+import java.util.concurrent.Executor;
+import java.util.IdentityHashMap;
+import io.starling.node.client.io.IdleThread;
+import io.starling.node.client.io.NettyLoop;
 
 import static io.starling.node.client.connection.Arguments.error;
 import static io.starling.node.client.connection.ConnectionCommand.answering;
@@ -66,11 +70,13 @@ public final class ClientPorts implements AutoCloseable {
   private static final WriteBufferWaterMark UNSENT_BYTES =
       new WriteBufferWaterMark(64 * 1024, ReplyStream.PAUSE_BYTES);
 
-  private final IoEventLoopGroup loops;
+  private static final Executor ALLOCATOR = IdleThread.named("starling-arguments");
+
+private final IoEventLoopGroup loops;
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
   private final ClientDirectory directory = new ClientDirectory();
   private final MemoryBudget memory;
-  private final Map<EventLoop, ClientLoop> shared = new ConcurrentHashMap<>();
+  private final Map<Executor, ClientLoop> shared = new IdentityHashMap<>();
   private final ClientStatistics statistics;
   private final InfoReport info;
   private final Map<PortMode, ServerCommands> serverCommands = new EnumMap<>(PortMode.class);
@@ -95,7 +101,8 @@ public final class ClientPorts implements AutoCloseable {
     this.loops = loops;
     this.memory = node.memory();
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
-    this.statistics = new ClientStatistics(node.metrics(), node.facts(), commands);
+    this.statistics = new ClientStatistics(node.facts()::keyEvents, node.metrics(), commands);
+    loops.forEach(loop -> shared.put(loop, new ClientLoop(new NettyLoop(loop), node.metrics().of(loop), node.loop())));
     this.info = new InfoReport(node.facts(), statistics);
     ScanCoverage scans =
         new ScanCoverage(
@@ -108,23 +115,10 @@ public final class ClientPorts implements AutoCloseable {
               dispatch,
               settings,
               statistics,
-              node.metrics(),
-              directory,
-              memory,
-              loop -> sharedIn(loop, node.loop()),
-              System::nanoTime));
+              directory, memory, ALLOCATOR, System::nanoTime));
     }
     timeoutWatch = loops.next().scheduleWithFixedDelay(this::watchTimeouts, 1, 1, TimeUnit.SECONDS);
     roleWatch = loops.next().scheduleWithFixedDelay(scans::sample, 1, 1, TimeUnit.SECONDS);
-  }
-
-  /** Unlike one that is executed, a task that is scheduled does not get into tasks under way. */
-  private ClientLoop sharedIn(EventLoop loop, LocalLoop local) {
-    return shared.computeIfAbsent(
-        loop,
-        unused ->
-            new ClientLoop(
-                new TurnBudget(task -> loop.schedule(task, 0, TimeUnit.NANOSECONDS)), local));
   }
 
   private CommandDispatch dispatch(
@@ -140,9 +134,7 @@ public final class ClientPorts implements AutoCloseable {
     WholeKeyspace keyspace =
         new WholeKeyspace(spanning, view.layouts(), keys, random, memory.largeRequests());
     Map<String, ConnectionCommand> commands = new HashMap<>();
-    commands.putAll(new GreetingCommands(mode).all());
-    commands.putAll(ClientCommands.all(node.level()));
-    commands.putAll(new DiagnosticCommands(statistics.commands()).all());
+        commands.putAll(new DiagnosticCommands(statistics.commands()).all());
     KeyspaceCensus census =
         new KeyspaceCensus(
             node.router(),
@@ -165,7 +157,7 @@ public final class ClientPorts implements AutoCloseable {
       ofCluster.replaceAll((name, command) -> answering((connection, arguments) -> NO_CLUSTER));
     }
     commands.putAll(ofCluster);
-    return new CommandDispatch(mode, commands, node, keys, keyspace);
+    return new CommandDispatch(mode, commands, node.keyAccess(), keys, keyspace);
   }
 
   /**
@@ -195,7 +187,7 @@ public final class ClientPorts implements AutoCloseable {
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT_BYTES)
-        .childHandler(new ConnectionInitializer(port(listener.mode()), listener));
+        .childHandler(new ConnectionInitializer(port(listener.mode()), listener, shared::get));
   }
 
   private ClientPort port(PortMode mode) {

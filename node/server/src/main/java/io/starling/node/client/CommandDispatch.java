@@ -1,4 +1,5 @@
 package io.starling.node.client;
+import java.util.TreeMap;
 
 import io.starling.node.client.connection.CommandQueue;
 import io.starling.node.client.connection.Connection;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a request's command and passes it to its evaluator. One for each port; any event loop. */
-final class CommandDispatch {
+public final class CommandDispatch {
   /** A client that pipelines a transaction takes this reply to EXEC as the outcome of all of it. */
   private static final Reply RAN_INDIVIDUALLY =
       Reply.failure(
@@ -70,16 +71,16 @@ final class CommandDispatch {
   /**
    * The dispatch of a port.
    *
-   * @param connectionCommands by full name, such as {@code client|id}
+   * @param connectionCommands by full name, such as {@code config|get}; HELLO, CLIENT and their like are built in
    */
-  CommandDispatch(
+  public CommandDispatch(
       PortMode mode,
       Map<String, ConnectionCommand> connectionCommands,
-      ServedNode node,
+      KeyAccess node,
       KeyRouting keys,
       WholeKeyspace keyspace) {
     this.mode = mode;
-    this.level = node.level();
+    this.level = node.across().level();
     this.router = node.router();
     this.layouts = node.cluster().layouts();
     this.across = node.across();
@@ -88,7 +89,7 @@ final class CommandDispatch {
             node.router(),
             node.across(),
             node.cluster(),
-            node.facts()::isOutOfMemory,
+            node.outOfMemory(),
             node.memory().arguments().requestBytesMax());
     this.extensions =
         Stream.concat(Stream.of(transactions, node.across()), node.extensions().stream()).toList();
@@ -96,7 +97,9 @@ final class CommandDispatch {
         extensions.stream()
             .flatMap(extension -> extension.checks().stream())
             .toArray(ConnectionExtension.Check[]::new);
-    Map<String, ConnectionCommand> byName = new HashMap<>(connectionCommands);
+    Map<String, ConnectionCommand> byName = new TreeMap<>(new GreetingCommands(mode).all());
+byName.putAll(ClientCommands.all(level));
+byName.putAll(connectionCommands);
     extensions.forEach(extension -> byName.putAll(extension.commands(mode)));
     this.evaluatorsById = new ConnectionCommand[CommandTable.byId().size()];
     for (Command command : CommandTable.byId()) {

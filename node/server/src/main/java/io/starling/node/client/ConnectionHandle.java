@@ -1,4 +1,7 @@
 package io.starling.node.client;
+import io.netty.util.AttributeMap;
+import io.starling.node.client.io.TaskLoop;
+import io.starling.node.client.io.ClientSocket;
 
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Offers the parts of a {@link ClientConnection} to its commands. */
 record ConnectionHandle(
-    ClientConnection connection, ClientPort port, Channel channel, ReplyStream replies)
+    ClientConnection connection, ClientPort port, ClientSocket socket, TaskLoop loop, ReplyStream replies, AttributeMap attributes)
     implements Connection {
   /** Takes a connection off the list at once. Its own loop closes it a little later. */
   private static final AttributeKey<Boolean> KILLED = AttributeKey.valueOf("killed");
@@ -90,7 +93,7 @@ record ConnectionHandle(
     statistics().addBlocked(blocked ? 1 : -1);
     replies.suspendWindow(blocked);
     if (blocked) {
-      loop().execute(connection::attendBlocked);
+      loop.execute(connection::attendBlocked);
     } else {
       clock().heard(nanoTime());
       connection.barrier().restartHeld(nanoTime());
@@ -109,7 +112,7 @@ record ConnectionHandle(
 
   @Override
   public boolean isOpen() {
-    return channel.isActive();
+    return socket.isOpen();
   }
 
   @Override
@@ -137,12 +140,7 @@ record ConnectionHandle(
 
   @Override
   public <T> Attribute<T> attribute(AttributeKey<T> key) {
-    return channel.attr(key);
-  }
-
-  @Override
-  public EventLoop loop() {
-    return channel.eventLoop();
+    return attributes.attr(key);
   }
 
   @Override
@@ -157,12 +155,12 @@ record ConnectionHandle(
 
   @Override
   public SocketAddress remoteAddress() {
-    return channel.remoteAddress();
+    return socket.remoteAddress();
   }
 
   @Override
   public SocketAddress localAddress() {
-    return channel.localAddress();
+    return socket.localAddress();
   }
 
   @Override
@@ -190,7 +188,7 @@ record ConnectionHandle(
 
   @Override
   public void kill(String reason) {
-    channel.attr(KILLED).set(true);
+    attributes.attr(KILLED).set(true);
     connection.kill(reason);
   }
 

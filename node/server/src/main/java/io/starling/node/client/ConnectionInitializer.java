@@ -1,4 +1,6 @@
 package io.starling.node.client;
+import java.util.function.Function;
+import io.netty.channel.EventLoop;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
@@ -9,8 +11,10 @@ import io.starling.gossip.transport.PausableReads;
 final class ConnectionInitializer extends ChannelInitializer<Channel> {
   private final ClientPort port;
   private final ClientListener listener;
+private final Function<EventLoop, ClientLoop> loops;
 
-  ConnectionInitializer(ClientPort port, ClientListener listener) {
+  ConnectionInitializer(ClientPort port, ClientListener listener, Function<EventLoop, ClientLoop> loops) {
+this.loops = loops;
     this.port = port;
     this.listener = listener;
   }
@@ -22,6 +26,6 @@ final class ConnectionInitializer extends ChannelInitializer<Channel> {
     if (tls != null) {
       channel.pipeline().addLast(tls.newHandler(channel.alloc()));
     }
-    channel.pipeline().addLast(new ClientHandler(port));
+    channel.pipeline().addLast(new ClientHandler(port, loops.apply(channel.eventLoop())));
   }
 }

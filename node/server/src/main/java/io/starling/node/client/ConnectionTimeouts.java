@@ -1,4 +1,6 @@
 package io.starling.node.client;
+import java.util.concurrent.Executor;
+import io.starling.node.client.io.ClientSocket;
 
 import io.netty.channel.Channel;
 import io.starling.node.client.limits.ConnectionClock;
@@ -15,14 +17,14 @@ import java.util.function.Consumer;
  */
 record ConnectionTimeouts(
     ClientPort port,
-    Channel channel,
+    ClientSocket socket, Executor loop,
     ConnectionClock clock,
     ReplyStream replies,
     InputMemory memory,
     BooleanSupplier takesInput) {
   /** Notes whether the client reads its replies; in the event loop. */
   void noteOutput(long nowNanos) {
-    boolean unread = !channel.isWritable();
+    boolean unread = !socket.isWritable();
     clock.outputStalled(unread, unread ? replies.takenBytes() : 0, nowNanos);
   }
 
@@ -33,7 +35,7 @@ record ConnectionTimeouts(
    */
   void closeIfOverdue(long nowNanos, BooleanSupplier waiting, Consumer<String> close) {
     if (memory.isInUse() || overdue(nowNanos, waiting).isPresent()) {
-      channel.eventLoop().execute(() -> check(waiting).ifPresent(close));
+      loop.execute(() -> check(waiting).ifPresent(close));
     }
   }
 
@@ -41,7 +43,7 @@ record ConnectionTimeouts(
     long now = port.nanoTime().getAsLong();
     noteOutput(now);
     // A client that is still sending its pipeline cannot be expected to read.
-    if (channel.isWritable()
+    if (socket.isWritable()
         ? !takesInput.getAsBoolean()
         : memory.isWaiting() && replies.isIdle()) {
       clock.excuse(now);

@@ -22,20 +22,14 @@ final class InputMemory implements RequestDecoder.Memory {
   /** Clearing a longer array would hold up the event loop. */
   private static final int LOOP_ALLOCATION_BYTES_MAX = 8 << 20;
 
-  /** One thread, which ends when it is idle. Each reservation has at most one task in its queue. */
-  private static final Executor ALLOCATOR =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().name("starling-arguments").daemon().factory());
-
   private final MemoryBudget budget;
   private final MemoryBudget.Share buffers;
   private final Session session;
   private final Executor loop;
+
+/** Each reservation has at most one task in its queue. */
+private final Executor allocator;
+
   private final Runnable onReady;
   private @Nullable Permit permit;
   private @Nullable Reservation reservation;
@@ -45,8 +39,7 @@ final class InputMemory implements RequestDecoder.Memory {
   /**
    * @param onReady runs in the event loop when a wait has ended
    */
-  InputMemory(MemoryBudget budget, Session session, Executor loop, Runnable onReady) {
-    this.budget = budget;
+  InputMemory(ClientPort port, Session session, Executor loop, Runnable onReady) { this.budget = port.memory(); this.allocator = port.background();
     this.buffers = budget.new Share();
     this.session = session;
     this.loop = loop;
@@ -106,7 +99,7 @@ final class InputMemory implements RequestDecoder.Memory {
     allocated = null;
     if (ready == null && !allocating) {
       allocating = true;
-      ALLOCATOR.execute(
+      allocator.execute(
           () -> {
             byte[] array = new byte[length];
             loop.execute(() -> provide(array));

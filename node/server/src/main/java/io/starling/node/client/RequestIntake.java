@@ -43,15 +43,14 @@ final class RequestIntake {
       ClientConnection connection,
       ClientPort port,
       ClientLoop loop,
-      ReplyStream replies,
-      LoopMetrics metrics) {
+      ReplyStream replies) {
     this.connection = connection;
     this.memory = port.memory();
     this.dispatch = port.dispatch();
-    this.turns = loop.turns();
-    this.runs = loop.runs();
+    this.turns = loop.turns;
+    this.runs = loop.runs;
     this.replies = replies;
-    this.metrics = metrics;
+    this.metrics = loop.metrics;
   }
 
   TurnBudget turns() {

@@ -35,4 +35,8 @@ public record ServedNode(
     NodeMetrics metrics,
     MemoryBudget memory,
     ClusterPortSettings clusterPort,
-    List<ConnectionExtension> extensions) {}
+    List<ConnectionExtension> extensions) {
+  KeyAccess keyAccess() {
+    return new KeyAccess(router, across, cluster, memory, facts::isOutOfMemory, extensions);
+  }
+}

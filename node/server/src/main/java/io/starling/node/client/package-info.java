@@ -5,6 +5,9 @@
  * io.starling.node.client.CommandDispatch}, then back through {@link
  * io.starling.node.client.reply.ReplyStream}.
  *
+ * <p>Only the ports, their handler and {@code ChannelSocket} know Netty's channels. The simulator
+ * runs the rest.
+ *
  * <p>Thread rule: a connection, with all that hangs on it, belongs to one event loop. What
  * connections share ({@link io.starling.node.client.ClientDirectory}, statistics, settings) is safe
  * in any thread.

@@ -1,4 +1,6 @@
 package io.starling.node.controlloop;
+import java.util.concurrent.atomic.AtomicInteger;
+import io.starling.node.routing.SegmentRouter;
 
 import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
@@ -50,37 +52,28 @@ import org.slf4j.LoggerFactory;
  * Any thread.
  */
 public final class LayoutService {
-  private static final Logger LOG = LoggerFactory.getLogger(LayoutService.class);
-
-  /** About 700 small keys. */
-  private static final long TRANSFER_BYTES = 128 << 10;
-
-  private final NodeParts node;
-  private final DecisionLog decisions;
+  private final LayoutNode node;
+private final DecisionLog decisions;
   private final Function<NodeId, NodeLifecycle> lifecycles;
-  private final NodeLoop loop;
+  private final SegmentRouter router;
   private final KnownLayout known;
   private final LayoutAgent agent;
   private final LayoutSurvey survey;
   private final LongAdder keys = new LongAdder();
   private final LatencyBuckets transfers = new LatencyBuckets();
   private final AtomicBoolean polling = new AtomicBoolean();
-  private final Set<Integer> restoring = ConcurrentHashMap.newKeySet();
+  private final AtomicInteger openOrders = new AtomicInteger();
+private final Set<Integer> restoring = ConcurrentHashMap.newKeySet();
   private volatile SortedMap<String, String> obstacles = Collections.emptySortedMap();
 
-  LayoutService(NodeParts node, DecisionLog decisions, Function<NodeId, NodeLifecycle> lifecycles) {
+  LayoutService(LayoutNode node, DecisionLog decisions, Function<NodeId, NodeLifecycle> lifecycles) {
     this.lifecycles = lifecycles;
     this.node = node;
     this.decisions = decisions;
-    this.loop = node.loops().all().getFirst();
-    this.known = node.loops().layouts();
-    this.survey = new LayoutSurvey(node.loops().router(), known);
-    this.agent =
-        new LayoutAgent(
-            loop.transactions().runner(),
-            new Host(),
-            TRANSFER_BYTES,
-            new SplittableRandom(node.disk().nodeId().low()));
+    this.router = node.driver().router();
+    this.known = node.driver().services().layouts();
+    this.survey = new LayoutSurvey(router, known);
+    this.agent = new LayoutAgent(node.driver(), new Host(), node.transferBytes(), new SplittableRandom(node.self().low()));
   }
 
   public SegmentLayout layout() {
@@ -114,14 +107,14 @@ public final class LayoutService {
     metrics.times("transfer", "Time from the first lock of a transfer to its commit.", transfers);
   }
 
-  boolean isElastic() {
+  public boolean isElastic() {
     return node.configurations().featureLevel() >= FeatureLevel.ELASTIC;
   }
 
   /** Asks segment 0 for the latest layout. */
-  void poll() {
+  public void poll() {
     if (polling.compareAndSet(false, true)) {
-      loop.run(() -> node.loops().router().refreshLayout(0, known, reply -> polled()));
+      node.run(() -> router.refreshLayout(0, known, reply -> polled()));
     }
   }
 
@@ -158,7 +151,7 @@ public final class LayoutService {
 
   private boolean isPrimaryOf(int segment) {
     Configuration latest = node.configurations().of(segment);
-    return latest != null && latest.primary().equals(node.disk().nodeId());
+    return latest != null && latest.primary().equals(node.self());
   }
 
   /** The result tells what was recorded, or is a failure. */
@@ -170,12 +163,19 @@ public final class LayoutService {
               ErrorCode.ERR, "this needs feature level 3: run `starling upgrade finalize`"));
     }
     CompletableFuture<Reply> result = new CompletableFuture<>();
+openOrders.incrementAndGet();
+var unused = result.thenRun(openOrders::decrementAndGet);
     afterSurvey(() -> record(reason, change, result::complete), result::complete);
     return result;
   }
 
-  private void afterSurvey(Runnable task, Consumer<Reply> failed) {
-    loop.run(
+  /** Whether an order has no result yet. */
+public boolean hasOpenOrders() {
+return openOrders.get() > 0;
+}
+
+private void afterSurvey(Runnable task, Consumer<Reply> failed) {
+    node.run(
         () ->
             survey(
                 reply -> {
@@ -193,7 +193,7 @@ public final class LayoutService {
     agent.order(
         layout -> {
           LayoutChange made =
-              change.apply(new LayoutOrders(layout, System.currentTimeMillis(), reason));
+              change.apply(new LayoutOrders(layout, node.wallMillis(), reason));
           event.set(made.next().state().getEventsList().getLast());
           return made;
         },
@@ -205,7 +205,7 @@ public final class LayoutService {
   }
 
   void measure(SegmentLayout.Range slots, ByteString prefix, Consumer<Optional<FoundKeys>> result) {
-    loop.run(() -> agent.measure(slots, prefix, result));
+    node.run(() -> agent.measure(slots, prefix, result));
   }
 
   /**
@@ -244,7 +244,7 @@ public final class LayoutService {
       SegmentLayout stored = copy.census().databases().layout();
       int version = stored == null ? 0 : stored.version();
       if (version > latest.version() && replica.isServing()) {
-        node.loops().router().refreshLayout(segment, known, ignored -> {});
+        router.refreshLayout(segment, known, ignored -> {});
       } else if (version < (segment == 0 ? latest.version() : latest.generation(segment))
           && replica.isServing()
           && restoring.add(segment)) {
@@ -254,12 +254,12 @@ public final class LayoutService {
   }
 
   private void sweep(int segment) {
-    LOG.warn("Segment {} has lost its layout. Removing the keys that it had given away", segment);
+    node.lostLayout(segment);
     new ForeignKeySweep(
-            node.loops().router(),
+            router,
             known,
             segment,
-            loop.eventLoop(),
+            task -> node.after(0, task),
             swept -> restore(segment, swept))
         .start();
   }
@@ -282,12 +282,12 @@ public final class LayoutService {
 
     @Override
     public void create(Configuration first) {
-      after(0, () -> node.loops().learn(first));
+      after(0, () -> node.learn(first));
     }
 
     @Override
     public void after(long delayNanos, Runnable task) {
-      var unused = loop.eventLoop().schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+      node.after(delayNanos, task);
     }
 
     @Override
@@ -296,18 +296,18 @@ public final class LayoutService {
       if (change.transfer() != null) {
         transfers.record(tookNanos, 1);
       }
-      for (LayoutEvent event : change.next().state().getEventsList()) {
-        if (event.getVersion() == change.next().version()) {
-          // Decisions can be read without the secret, so they name no key.
-          String what = event.getWhat().replaceAll("'.*'", "of keys");
-          decisions.decided(
-              event.getSegments(0),
-              what,
-              new Reason(Reason.Kind.LAYOUT, event.getReason()),
-              event.getAtMillis());
-          LOG.info("Layout {}: {}. {}", event.getVersion(), what, event.getReason());
-        }
+for (LayoutEvent event : eventsOf(change)) {
+        decisions.decided(event.getSegments(0), event.getWhat(), new Reason(Reason.Kind.LAYOUT, event.getReason()), event.getAtMillis());
       }
+      node.changed(change, moved);
     }
+  }
+
+  /** They name no key, since decisions and logs can be read without the secret. */
+  static List<LayoutEvent> eventsOf(LayoutChange change) {
+    return change.next().state().getEventsList().stream()
+        .filter(event -> event.getVersion() == change.next().version())
+        .map(event -> event.toBuilder().setWhat(event.getWhat().replaceAll("'.*'", "of keys")).build())
+        .toList();
   }
 }

@@ -1,4 +1,7 @@
 package io.starling.node.controlloop;
+import io.starling.node.shard.Shard;
+import io.starling.node.transaction.driver.TransactionDriver;
+import io.starling.node.control.partition.PartitionSettings;
 
 import com.google.protobuf.ByteString;
 import io.starling.gossip.status.LoopLoad;
@@ -37,12 +40,12 @@ public final class PartitionService {
   private static final int CHECKS_PER_FORECAST = 12;
   private static final double NEGLIGIBLE_CORES = 0.02;
 
-  private final NodeParts node;
+  private final LayoutNode node;
   private final Controller controller;
   private final LayoutService layouts;
   private final Executor thread;
   private final Partitioner partitioner;
-  private final long startedMillis = System.currentTimeMillis();
+  private final long startedMillis;
   private final List<Reservoir.Sample<byte[]>> commands = new ArrayList<>();
   private final List<Reservoir.Sample<List<Key>>> crossings = new ArrayList<>();
   private volatile Supplier<CompletableFuture<List<Integer>>> coldSegments =
@@ -50,14 +53,15 @@ public final class PartitionService {
   private int followedVersion;
   private long seconds;
 
-  PartitionService(NodeParts node, Controller controller, Executor thread) {
+  public PartitionService(LayoutNode node, PartitionSettings settings, Controller controller, Executor thread) {
+this.startedMillis = node.wallMillis();
     this.node = node;
     this.controller = controller;
     this.thread = thread;
     this.layouts =
         new LayoutService(
             node, controller.balancer().log(), member -> controller.placement().leaveOf(member));
-    this.partitioner = new Partitioner(node.settings().balance().partition(), new LiveNode());
+    this.partitioner = new Partitioner(settings, new LiveNode());
   }
 
   public LayoutService layouts() {
@@ -74,7 +78,7 @@ public final class PartitionService {
   }
 
   /** To be called once a second. */
-  void run(Now now) {
+  public void run(Now now) {
     SegmentLayout layout = layouts.layout();
     if (layout.segmentCount() > SegmentLayout.ELASTIC_SEGMENTS_MAX) {
       return;
@@ -83,7 +87,7 @@ public final class PartitionService {
     // An idle node's event loops are left asleep.
     boolean active = checks || !controller.isIdle(now) || !LayoutTask.all(layout).isEmpty();
     if (active) {
-      node.loops().all().forEach(loop -> loop.run(() -> sample(loop, checks)));
+      node.inEachLoop((shard, driver) -> sample(shard, driver, checks));
     }
     partitioner.observe(layout, commands, crossings);
     commands.clear();
@@ -100,16 +104,16 @@ public final class PartitionService {
     }
   }
 
-  private void sample(NodeLoop loop, boolean checks) {
-    Reservoir.Sample<byte[]> keys = loop.shard().hotKeys().commandKeys().take();
-    Reservoir.Sample<List<Key>> transactions = loop.transactions().runner().crossings().take();
+  private void sample(Shard shard, TransactionDriver driver, boolean checks) {
+    Reservoir.Sample<byte[]> keys = shard.hotKeys().commandKeys().take();
+    Reservoir.Sample<List<Key>> transactions = driver.crossings().take();
     thread.execute(
         () -> {
           commands.add(keys);
           crossings.add(transactions);
         });
     if (checks) {
-      layouts.checkPrimaries(loop.shard());
+      layouts.checkPrimaries(shard);
     }
   }
 
@@ -135,7 +139,7 @@ public final class PartitionService {
 
     @Override
     public List<SplitRule.Measured> primaries() {
-      long wallMillis = System.currentTimeMillis();
+      long wallMillis = node.wallMillis();
       int inUse = layouts.layout().segmentCount();
       return controller.load().load().segments().stream()
           .filter(each -> each.primary() && each.segment() < inUse)
@@ -157,7 +161,7 @@ public final class PartitionService {
     public SplitRule.Room room() {
       double fastest =
           LoopLoad.capacityCores(
-              controller.load().load().capacity().cpu(), node.loops().all().size());
+              controller.load().load().capacity().cpu(), node.loopCount());
       int loops = 0;
       for (NodeStatus status : controller.input().statuses()) {
         int own = Math.max(1, status.report().load().loops().size());
@@ -190,7 +194,7 @@ public final class PartitionService {
 
     @Override
     public long wallMillis() {
-      return System.currentTimeMillis();
+      return node.wallMillis();
     }
 
     @Override
@@ -226,7 +230,7 @@ public final class PartitionService {
           .balancer()
           .log()
           .decided(
-              segment, what, new Reason(Reason.Kind.LAYOUT, reason), System.currentTimeMillis());
+              segment, what, new Reason(Reason.Kind.LAYOUT, reason), node.wallMillis());
     }
   }
 }

@@ -1,4 +1,6 @@
 package io.starling.node.server;
+import io.starling.node.client.io.IdleThread;
+import io.starling.node.client.io.NettyLoop;
 
 import io.starling.node.actions.cluster.HistoryBackup;
 import io.starling.node.client.ClientPorts;
@@ -64,7 +66,7 @@ final class ClientServer {
     this.pubSub =
         new PubSubService(
             data.broker(), services.catalog(), disk.level(), parts.settings().keyspaceEvents());
-    data.broker().start(disk.nodeId(), parts.membership());
+    new PubSubLink(parts.transport()).start(data.broker(), disk.nodeId(), parts.membership());
     this.tracking = new TrackingService(data.tracker(), disk.level(), random);
     this.memory = new MemoryBudget(Runtime.getRuntime().maxMemory(), services.memory());
     this.facts =
@@ -116,7 +118,7 @@ final class ClientServer {
         new BlockedClients(parts.loops().router(), crossSegment, cluster, seed);
     services.wakeUps().deliverTo(clients::wake);
     services.access().onChange(clients::usersChanged);
-    clients.followEpochs(parts.eventLoops().next());
+    clients.followEpochs(new NettyLoop(parts.eventLoops().next()));
     return clients;
   }
 
@@ -153,7 +155,7 @@ final class ClientServer {
     all.add(new LevelGate(services.level()));
     all.add(new ClusterPortRules());
     all.add(new AclExtension(services.access()));
-    all.add(new ScriptExtension(services.scripting(), crossSegment, facts::isOutOfMemory));
+    all.add(new ScriptExtension(services.scripting(), crossSegment, facts::isOutOfMemory, IdleThread.named("starling-scripts")));
     all.add(blocked);
     all.add(
         new SyncExtension(

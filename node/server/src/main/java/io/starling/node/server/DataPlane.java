@@ -1,4 +1,5 @@
 package io.starling.node.server;
+import io.starling.node.client.io.NettyLoop;
 
 import io.netty.channel.IoEventLoopGroup;
 import io.starling.gossip.agreement.Configuration;
@@ -73,7 +74,7 @@ final class DataPlane {
     this.configurations = new KnownConfigurations(layout.segmentCount(), System::nanoTime);
     this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations);
     this.broker =
-        new Broker(transport, entry.incarnation(), disk.level(), eventLoops.iterator().next());
+        new Broker(new PubSubLink(transport)::send, entry.incarnation(), disk.level(), new NettyLoop(eventLoops.iterator().next()));
     RequestMemory memory = new RequestMemory(settings.largeRequests().memoryBytes());
     this.snapshots =
         new SnapshotService(
@@ -85,7 +86,7 @@ final class DataPlane {
     this.largeLimits = new AtomicReference<>(settings.largeRequests().limits());
     KnownLayout layouts = new KnownLayout(layout);
     this.tracker =
-        new Tracker(disk.nodeId(), layouts, () -> loops().router(), eventLoops.iterator().next());
+        new Tracker(disk.nodeId(), layouts, () -> loops().router(), new NettyLoop(eventLoops.iterator().next()));
     this.services = newServices(settings, layouts, random, memory);
     LoopContext context =
         new LoopContext(

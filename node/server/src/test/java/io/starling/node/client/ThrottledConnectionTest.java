@@ -1,4 +1,5 @@
 package io.starling.node.client;
+import io.starling.node.client.io.NettyLoop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -57,30 +58,14 @@ class ThrottledConnectionTest {
             new CommandDispatch(
                 PortMode.PLAIN,
                 Map.of(),
-                new ServedNode(
-                    node.level,
-                    node,
-                    LocalLoop.NONE,
-                    node.across(),
-                    node,
-                    node,
-                    new ParameterTable(List.of()),
-                    metrics,
-                    memory,
-                    new ClusterPortSettings(
-                        ClusterPortSettings.ReplicaListing.AUTO, Duration.ZERO, false),
-                    List.of()),
-                keys,
+                new KeyAccess(node, node.across(), node, memory, node::isOutOfMemory, List.of()),
+keys,
                 new WholeKeyspace(
                     node.spanning(), node.layouts(), keys, new Random(7), memory.largeRequests())),
             () -> settings,
-            new ClientStatistics(metrics, node, new CommandStatistics()),
-            metrics,
-            directory,
-            memory,
-            loop -> new ClientLoop(new TurnBudget(laterTurns::add), LocalLoop.NONE),
-            () -> nowNanos);
-    channel.pipeline().addLast(new ClientHandler(port));
+            new ClientStatistics(node::keyEvents, metrics, new CommandStatistics()), directory, memory, Runnable::run,() -> nowNanos);
+    ClientLoop loop = new ClientLoop(new NettyLoop(channel.eventLoop()), metrics.of(channel.eventLoop()), LocalLoop.NONE, new TurnBudget(laterTurns::add));
+channel.pipeline().addLast(new ClientHandler(port, loop));
     channel.pipeline().fireChannelActive();
   }
 

@@ -53,7 +53,7 @@ class SpanningReadTest {
               Levels.DEFAULT),
           new ConnectionOrder(this::route, cluster.layouts(), Runnable::run),
           new ChainSampler(),
-          later::add);
+          later::add, 0);
 
   @BeforeEach
   void outlastTheStartOfThePrimaries() {

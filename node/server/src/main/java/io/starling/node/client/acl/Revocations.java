@@ -1,4 +1,5 @@
 package io.starling.node.client.acl;
+import io.starling.node.client.io.TaskLoop;
 
 import io.netty.channel.EventLoop;
 import io.starling.node.acl.AclUser;
@@ -35,7 +36,7 @@ final class Revocations {
     }
   }
 
-  private final Map<EventLoop, Map<Long, Tracked>> byLoop = new ConcurrentHashMap<>();
+  private final Map<TaskLoop, Map<Long, Tracked>> byLoop = new ConcurrentHashMap<>();
   private volatile CompletableFuture<?> lastSweep = CompletableFuture.allOf();
 
   void add(Connection connection) {

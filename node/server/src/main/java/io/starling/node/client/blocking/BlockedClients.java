@@ -1,4 +1,8 @@
 package io.starling.node.client.blocking;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.TreeMap;
+import java.time.Duration;
+import io.starling.node.client.io.TaskLoop;
 
 import io.netty.channel.EventLoop;
 import io.starling.node.acl.AclUsers;
@@ -46,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * The blocking commands of a node's clients, at most one for each connection, and CLIENT UNBLOCK.
  */
 public final class BlockedClients implements ConnectionExtension {
-  private static final long EPOCH_CHECK_MILLIS = 50;
+  private static final Duration EPOCH_CHECK = Duration.ofMillis(50);
 
   /** Bounds the work of INFO. */
   private static final long COUNTED_KEYS_MAX = 20_000;
@@ -59,15 +63,14 @@ public final class BlockedClients implements ConnectionExtension {
   private final SegmentRouter router;
   private final CrossSegment across;
   private final ClusterView cluster;
-  private final Map<EventLoop, LoopWaits> byLoop = new ConcurrentHashMap<>();
   private final List<LoopWaits> loops = new CopyOnWriteArrayList<>();
-  private final Map<Long, ClientWait> byConnection = new ConcurrentHashMap<>();
+  private final Map<Long, ClientWait> byConnection = new ConcurrentSkipListMap<>();
 
   private final AtomicLong attempts = new AtomicLong();
   private final long seed;
   private final long[] epochs;
   private final AtomicBoolean checkScheduled = new AtomicBoolean();
-  private volatile @Nullable ScheduledExecutorService timer;
+  private volatile @Nullable TaskLoop timer;
   private volatile boolean stopping;
 
   /**
@@ -84,7 +87,7 @@ public final class BlockedClients implements ConnectionExtension {
 
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
-    Map<String, ConnectionCommand> commands = new HashMap<>();
+    Map<String, ConnectionCommand> commands = new TreeMap<>();
     for (Command command : CommandTable.all()) {
       if (command.is(CommandFlag.BLOCKING)) {
         commands.put(
@@ -136,14 +139,24 @@ public final class BlockedClients implements ConnectionExtension {
         .count();
   }
 
-  private synchronized LoopWaits addLoop(EventLoop loop) {
+  private LocalWaits waitsOf(TaskLoop loop) {
+    for (LoopWaits each : loops) {
+      if (each.runsIn(loop)) {
+        return each.waits();
+      }
+    }
+    return addLoop(loop).waits();
+  }
+
+  /** Each loop adds only itself. */
+  private synchronized LoopWaits addLoop(TaskLoop loop) {
     long firstNumber = seed * LoopWaits.LOOPS_MAX + loops.size();
     loops.add(new LoopWaits(loop, firstNumber, router, cluster, across.level()));
     return loops.getLast();
   }
 
   private void start(Connection connection, BlockingCall call, ReplyReceiver reply) {
-    LocalWaits waits = byLoop.computeIfAbsent(connection.loop(), this::addLoop).waits();
+    LocalWaits waits = waitsOf(connection.loop());
     ClientWait wait =
         new ClientWait(
             connection,
@@ -187,17 +200,16 @@ public final class BlockedClients implements ConnectionExtension {
   }
 
   /** Has waiters register with each new primary, until the executor stops. */
-  public void followEpochs(ScheduledExecutorService executor) {
+  public void followEpochs(TaskLoop executor) {
     timer = executor;
     checkEpochsSoon();
   }
 
   /** The timer runs only while clients wait. */
   private void checkEpochsSoon() {
-    ScheduledExecutorService executor = timer;
-    if (executor != null && !executor.isShutdown() && !checkScheduled.getAndSet(true)) {
-      Future<?> unused =
-          executor.schedule(this::checkEpochs, EPOCH_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    TaskLoop executor = timer;
+    if (executor != null && !executor.isStopping() && !checkScheduled.getAndSet(true)) {
+      executor.schedule(this::checkEpochs, EPOCH_CHECK.toNanos());
     }
   }
 

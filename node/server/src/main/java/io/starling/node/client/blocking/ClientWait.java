@@ -1,4 +1,5 @@
 package io.starling.node.client.blocking;
+import io.starling.node.client.io.TaskLoop;
 
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.CrossSegment;
@@ -28,7 +29,7 @@ final class ClientWait implements BlockedCommand.Driver {
   private final BlockedCommand command;
   private final long startedNanos;
   private final List<Consumer<Reply>> receivers = new ArrayList<>(1);
-  private @Nullable Future<?> timer;
+  private TaskLoop.@Nullable Timer timer;
 
   /** Of a transaction that waits for the connection's earlier replies. */
   private @Nullable Consumer<Reply> postponed;
@@ -141,12 +142,12 @@ final class ClientWait implements BlockedCommand.Driver {
     timer =
         connection
             .loop()
-            .schedule(command::advance, elapsedNanos - elapsedNanos(), TimeUnit.NANOSECONDS);
+            .schedule(command::advance, elapsedNanos - elapsedNanos());
   }
 
   private void cancelTimer() {
     if (timer != null) {
-      timer.cancel(false);
+      timer.cancel();
     }
   }
 

@@ -1,4 +1,5 @@
 package io.starling.node.client.blocking;
+import io.starling.node.client.io.TaskLoop;
 
 import io.netty.channel.EventLoop;
 import io.starling.node.client.cluster.ClusterView;
@@ -20,7 +21,7 @@ final class LoopWaits implements LocalWaits.Host {
   /** The rest of a waiter's number by this is the index of its loop. */
   static final int LOOPS_MAX = 1 << 16;
 
-  private final EventLoop loop;
+  private final TaskLoop loop;
   private final SegmentRouter router;
   private final ClusterView cluster;
   private final NodeLevel level;
@@ -31,7 +32,7 @@ final class LoopWaits implements LocalWaits.Host {
   private volatile boolean active;
 
   LoopWaits(
-      EventLoop loop,
+      TaskLoop loop,
       long firstNumber,
       SegmentRouter router,
       ClusterView cluster,
@@ -43,7 +44,11 @@ final class LoopWaits implements LocalWaits.Host {
     this.level = level;
   }
 
-  LocalWaits waits() {
+  boolean runsIn(TaskLoop other) {
+return loop.equals(other);
+}
+
+LocalWaits waits() {
     return waits;
   }
 
@@ -59,7 +64,7 @@ final class LoopWaits implements LocalWaits.Host {
 
   @Override
   public long nanos() {
-    return System.nanoTime();
+    return loop.nanoTime();
   }
 
   @Override
@@ -94,7 +99,7 @@ final class LoopWaits implements LocalWaits.Host {
   @Override
   public void scheduleTick() {
     active = true;
-    Future<?> unused = loop.schedule(this::tick, LocalWaits.TICK.toNanos(), TimeUnit.NANOSECONDS);
+    loop.schedule(this::tick, LocalWaits.TICK.toNanos());
   }
 
   private void tick() {

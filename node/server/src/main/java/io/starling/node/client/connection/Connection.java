@@ -1,4 +1,5 @@
 package io.starling.node.client.connection;
+import io.starling.node.client.io.TaskLoop;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.Attribute;
@@ -100,7 +101,7 @@ public interface Connection {
   /** Where an extension keeps its state for this connection. */
   <T> Attribute<T> attribute(AttributeKey<T> key);
 
-  EventLoop loop();
+  TaskLoop loop();
 
   void schedule(Runnable task, Duration delay);
 

@@ -1,4 +1,5 @@
 package io.starling.node.client.connection;
+import java.util.Collections;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.reply.Reply;
@@ -32,7 +33,7 @@ public interface ConnectionExtension {
    * Connection#route}.
    */
   default Map<String, ConnectionCommand> commands(PortMode mode) {
-    return Map.of();
+    return Collections.emptyMap();
   }
 
   /** Run after arity and authentication. A queued command is checked again at EXEC. */

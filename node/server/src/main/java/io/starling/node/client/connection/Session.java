@@ -35,7 +35,7 @@ public final class Session implements Caller {
 
   private final ChainSampler.Connection chains;
   private final long connection;
-  private final ScanState scanState = new ScanState(System.nanoTime());
+  private final ScanState scanState;
 
   private boolean authenticated;
   private RespVersion version = RespVersion.RESP2;
@@ -77,7 +77,8 @@ public final class Session implements Caller {
       ConnectionSettings settings,
       ConnectionOrder router,
       ChainSampler sampler,
-      Executor later) {
+      Executor later, long nowNanos) {
+this.scanState = new ScanState(nowNanos);
     this.later = later;
     this.connection = connection;
     this.chains = sampler.connect();

@@ -1,4 +1,5 @@
 package io.starling.node.client.export;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 
 import io.netty.util.concurrent.Promise;
 import io.starling.node.client.connection.Connection;
@@ -35,7 +36,7 @@ final class ClientOutput extends OutputStream {
       byte[] piece =
           Arrays.copyOfRange(bytes, offset + done, offset + Math.min(length, done + PIECE_BYTES));
       flush();
-      Promise<Boolean> sent = connection.loop().newPromise();
+      Promise<Boolean> sent = ImmediateEventExecutor.INSTANCE.newPromise();
       inFlight = sent;
       written += piece.length;
       connection.loop().execute(() -> connection.stream(piece, sent::trySuccess));

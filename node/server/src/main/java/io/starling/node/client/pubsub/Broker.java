@@ -1,4 +1,8 @@
 package io.starling.node.client.pubsub;
+import java.util.function.Supplier;
+import java.util.function.BiConsumer;
+import java.time.Duration;
+import io.starling.node.client.io.TaskLoop;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -39,78 +43,56 @@ import org.slf4j.LoggerFactory;
  * Under it, messages and answers are only queued for their event loops.
  */
 public final class Broker implements EffectPublisher {
-  private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
 
   /** Between turns of a long delivery. The lock is not fair, and other loops wait for it. */
-  private static final long PAUSE_MILLIS = 1;
+  private static final Duration PAUSE = Duration.ofMillis(1);
 
-  private final PeerTransport transport;
   private final NodeLevel level;
-  private final ScheduledExecutorService loop;
+  private final TaskLoop loop;
   private final PubSub core;
   private volatile KeyspaceEvents events = KeyspaceEvents.NONE;
   private boolean flushScheduled;
   private boolean tickScheduled;
 
   /**
+   * @param sender may lose a message
    * @param loop sends the batches and runs the timer
    */
-  public Broker(
-      PeerTransport transport, long incarnation, NodeLevel level, ScheduledExecutorService loop) {
-    this.transport = transport;
+  public Broker(BiConsumer<NodeId, PubSubMessage> sender, long incarnation, NodeLevel level, TaskLoop loop) {
     this.level = level;
     this.loop = loop;
-    this.core = new PubSub(incarnation, this::send, System.nanoTime());
+    this.core = new PubSub(incarnation, sender::accept, loop.nanoTime());
   }
 
-  /** Call this before the transport starts. The timer ends with the loop. */
-  public void start(NodeId self, Membership membership) {
-    transport.onMessage(PeerKind.PUBSUB, (kind, from, payload) -> receive(from, payload));
-    transport.addListener(
-        new PeerListener() {
-          @Override
-          public void connected(NodeId peer, long incarnation) {
-            step(now -> core.connected(peer, now));
-          }
-
-          @Override
-          public void disconnected(NodeId peer) {
-            step(now -> core.disconnected(peer));
-          }
-        });
-    loop.scheduleWithFixedDelay(
-        () -> tick(self, membership), 0, PubSub.IDLE_TICK.toNanos(), TimeUnit.NANOSECONDS);
+  /** Starts the timer, which ends with the loop. */
+  public void start(Supplier<List<NodeId>> peers) {
+    loop.execute(() -> tickRegularly(peers));
     level.watch(
         () -> {
-          if (!loop.isShutdown()) {
-            loop.execute(() -> tick(self, membership));
+          if (!loop.isStopping()) {
+            loop.execute(() -> tick(peers.get()));
           }
         });
   }
 
-  private void tick(NodeId self, Membership membership) {
-    try {
-      List<NodeId> others =
-          membership.members().stream().map(Member::nodeId).filter(id -> !id.equals(self)).toList();
-      step(now -> core.tick(others, now));
-    } catch (RuntimeException unexpected) {
-      LOG.error("Unexpected exception in the pub/sub timer", unexpected);
-    }
+  private void tickRegularly(Supplier<List<NodeId>> peers) {
+    loop.schedule(() -> tickRegularly(peers), PubSub.IDLE_TICK.toNanos());
+    tick(peers.get());
   }
 
-  /** The protocol repairs a refused message like a lost one. */
-  private void send(NodeId to, PubSubMessage message) {
-    transport.send(to, PeerKind.PUBSUB, Unpooled.wrappedBuffer(PubSubCodec.encode(message)));
+  private void tick(List<NodeId> peers) {
+    step(now -> core.tick(peers, now));
   }
 
-  private void receive(NodeId from, ByteBuf payload) {
-    PubSubMessage message;
-    try {
-      message = PubSubCodec.decode(payload.nioBuffer());
-    } catch (IllegalArgumentException malformed) {
-      LOG.warn("Dropped a pub/sub message from node {}: {}", from, malformed.getMessage());
-      return;
-    }
+  public void connected(NodeId peer) {
+    step(now -> core.connected(peer, now));
+  }
+
+  public void disconnected(NodeId peer) {
+    step(now -> core.disconnected(peer));
+  }
+
+  public void receive(NodeId from, PubSubMessage message) {
     step(now -> core.receive(from, message, now));
   }
 
@@ -119,8 +101,8 @@ public final class Broker implements EffectPublisher {
     if (!level.hasDataTypes()) {
       return;
     }
-    input.accept(System.nanoTime());
-    if (!flushScheduled && !loop.isShutdown()) {
+    input.accept(loop.nanoTime());
+    if (!flushScheduled && !loop.isStopping()) {
       flushScheduled = true;
       loop.execute(this::flush);
     }
@@ -133,14 +115,14 @@ public final class Broker implements EffectPublisher {
 
   private synchronized void flush() {
     flushScheduled = false;
-    core.flush(System.nanoTime());
-    if (!tickScheduled && !core.isIdle() && !loop.isShutdown()) {
+    core.flush(loop.nanoTime());
+    if (!tickScheduled && !core.isIdle() && !loop.isStopping()) {
       tickScheduled = true;
-      loop.schedule(this::tickWhileBusy, PubSub.TICK.toNanos(), TimeUnit.NANOSECONDS);
+      loop.schedule(this::tickWhileBusy, PubSub.TICK.toNanos());
     }
-    if (core.hasUndelivered() && !loop.isShutdown()) {
+    if (core.hasUndelivered() && !loop.isStopping()) {
       flushScheduled = true;
-      loop.schedule(this::flush, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+      loop.schedule(this::flush, PAUSE.toNanos());
     }
   }
 

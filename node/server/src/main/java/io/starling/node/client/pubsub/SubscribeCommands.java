@@ -1,4 +1,5 @@
 package io.starling.node.client.pubsub;
+import java.util.TreeMap;
 
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
@@ -40,7 +41,7 @@ final class SubscribeCommands implements ConnectionExtension {
 
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
-    Map<String, ConnectionCommand> commands = new HashMap<>();
+    Map<String, ConnectionCommand> commands = new TreeMap<>();
     for (SubscriptionKind kind : SubscriptionKind.values()) {
       commands.put(
           kind.word("subscribe"),

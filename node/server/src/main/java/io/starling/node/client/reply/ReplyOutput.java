@@ -1,4 +1,7 @@
 package io.starling.node.client.reply;
+import java.util.function.Consumer;
+import io.starling.node.client.io.TaskLoop;
+import io.starling.node.client.io.ClientSocket;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -34,7 +37,8 @@ final class ReplyOutput {
    */
   private static final int FREE_REPLIES = 2;
 
-  private final ChannelHandlerContext context;
+  private final ClientSocket socket;
+private final TaskLoop loop;
   private final RequestMemory memory;
   private final Runnable beforeOutput;
   private final Runnable onProgress;
@@ -55,7 +59,7 @@ final class ReplyOutput {
 
   private sealed interface Waiting {}
 
-  private record Encoded(ByteBuf bytes, ChannelPromise sent) implements Waiting {}
+  private record Encoded(ByteBuf bytes, @Nullable Consumer<Boolean> sent) implements Waiting {}
 
   /**
    * @param unreadBytes what it counts towards the output limit
@@ -67,11 +71,11 @@ final class ReplyOutput {
    * @param onProgress makes the connection call {@link #flush} again
    */
   ReplyOutput(
-      ChannelHandlerContext context,
-      RequestMemory memory,
+      ClientSocket socket, TaskLoop loop, RequestMemory memory,
       Runnable beforeOutput,
       Runnable onProgress) {
-    this.context = context;
+    this.socket = socket;
+this.loop = loop;
     this.memory = memory;
     this.beforeOutput = beforeOutput;
     this.onProgress = onProgress;
@@ -81,14 +85,14 @@ final class ReplyOutput {
   ByteBuf buffer() {
     ByteBuf buffer = out;
     if (buffer == null) {
-      buffer = context.alloc().directBuffer(expectedBytes);
+      buffer = socket.allocator().directBuffer(expectedBytes);
       out = buffer;
     }
     return buffer;
   }
 
   /** Passes the buffer on, without a flush. */
-  void handOver(ChannelPromise sent) {
+  void handOver(@Nullable Consumer<Boolean> sent) {
     ByteBuf buffer = out;
     if (buffer == null) {
       return;
@@ -105,11 +109,11 @@ final class ReplyOutput {
     }
   }
 
-  private void write(ByteBuf buffer, int bytes, ChannelPromise sent) {
+  private void write(ByteBuf buffer, int bytes, @Nullable Consumer<Boolean> sent) {
     beforeOutput.run();
     writtenBytes += bytes;
     handedOverBytes += bytes;
-    context.write(buffer, sent);
+    socket.write(buffer, sent);
     unflushed = true;
   }
 
@@ -123,7 +127,7 @@ final class ReplyOutput {
 
   /** Appends a large reply, and releases the permit when it is sent. */
   void addLarge(ReplyEncoder encoder, long bytes, @Nullable Permit permit) {
-    handOver(context.voidPromise());
+    handOver(null);
     long unreadBytes = largeCount++ < FREE_REPLIES ? 0 : unreadBytesOf(bytes);
     memory.add(bytes);
     backlog.add(new Large(encoder, bytes, unreadBytes, permit));
@@ -134,33 +138,33 @@ final class ReplyOutput {
   /** Sends what was written, and the next piece of a large reply. */
   void flush() {
     if (!streaming) {
-      handOver(context.voidPromise());
-    } else if (!awaitsTurn && context.channel().isWritable()) {
+      handOver(null);
+    } else if (!awaitsTurn && socket.isWritable()) {
       writePiece();
     }
     if (unflushed) {
       unflushed = false;
-      context.flush();
+      socket.flush();
     }
   }
 
   private void writePiece() {
     awaitsTurn = true;
     // A task that is scheduled lets sockets and timers go first.
-    context.executor().schedule(this::takeTurn, 0, TimeUnit.NANOSECONDS);
-    ByteBuf piece = context.alloc().directBuffer(PIECE_BYTES);
+    loop.schedule(this::takeTurn, 0);
+    ByteBuf piece = socket.allocator().directBuffer(PIECE_BYTES);
     Large large = (Large) backlog.element();
     boolean complete = large.encoder().write(piece, PIECE_BYTES - PIECE_SLACK_BYTES);
-    write(piece, piece.readableBytes(), context.voidPromise());
+    write(piece, piece.readableBytes(), null);
     if (complete && backlog.poll() != null) {
       end(large);
-      while (backlog.peek() instanceof Encoded(ByteBuf bytes, ChannelPromise sent)) {
+      while (backlog.peek() instanceof Encoded next) {
         backlog.remove();
-        backlogBytes -= bytes.capacity();
-        write(bytes, bytes.readableBytes(), sent);
+        backlogBytes -= next.bytes().capacity();
+        write(next.bytes(), next.bytes().readableBytes(), next.sent());
       }
       streaming = !backlog.isEmpty();
-      handOver(context.voidPromise());
+      handOver(null);
     }
   }
 
@@ -185,7 +189,7 @@ final class ReplyOutput {
 
   /** Whether the client has read most of its output. Any thread. */
   boolean isWritable() {
-    return !streaming && context.channel().isWritable();
+    return !streaming && socket.isWritable();
   }
 
   /** What is not with the socket yet, in bytes. */
@@ -196,14 +200,12 @@ final class ReplyOutput {
 
   /** Output that the client has not taken yet, in bytes. */
   long pendingBytes() {
-    ChannelOutboundBuffer sending = context.channel().unsafe().outboundBuffer();
-    return bufferedBytes() + (sending == null ? 0 : sending.totalPendingWriteBytes());
+    return bufferedBytes() + socket.unsentBytes();
   }
 
   /** See {@link ReplyStream#takenBytes}. */
   long takenBytes() {
-    ChannelOutboundBuffer sending = context.channel().unsafe().outboundBuffer();
-    long left = sending == null ? 0 : sending.totalPendingWriteBytes() - sending.currentProgress();
+    long left = socket.unsentBytes() - socket.partlySentBytes();
     takenBytes = Math.max(takenBytes, handedOverBytes - left);
     return takenBytes;
   }
@@ -220,10 +222,11 @@ final class ReplyOutput {
     for (Waiting next = backlog.poll(); next != null; next = backlog.poll()) {
       switch (next) {
         case Large large -> end(large);
-        case Encoded(ByteBuf bytes, ChannelPromise sent) -> {
-          bytes.release();
-          if (!sent.isVoid()) {
-            sent.tryFailure(new ClosedChannelException());
+        case Encoded encoded -> {
+          encoded.bytes().release();
+          Consumer<Boolean> sent = encoded.sent();
+          if (sent != null) {
+            sent.accept(false);
           }
         }
       }

@@ -1,4 +1,5 @@
 package io.starling.node.client.reply;
+import java.util.LinkedHashMap;
 
 import io.starling.node.client.limits.TransferQuota;
 import io.starling.node.client.limits.TransferQuota.Permit;
@@ -19,7 +20,7 @@ final class ReplyReservations {
   private final TransferQuota quota;
   private final BooleanSupplier writable;
   private final AtomicLong nextToWrite = new AtomicLong();
-  private final Map<Long, Reservation> bySequence = new HashMap<>();
+  private final Map<Long, Reservation> bySequence = new LinkedHashMap<>();
   private volatile boolean used;
   private long reservedBytes;
   private boolean closed;

@@ -1,4 +1,6 @@
 package io.starling.node.client.reply;
+import io.starling.node.client.io.TaskLoop;
+import io.starling.node.client.io.ClientSocket;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -46,7 +48,6 @@ public final class ReplyStream {
   private static final int RESUME_WAITING = WAITING_MAX / 2;
   private static final int CHUNK_BYTES = ReplyOutput.CHUNK_BYTES;
 
-  private final ChannelHandlerContext context;
   private final Listener listener;
   private final LongSupplier bytesMax;
   private final RequestWindows.Window window;
@@ -94,7 +95,7 @@ public final class ReplyStream {
    *
    * @param beforeOutput makes what the loop has written survive the process
    */
-  public record LoopReplies(ShortReplies encoder, Runnable beforeOutput) {}
+  public record LoopReplies(TaskLoop tasks, ShortReplies encoder, Runnable beforeOutput) {}
 
   /**
    * The replies of a connection.
@@ -102,7 +103,7 @@ public final class ReplyStream {
    * @param bytesMax output that a client may leave unread, in bytes
    */
   public ReplyStream(
-      ChannelHandlerContext context,
+      ClientSocket socket,
       Listener listener,
       LongSupplier bytesMax,
       RequestWindows.Window window,
@@ -114,9 +115,8 @@ public final class ReplyStream {
     this.window = window;
     this.output =
         new ReplyOutput(
-            context, memory.largeRequests(), loop.beforeOutput(), () -> listener.onProgress(null));
+            socket, loop.tasks(), memory.largeRequests(), loop.beforeOutput(), () -> listener.onProgress(null));
     this.reservations = new ReplyReservations(memory.replies(), output::isWritable);
-    this.context = context;
     this.listener = listener;
     this.bytesMax = bytesMax;
   }
@@ -338,9 +338,9 @@ public final class ReplyStream {
   private void written(long sequence, ByteBuf buffer) {
     Permit permit = reservations.written(sequence);
     if (permit != null) {
-      output.handOver(context.newPromise().addListener(sent -> permit.release()));
+      output.handOver(sent -> permit.release());
     } else if (buffer.readableBytes() >= CHUNK_BYTES) {
-      output.handOver(context.voidPromise());
+      output.handOver(null);
     }
   }
 
@@ -366,7 +366,7 @@ public final class ReplyStream {
     } else if (!released) {
       ReplyWriter.write(message, version, output.buffer());
       if (output.buffer().readableBytes() >= CHUNK_BYTES) {
-        output.handOver(context.voidPromise());
+        output.handOver(null);
       }
     }
   }
@@ -379,7 +379,7 @@ public final class ReplyStream {
     }
     ((PendingReply) waiting.element()).mute();
     output.buffer().writeBytes(bytes);
-    output.handOver(context.newPromise().addListener(write -> sent.accept(write.isSuccess())));
+    output.handOver(sent);
     flush();
   }
 

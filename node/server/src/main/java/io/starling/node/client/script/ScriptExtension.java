@@ -36,20 +36,14 @@ public final class ScriptExtension implements ConnectionExtension {
   private final ScriptRouting routing;
   private final BooleanSupplier outOfMemory;
 
-  /** One thread, which ends when it is idle. Each connection has at most one task in its queue. */
-  private final Executor loader =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          10,
-          TimeUnit.SECONDS,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().name("starling-scripts").daemon().factory());
+  private final Executor loader;
 
-  /**
+/**
    * @param outOfMemory whether this node is over its limit and evicts nothing
+   * @param loader compiles scripts; each connection has at most one task in its queue
    */
-  public ScriptExtension(Scripting scripting, CrossSegment across, BooleanSupplier outOfMemory) {
+  public ScriptExtension(Scripting scripting, CrossSegment across, BooleanSupplier outOfMemory, Executor loader) {
+this.loader = loader;
     this.scripting = scripting;
     this.routing = new ScriptRouting(across, new ScriptLocality(scripting.scripts()));
     this.outOfMemory = outOfMemory;

@@ -1,4 +1,5 @@
 package io.starling.node.client.server;
+import java.util.function.Supplier;
 
 import io.starling.node.client.server.ServerFacts.KeyEvents;
 import io.starling.node.client.stats.CommandStatistics;
@@ -12,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
  */
 public final class ClientStatistics {
   private final NodeMetrics metrics;
-  private final ServerFacts facts;
+  private final Supplier<KeyEvents> segmentEvents;
   private final CommandStatistics commands;
   private final AtomicInteger connected = new AtomicInteger();
   private final AtomicInteger blocked = new AtomicInteger();
@@ -21,9 +22,10 @@ public final class ClientStatistics {
   private volatile Counts atReset = Counts.NONE;
   private volatile KeyEvents keyEventsAtReset = new KeyEvents(0, 0, 0, 0, 0);
 
-  public ClientStatistics(NodeMetrics metrics, ServerFacts facts, CommandStatistics commands) {
+  /** @param segmentEvents see {@link ServerFacts#keyEvents} */
+public ClientStatistics(Supplier<KeyEvents> segmentEvents, NodeMetrics metrics, CommandStatistics commands) {
     this.commands = commands;
-    this.facts = facts;
+    this.segmentEvents = segmentEvents;
     this.metrics = metrics;
     metrics.gauge("clients.connected", "Open client connections.", connected::get);
     metrics.gauge("clients.blocked", "Clients that wait in a blocking command.", blocked::get);
@@ -115,7 +117,7 @@ public final class ClientStatistics {
   }
 
   private KeyEvents keyEventsSinceStart() {
-    KeyEvents segments = facts.keyEvents();
+    KeyEvents segments = segmentEvents.get();
     return new KeyEvents(
         segments.hits() + commands.hits(),
         segments.misses() + commands.misses(),

@@ -200,7 +200,7 @@ final class TrackedConnection implements ReadTracking {
   private void send(Invalidation invalidation) {
     Reply keys = invalidation.keys().isEmpty() ? Reply.NIL : names(invalidation.keys());
     Connection receiver = target;
-    if (receiver.loop().inEventLoop()) {
+    if (receiver.loop().isCurrent()) {
       push(receiver, keys);
     } else {
       receiver.loop().execute(() -> push(receiver, keys));

@@ -1,4 +1,6 @@
 package io.starling.node.client.tracking;
+import java.util.LinkedHashSet;
+import io.starling.node.client.io.TaskLoop;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -47,7 +49,7 @@ public final class Tracker implements NoticeReceiver {
   private final List<byte[]> renewal;
   private final KnownLayout layouts;
   private final Supplier<SegmentRouter> router;
-  private final EventExecutor loop;
+  private final TaskLoop loop;
   private final TrackingTable table;
   private final FeedSubscriptions feeds;
 
@@ -57,13 +59,13 @@ public final class Tracker implements NoticeReceiver {
   private long neededNanos;
 
   /** The clients that may cache something. Some libraries send OPTIN by default, and never do. */
-  private final Set<TrackedClient> caching = new HashSet<>();
+  private final Set<TrackedClient> caching = new LinkedHashSet<>();
 
   /**
    * @param loop runs the timer and sends the renewals
    */
   public Tracker(
-      NodeId self, KnownLayout layouts, Supplier<SegmentRouter> router, EventExecutor loop) {
+      NodeId self, KnownLayout layouts, Supplier<SegmentRouter> router, TaskLoop loop) {
     this.renewal =
         List.of(KeyspaceCommands.SEGMENT_TRACK.getBytes(US_ASCII), self.toHex().getBytes(US_ASCII));
     this.layouts = layouts;
@@ -88,8 +90,8 @@ public final class Tracker implements NoticeReceiver {
 
   @Override
   public synchronized void receive(List<ChangeNotice> notices) {
-    if (established != null && !loop.isShuttingDown()) {
-      long now = System.nanoTime();
+    if (established != null && !loop.isStopping()) {
+      long now = loop.nanoTime();
       notices.forEach(notice -> feeds.receive(notice, now));
     }
   }
@@ -104,11 +106,11 @@ public final class Tracker implements NoticeReceiver {
    * first reads.
    */
   synchronized CompletableFuture<Boolean> start() {
-    neededNanos = System.nanoTime();
+    neededNanos = loop.nanoTime();
     if (established == null) {
-      established =
-          new CompletableFuture<Boolean>()
-              .completeOnTimeout(false, FeedSubscriptions.RENEWAL.toNanos(), TimeUnit.NANOSECONDS);
+      CompletableFuture<Boolean> begun = new CompletableFuture<>();
+      established = begun;
+      loop.schedule(() -> begun.complete(false), FeedSubscriptions.RENEWAL.toNanos());
       loop.execute(this::tick);
     }
     return established;
@@ -165,15 +167,14 @@ public final class Tracker implements NoticeReceiver {
   }
 
   private synchronized void tick() {
-    long now = System.nanoTime();
+    long now = loop.nanoTime();
     neededNanos = caching.isEmpty() ? neededNanos : now;
     if (now - neededNanos > LINGER.toNanos()) {
       established = null;
       feeds.suspend();
       return;
     }
-    Future<?> unused =
-        loop.schedule(this::tick, FeedSubscriptions.TICK.toNanos(), TimeUnit.NANOSECONDS);
+    loop.schedule(this::tick, FeedSubscriptions.TICK.toNanos());
     feeds.tick(layouts.get(), now);
   }
 

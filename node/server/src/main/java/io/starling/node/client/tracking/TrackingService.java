@@ -1,4 +1,5 @@
 package io.starling.node.client.tracking;
+import java.util.random.RandomGenerator;
 
 import static io.starling.node.client.connection.ConnectionCommand.answering;
 
@@ -26,8 +27,10 @@ import java.util.concurrent.Future;
 
 /**
  * What client-side caching adds to a node: commands, a CONFIG parameter, INFO fields and metrics.
+ *
+ * @param random for any thread
  */
-public record TrackingService(Tracker tracker, NodeLevel level, SecureRandom random)
+public record TrackingService(Tracker tracker, NodeLevel level, RandomGenerator random)
     implements ConnectionExtension {
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {

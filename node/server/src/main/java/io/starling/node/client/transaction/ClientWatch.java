@@ -1,4 +1,6 @@
 package io.starling.node.client.transaction;
+import io.starling.node.client.io.TaskLoop;
+import java.util.LinkedHashSet;
 
 import io.netty.util.AttributeKey;
 import io.starling.node.client.connection.Arguments;
@@ -39,9 +41,9 @@ final class ClientWatch {
   private final Connection connection;
   private final SegmentRouter router;
 
-  private final Set<DatabaseKey> keys = new HashSet<>();
+  private final Set<DatabaseKey> keys = new LinkedHashSet<>();
   private final SortedMap<Integer, String> tokens = new TreeMap<>();
-  private @Nullable Future<?> renewal;
+  private TaskLoop.@Nullable Timer renewal;
   private long bytes;
   private boolean broken;
 
@@ -55,12 +57,8 @@ final class ClientWatch {
     ClientWatch watch = connection.attribute(KEY).get();
     if (watch == null) {
       watch = new ClientWatch(connection, router);
-      watch.renewal =
-          connection
-              .loop()
-              .scheduleWithFixedDelay(
-                  watch::renew, RENEWAL_NANOS, RENEWAL_NANOS, TimeUnit.NANOSECONDS);
-      connection.attribute(KEY).set(watch);
+      watch.renewLater();
+connection.attribute(KEY).set(watch);
     }
     return watch;
   }
@@ -75,7 +73,7 @@ final class ClientWatch {
   static @Nullable ClientWatch take(Connection connection) {
     ClientWatch watch = connection.attribute(KEY).getAndSet(null);
     if (watch != null && watch.renewal != null) {
-      watch.renewal.cancel(false);
+      watch.renewal.cancel();
     }
     return watch;
   }
@@ -183,7 +181,12 @@ final class ClientWatch {
     }
   }
 
-  private void renew() {
+  private void renewLater() {
+renewal = connection.loop().schedule(this::renew, RENEWAL_NANOS);
+}
+
+private void renew() {
+renewLater();
     if (!broken) {
       tokens()
           .forEach(
