@@ -88,7 +88,7 @@
     <errorprone.records>-Xep:ArrayRecordComponent:OFF -Xep:AvoidCommonTypeNames:OFF</errorprone.records>
     <errorprone.taste>-Xep:MissingSummary:OFF -Xep:RefactorSwitch:OFF -Xep:FutureReturnValueIgnored:OFF</errorprone.taste>
     <errorprone.checks>${errorprone.records} ${errorprone.taste}</errorprone.checks>
-    <errorprone.arguments>-Xplugin:ErrorProne ${errorprone.checks}</errorprone.arguments>
+    <errorprone.arguments>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* ${errorprone.checks}</errorprone.arguments>
     <nullaway.scope>-XepOpt:NullAway:AnnotatedPackages=io.starling</nullaway.scope>
     <nullaway.mode>-XepOpt:NullAway:JSpecifyMode=true</nullaway.mode>
     <nullaway.arguments>-Xep:NullAway:ERROR ${nullaway.scope} ${nullaway.mode}</nullaway.arguments>
@@ -386,64 +386,8 @@
             <compilerArgs>
               <arg>-Xlint:all,-classfile,-path,-processing,-serial,-this-escape</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <!--
-            Error Prone and NullAway take several times as long as javac, so they run after the unit tests.
-            These passes stop before code generation: they are never up to date, so no earlier build can skip them.
-            Both use testCompile, because the compile goal would replace the module's artifact with its empty output.
-          -->
-          <executions>
-            <execution>
-              <id>analyze-main</id>
-              <goals>
-                <goal>testCompile</goal>
-              </goals>
-              <phase>prepare-package</phase>
-              <configuration>
-                <compileSourceRoots>
-                  <root>${project.build.sourceDirectory}</root>
-                </compileSourceRoots>
-                <outputDirectory>${project.build.directory}/analysis/main</outputDirectory>
-                <compilerArgs combine.children="append">
-                  <arg>--should-stop=ifNoError=FLOW</arg>
-                  <arg>${errorprone.arguments} ${nullaway.arguments}</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <execution>
-              <id>analyze-test</id>
-              <goals>
-                <goal>testCompile</goal>
-              </goals>
-              <phase>prepare-package</phase>
-              <configuration>
-                <compileSourceRoots>
-                  <root>${project.build.testSourceDirectory}</root>
-                </compileSourceRoots>
-                <outputDirectory>${project.build.directory}/analysis/test</outputDirectory>
-                <compilerArgs combine.children="append">
-                  <arg>--should-stop=ifNoError=FLOW</arg>
-                  <arg>${errorprone.arguments} -Xep:NullAway:OFF</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -611,26 +555,20 @@
               <exclude>io/starling/node/admin/**</exclude>
               <exclude>io/starling/node/bench/**</exclude>
               <exclude>io/starling/node/cli/**</exclude>
-              <exclude>io/starling/node/client/Client*</exclude>
+              <exclude>io/starling/node/client/ClientCommands*</exclude>
+              <exclude>io/starling/node/client/ClientPorts*</exclude>
               <exclude>io/starling/node/client/ClusterCommands*</exclude>
-              <exclude>io/starling/node/client/CommandDispatch*</exclude>
               <exclude>io/starling/node/client/DiagnosticCommands*</exclude>
               <exclude>io/starling/node/client/DurabilityCommands*</exclude>
               <exclude>io/starling/node/client/GreetingCommands*</exclude>
-              <exclude>io/starling/node/client/InputMemory*</exclude>
               <exclude>io/starling/node/client/ServerCommands*</exclude>
               <exclude>io/starling/node/client/acl/**</exclude>
-              <exclude>io/starling/node/client/blocking/**</exclude>
-              <exclude>io/starling/node/client/connection/**</exclude>
               <exclude>io/starling/node/client/export/**</exclude>
-              <exclude>io/starling/node/client/limits/**</exclude>
-              <exclude>io/starling/node/client/pubsub/**</exclude>
-              <exclude>io/starling/node/client/reply/**</exclude>
-              <exclude>io/starling/node/client/script/**</exclude>
+              <exclude>io/starling/node/client/io/IdleThread*</exclude>
+              <exclude>io/starling/node/client/io/NettyLoop*</exclude>
+              <exclude>io/starling/node/client/script/ScriptLocality*</exclude>
               <exclude>io/starling/node/client/server/**</exclude>
               <exclude>io/starling/node/client/stats/**</exclude>
-              <exclude>io/starling/node/client/tracking/**</exclude>
-              <exclude>io/starling/node/client/transaction/**</exclude>
               <exclude>io/starling/node/controlloop/**</exclude>
               <exclude>io/starling/node/disk/**</exclude>
               <exclude>io/starling/node/importing/**</exclude>
@@ -717,7 +655,60 @@
       </properties>
     </profile>
     <profile>
-      <!-- The build that ./starling starts: it does not download the analyzers, and has its own output directory. -->
+      <!--
+        `./mvnw -Panalysis test-compile`. Error Prone and NullAway take several times as long as javac.
+        The output directory is its own, so that no other build makes a module look checked.
+      -->
+      <id>analysis</id>
+      <build>
+        <directory>${project.basedir}/target/analysis</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.arguments} ${nullaway.arguments}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.arguments} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The build that ./starling starts: no warning stops it, and it has its own output directory. -->
       <id>launcher</id>
       <build>
         <directory>${project.basedir}/target/unchecked</directory>
@@ -729,7 +720,6 @@
               <compilerArgs combine.self="override">
                 <arg>-proc:none</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
             </configuration>
           </plugin>
         </plugins>

@@ -16,6 +16,8 @@
 
   <properties>
     <fabric8.version>7.5.2</fabric8.version>
+    <!-- Many of these tests mostly wait for nodes. -->
+    <starling.it.forks>3</starling.it.forks>
     <!-- The exec plugin looks for a bare name in the toolchain, which Maven uses on a JDK before 21. -->
     <archive.java>java</archive.java>
   </properties>

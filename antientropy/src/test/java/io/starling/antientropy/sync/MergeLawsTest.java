@@ -22,12 +22,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * A primary that opens merges the copies of a majority. The highest base is epoch 3: copies with
  * that base agree about what is older; the others hold leftovers of epochs 1 and 2 that do not
  * count.
  */
+@Tag("long")
 class MergeLawsTest {
   private static final long HIGHEST_BASE = 3;
   private static final int KEYS = 50;

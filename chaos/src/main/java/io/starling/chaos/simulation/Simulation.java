@@ -52,11 +52,11 @@ public final class Simulation {
   private static final long CHECKER_STEPS_MAX = 5_000_000;
 
   private static final Duration RUN_MAX = Duration.ofMinutes(10);
-  
-/** For the rules to form a group, or to split a segment and merge it again. */
-private static final Duration PARTITIONED_RUN_MIN = Duration.ofSeconds(35);
 
-private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
+  /** For the rules to form a group, or to split a segment and merge it again. */
+  private static final Duration WAVE_RUN_MIN = Duration.ofSeconds(35);
+
+  private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
 
   private static final Duration TASKS_MAX = Duration.ofMinutes(5);
@@ -100,7 +100,8 @@ private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
             setup.sabotage().get(),
             new Incidents(setup.leftOut()),
             setup.gossips());
-    this.clients = new Clients(cluster, random.split(), /* flushesSegments= */ !setup.changesLayout());
+    this.clients =
+        new Clients(cluster, random.split(), /* flushesSegments= */ !setup.changesLayout());
     LossBudget budget = new LossBudget(cluster);
     this.faults = new Faults(cluster, budget, random.split());
     this.moves = new Moves(cluster, random.split());
@@ -207,8 +208,8 @@ private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
     moves.stop();
     turnover.stop();
     faults.stop();
-runUntil(this::isUsedEnough, RUN_MAX, () -> everywhere("clients did not finish"));
-clients.stop();
+    runUntil(this::isUsedEnough, RUN_MAX, () -> everywhere("clients did not finish"));
+    clients.stop();
     applications.stop();
     connections.stop();
     cluster.witness().moves().calm(queue.nowNanos());
@@ -256,7 +257,7 @@ clients.stop();
   private boolean hasSeenEnough() {
     return (isUsedEnough() || isFoundingOverdue())
         && faults.count() >= FAULTS_MIN
-        && (!setup.changesLayout() || queue.nowNanos() >= PARTITIONED_RUN_MIN.toNanos());
+        && (!connections.haveWaves() || queue.nowNanos() >= WAVE_RUN_MIN.toNanos());
   }
 
   private boolean isUsedEnough() {

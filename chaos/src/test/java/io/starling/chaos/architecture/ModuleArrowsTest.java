@@ -55,6 +55,19 @@ class ModuleArrowsTest {
   }
 
   @Test
+  void aClientConnectionKnowsNoChannel() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.starling.node.client..")
+        .and()
+        .haveNameNotMatching(
+            ".*[.](ClientPorts|ClientHandler|ConnectionInitializer|ChannelSocket|AcceptThrottle)")
+        .should()
+        .dependOnClassesThat(resideInAPackage("io.netty.channel.."))
+        .check(PRODUCTION);
+  }
+
+  @Test
   void nothingKnowsChaos() {
     noClasses()
         .that(resideOutsideOfPackage(CHAOS))

@@ -16,9 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps other work out of replication, and the class cycles within replication small. */
+@Tag("long")
 class ReplicationBoundariesTest {
   private static final String REPLICATION = Replica.class.getPackageName();
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Finalizes the data directories of the releases with feature levels 1 and 2. */
+@Tag("long")
 class FinalizeContractIT {
   private static final String FINALIZE = "/api/cluster/upgrade-finalize";
   private static final String CONFIRMED = "{'confirm':true}";

@@ -30,7 +30,7 @@ class NodeContractTest {
 
   @TestFactory
   List<DynamicTest> opensAStoppedDirectoryAndKeepsEveryInterface() throws IOException {
-    return Release.forEach(
+    return forEach(
         release -> {
           try (ContractNode node = new ContractNode(release.unpack("stopped", scratch))) {
             assertRestored(release, node);
@@ -49,18 +49,17 @@ class NodeContractTest {
   @TestFactory
   List<DynamicTest> opensAKilledDirectory() throws IOException {
     assumeTrue(Files.isReadable(BOOT_ID), "without a boot id every crash counts as a reboot");
-    return Release.forEach(
-        release -> openCrashed(release, "killed", Files.readString(BOOT_ID).strip()));
+    return forEach(release -> openCrashed(release, "killed", Files.readString(BOOT_ID).strip()));
   }
 
   @TestFactory
   List<DynamicTest> replaysTheJournalAfterAPowerCut() throws IOException {
-    return Release.forEach(release -> openCrashed(release, "journal-only", "an earlier boot"));
+    return forEach(release -> openCrashed(release, "journal-only", "an earlier boot"));
   }
 
   @TestFactory
   List<DynamicTest> restartsADrainingClusterAndKeepsEveryMetric() throws IOException {
-    return Release.forEach(
+    return forEach(
         release -> {
           try (ContractNode first = new ContractNode(release.unpack("member-1", scratch));
               ContractNode second =
@@ -97,7 +96,7 @@ class NodeContractTest {
 
   @TestFactory
   List<DynamicTest> restoresABackupIntoANewCluster() throws IOException {
-    return Release.forEachWith(
+    return forEachWith(
         Release.BACKUP,
         release -> {
           try (ContractNode node = new ContractNode(scratch.resolve(release.name()))) {
@@ -108,8 +107,22 @@ class NodeContractTest {
         });
   }
 
+  private static List<DynamicTest> forEach(Release.Check check) throws IOException {
+    return selected(Release.forEach(check));
+  }
+
+  private static List<DynamicTest> forEachWith(String file, Release.Check check)
+      throws IOException {
+    return selected(Release.forEachWith(file, check));
+  }
+
+  /** The earlier releases are long tests. */
+  private static List<DynamicTest> selected(List<DynamicTest> byRelease) {
+    return Boolean.getBoolean("starling.test.long") ? byRelease : List.of(byRelease.getLast());
+  }
+
   private List<DynamicTest> recoveries(String anchor) throws IOException {
-    return Release.forEachWith(
+    return forEachWith(
         anchor + ".zip",
         release ->
             assertIterableEquals(

@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,7 +36,7 @@ record Release(Path directory) {
     void against(Release release) throws Exception;
   }
 
-  /** One test for each recorded release. */
+  /** One test for each recorded release, the oldest first. */
   static List<DynamicTest> forEach(Check check) throws IOException {
     return forEachWith("keys.txt", check);
   }
@@ -47,11 +49,20 @@ record Release(Path directory) {
               .filter(each -> Files.exists(each.resolve(file)))
               .sorted()
               .map(Release::new)
+              .sorted(Comparator.comparingInt(Release::rank))
               .toList();
       assertFalse(releases.isEmpty(), "no release in " + FIXTURES + " has " + file);
       return releases.stream()
           .map(release -> DynamicTest.dynamicTest(release.name(), () -> check.against(release)))
           .toList();
+    }
+  }
+
+  private int rank() {
+    try {
+      return featureLevel();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

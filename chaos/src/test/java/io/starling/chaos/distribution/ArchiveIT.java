@@ -24,11 +24,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** The archive, unpacked read-only under a path with spaces and used by an unprivileged user. */
+@Tag("long")
 final class ArchiveIT {
   private static final Pattern LIBRARY =
       Pattern.compile("(?m)^ +(\\(.*)\\(([\\w.-]+):([\\w.-]+):(\\S+) - ");

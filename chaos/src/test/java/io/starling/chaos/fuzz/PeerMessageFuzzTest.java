@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One message of each kind, and random changes of it: seconds of what the long run does. */
+@Tag("long")
 class PeerMessageFuzzTest {
   private static final int CHANGES_PER_SEED = 1_500;
   private static final int JUNK_INPUTS = 20_000;

@@ -18,6 +18,7 @@ import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Segments move in every way there is, while clients use them; again and again, and each time
  * another one of the messages that this takes is lost, whoever it is from and to.
  */
+@Tag("long")
 class LostMessageTest {
   private static final int NONE = -1;
   private static final int SEGMENT = 1;

@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * purpose in {@link ScenarioTest}, {@link BlackoutSimulationTest}, {@code CooldownTest} or {@link
  * AbsentMemberTest}.
  */
+@Tag("long")
 class PlantedBugsTest {
   private static final int SEEDS_MAX = 1_000;
 

@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.chaos.simulation.scenario.Scenario;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What has happened to others. */
+@Tag("long")
 class ScenarioTest {
   private static final int PLAYS = 5;
   private static final int PLAYS_MAX = 100;

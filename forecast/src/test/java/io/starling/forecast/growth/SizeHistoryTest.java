@@ -11,8 +11,10 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class SizeHistoryTest {
   private static final double GB = 1e9;
   private static final int HOUR = 3_600;

@@ -13,6 +13,7 @@ import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
 /** What holds for all who look ahead. */
+@Tag("long")
 class ProspectLawsTest {
   /** Of {@link Model}: nodes are used to a half or so, and some would come over their threshold. */
   private static final double WARM = 3;
@@ -76,7 +77,6 @@ class ProspectLawsTest {
   }
 
   /** The forecast is wrong for ever, and yet nothing goes to and fro between now and then. */
-  @Tag("long")
   @Property(tries = 10)
   void withALoadThatIsForeseenAndNeverComesAllComesToRest(
       @ForAll long seed,

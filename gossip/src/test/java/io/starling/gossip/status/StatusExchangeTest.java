@@ -13,8 +13,10 @@ import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 
+@Tag("long")
 class StatusExchangeTest {
   private static final int MESSAGE_BYTES_MAX = 16 << 10;
   private static final long NOW = 5;

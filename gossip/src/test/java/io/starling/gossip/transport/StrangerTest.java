@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a stranger who reaches the port can do: nothing. */
+@Tag("long")
 class StrangerTest {
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofMillis(300);
 

@@ -17,8 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class BenchTest {
   @Test
   void everyRequestOfAnOpenLoopIsSentAndCounted() throws IOException, InterruptedException {

@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -24,6 +25,7 @@ import picocli.CommandLine;
 /**
  * Every call is a new autoscaler that continues from its state file, over TLS and with a secret.
  */
+@Tag("long")
 class AutoscaleIT {
   private static final String ZONE = "a'$(exit 9);b";
 

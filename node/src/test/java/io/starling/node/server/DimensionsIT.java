@@ -18,12 +18,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import redis.clients.jedis.Jedis;
 
 /** Key dimensions on whole nodes, from a client's keys to the command's output. */
+@Tag("long")
 class DimensionsIT {
   private static final Map<Setting, String> SETTINGS =
       Map.of(Setting.KEY_PATTERNS, "tenant:<tenant>:*", Setting.LEASE, "2s");

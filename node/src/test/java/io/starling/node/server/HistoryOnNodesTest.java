@@ -25,11 +25,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** What real nodes remember of load. */
+@Tag("long")
 class HistoryOnNodesTest {
   private static final Map<String, String> HOURS = Map.of("segment", "0", "step", "hour");
 

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -22,6 +23,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Nodes that come and go, as an operator sees and steers it. */
+@Tag("long")
 class OperatorLifeTest {
   private static final Map<Setting, String> QUICK =
       Map.of(Setting.GRACE, "2s", Setting.PROBATION, "1s");

@@ -21,12 +21,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import redis.clients.jedis.Jedis;
 
 /** Lost segment files and a lost majority, on real disks and ports. */
+@Tag("long")
 final class RecoveryOnNodesTest {
   private static final int KEYS = 100;
 

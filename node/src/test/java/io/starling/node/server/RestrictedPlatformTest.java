@@ -21,12 +21,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node process without native libraries, with few descriptors and a locale with its own digits.
  */
+@Tag("long")
 final class RestrictedPlatformTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int FILE_LIMIT = 400;

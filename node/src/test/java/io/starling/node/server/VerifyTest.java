@@ -9,12 +9,14 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.ServiceLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import redis.clients.jedis.Jedis;
 
 /** Copies on real nodes, compared. */
+@Tag("long")
 class VerifyTest {
   @TempDir private Path data;
   private final StringWriter out = new StringWriter();

@@ -35,6 +35,7 @@ import net.jqwik.api.lifecycle.BeforeTry;
 /**
  * A large store that grows little by little holds all the while what it was given, in any order.
  */
+@Tag("long")
 final class GrowthLawsTest {
   private static final int KEYS = 40_000;
   private static final int STEPS = 80_000;
@@ -87,7 +88,6 @@ final class GrowthLawsTest {
     TemporaryDirectory.delete(root);
   }
 
-  @Tag("long")
   @Property(tries = 5)
   void holdsWhatAPlainMapHolds(@ForAll long seed) {
     Random random = new Random(seed);

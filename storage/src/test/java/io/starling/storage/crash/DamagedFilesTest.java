@@ -7,6 +7,7 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Whatever happened to its files, a store opens, says what is missing, shows nothing that was never
  * written, and does not take the process along.
  */
+@Tag("long")
 final class DamagedFilesTest {
   static final String FINE = "fine";
 

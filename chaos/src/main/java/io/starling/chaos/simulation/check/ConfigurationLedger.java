@@ -2,7 +2,6 @@ package io.starling.chaos.simulation.check;
 
 import io.starling.gossip.agreement.Configuration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -23,7 +22,7 @@ public final class ConfigurationLedger {
   /** Checks I25 for a write that a client was told has succeeded. */
   public void acknowledged(int segment) {
     if (Objects.requireNonNull(decided.get(segment)).values().stream()
-            .noneMatch(each -> each.members().size() >= foundingCopies)) {
+        .noneMatch(each -> each.members().size() >= foundingCopies)) {
       throw new InvariantViolatedException(
           Invariant.I25,
           segment,

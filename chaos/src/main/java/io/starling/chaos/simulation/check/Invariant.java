@@ -28,7 +28,8 @@ public enum Invariant {
   I24("a quiescent segment has no work, and its published state is current"),
   I25("a new segment acknowledges no write before it has its founding copies"),
   I26("a connection's commands for one segment take effect in the order in which it sent them"),
-  I27("a write that hands over or releases follows its connection's earlier other writes, or fails"),
+  I27(
+      "a write that hands over or releases follows its connection's earlier other writes, or fails"),
   I28("with strict ordering, all of a connection's commands keep their order and are atomic"),
   I29("MGET and EXISTS never see part of a transaction across segments"),
   I30("a transaction has one time for all expiries"),
@@ -43,9 +44,10 @@ public enum Invariant {
   I39("no older key survives an acknowledged flush"),
   I40("a key that nobody changes reads the same, and is listed and counted once, during transfers"),
   I41("a tracking client learns of each change of a cached key within seconds"),
-I42("a subscriber gets each message once and in order, or is closed"),
-I43("a field of a hash lasts until its deadline, and never returns"),
-CODE("no node throws an unexpected exception");
+  I42("a subscriber gets each message once and in order, or is closed"),
+  I43("a field of a hash lasts until its deadline, and never returns"),
+  I44("with isolate-mset, two MSETs whose outcomes are known leave no mix"),
+  CODE("no node throws an unexpected exception");
 
   private final String statement;
 

@@ -1,4 +1,5 @@
 package io.starling.chaos.simulation.check;
+
 import java.util.Optional;
 
 /** What runs with transfers have done, so that a run without any shows. */

@@ -52,8 +52,8 @@ public final class Applications {
   private boolean stopped;
   private boolean layoutMayChange;
 
-/** Whether half of the clients use the plain port. The others address primaries and drivers. */
-private boolean connects;
+  /** Whether half of the clients use the plain port. The others address primaries and drivers. */
+  private boolean connects;
 
   public Applications(Cluster cluster, SplittableRandom random) {
     this.cluster = cluster;
@@ -62,7 +62,7 @@ private boolean connects;
 
   /** Adds a random subset of the workloads, perhaps none. */
   public void draw() {
-connects = true;
+    connects = true;
     perhaps(Invariant.I20, tag -> new PageChurn(tag, 8));
     perhapsSpanning(Invariant.I20, prefix -> new PageChurn(prefix, 8));
     // The other checkers would take an eviction for a loss.
@@ -127,10 +127,10 @@ connects = true;
 
   private ApplicationClient newClient() {
     SplittableRandom own = random.split();
-if (connects && own.nextBoolean()) {
-return new ConnectedApplicationClient(cluster, own);
-}
-return new SimulatedApplicationClient(
+    if (connects && own.nextBoolean()) {
+      return new ConnectedApplicationClient(cluster, own);
+    }
+    return new SimulatedApplicationClient(
         new SimulatedClient(nextClient++, cluster, own), cluster, own, layoutMayChange);
   }
 

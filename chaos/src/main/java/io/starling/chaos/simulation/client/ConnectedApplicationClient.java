@@ -1,17 +1,17 @@
 package io.starling.chaos.simulation.client;
-import io.starling.chaos.application.ApplicationClient.Fate;
-import java.util.LinkedHashMap;
-import io.starling.node.routing.Ordering;
-import io.starling.chaos.simulation.connection.SimulatedConnection;
-import java.util.function.Consumer;
-import io.starling.chaos.application.ApplicationClient.Response;
-import java.util.List;
-import java.util.random.RandomGenerator;
-import io.starling.chaos.application.ApplicationClient;
-import java.util.Map;
-import io.starling.chaos.application.ApplicationClient.Request;
 
+import io.starling.chaos.application.ApplicationClient;
+import io.starling.chaos.application.ApplicationClient.Fate;
+import io.starling.chaos.application.ApplicationClient.Request;
+import io.starling.chaos.application.ApplicationClient.Response;
 import io.starling.chaos.simulation.cluster.Cluster;
+import io.starling.chaos.simulation.connection.SimulatedConnection;
+import io.starling.node.routing.Ordering;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /** Sends an application's requests over the plain port, with MULTI and WATCH. */
 final class ConnectedApplicationClient implements ApplicationClient {
@@ -20,7 +20,8 @@ final class ConnectedApplicationClient implements ApplicationClient {
 
   private final Cluster cluster;
   private final RandomGenerator random;
-  private final Map<SimulatedConnection.Options, SimulatedConnection> connections = new LinkedHashMap<>();
+  private final Map<SimulatedConnection.Options, SimulatedConnection> connections =
+      new LinkedHashMap<>();
 
   ConnectedApplicationClient(Cluster cluster, RandomGenerator random) {
     this.cluster = cluster;

@@ -128,9 +128,14 @@ final class SimulatedClient {
           reply -> replied(number, process, request, reply));
     } else {
       SegmentRequest marked = request.with(followerRead);
-      process.inLoop(() -> process.evaluation().submit(marked,
-          reply -> replied(number, process, request, reply),
-          refusal -> onTheWay(() -> refused(number, refusal))));
+      process.inLoop(
+          () ->
+              process
+                  .evaluation()
+                  .submit(
+                      marked,
+                      reply -> replied(number, process, request, reply),
+                      refusal -> onTheWay(() -> refused(number, refusal))));
     }
   }
 

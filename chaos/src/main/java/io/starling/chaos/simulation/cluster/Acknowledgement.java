@@ -64,7 +64,7 @@ final class Acknowledgement implements ReplyReceiver {
     writes = wrote ? List.of(made.getLast()) : List.of();
     Replica replica = shard.replica(request.segment());
     members = replica == null ? List.of() : replica.configuration().members();
-    if (context.character().memory().evicts()) {
+    if (context.character().mayEvict()) {
       context.witness().removals().asked(request.segment(), writes, named);
     }
     SegmentCopy copy = shard.copy(request.segment());
@@ -78,7 +78,7 @@ final class Acknowledgement implements ReplyReceiver {
 
   /** An eviction is the last write made if the command itself is queued behind it. */
   private boolean madeRoom(Write write) {
-    return context.character().memory().evicts()
+    return context.character().mayEvict()
         && request.is(CommandFlag.DENYOOM)
         && write instanceof Write.Put put
         && !put.setsValue();

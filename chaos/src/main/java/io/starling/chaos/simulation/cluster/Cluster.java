@@ -1,5 +1,4 @@
 package io.starling.chaos.simulation.cluster;
-import io.starling.node.command.observe.ChangeNotice;
 
 import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.world.EventQueue;
@@ -7,6 +6,7 @@ import io.starling.chaos.simulation.world.SimulatedNetwork;
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.replication.Replica;
@@ -152,8 +152,8 @@ public final class Cluster implements Post {
       case PeerMessage.Forwarding(ForwardMessage said) -> note(segmentOf(said), way, said);
       case PeerMessage.WakeUp wakeUp -> note(InvariantViolatedException.NO_SEGMENT, way, wakeUp);
       case PeerMessage.Notice(ChangeNotice said) -> note(said.segment(), way, said);
-case PeerMessage.PubSub pubSub -> {}
-case PeerMessage.Lease lease -> {}
+      case PeerMessage.PubSub pubSub -> {}
+      case PeerMessage.Lease lease -> {}
       case PeerMessage.Assignment assignment -> {}
       case PeerMessage.Status status -> {}
       case PeerMessage.Membership membership -> {}

@@ -316,7 +316,7 @@ public final class Machine implements SimulatedDisk.Observer {
     writesOfCommand.computeIfAbsent(segment, unused -> new ArrayList<>()).add(write);
     context.witness().entries().written(id, segment, write);
     context.witness().prefixes().written(id, segment, write);
-    if (context.character().memory().evicts()) {
+    if (context.character().mayEvict()) {
       context.witness().removals().written(segment, write, queue().nowNanos());
     }
   }

@@ -1,6 +1,4 @@
 package io.starling.chaos.simulation.cluster;
-import io.starling.node.routing.RunReceiver;
-import io.starling.node.routing.RequestRun;
 
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
@@ -17,6 +15,8 @@ import io.starling.node.replication.protocol.ReadReceiver;
 import io.starling.node.replication.protocol.SegmentPause;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Forward;
+import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
@@ -128,7 +128,11 @@ public final class NodeDispatcher implements DispatcherHost {
 
   /** The connection to a node broke. */
   void disconnected(NodeId peer) {
-    process.inLoop(() -> { process.shard().disconnected(peer, machine.now()); process.port().disconnected(peer); });
+    process.inLoop(
+        () -> {
+          process.shard().disconnected(peer, machine.now());
+          process.port().disconnected(peer);
+        });
     if (dispatcher.outstanding() > 0) {
       process.inLoop(() -> dispatcher.disconnected(peer, machine.now()));
     }
@@ -139,15 +143,18 @@ public final class NodeDispatcher implements DispatcherHost {
     if (context.sabotage().reportsOutgrown()) {
       return process.evaluation().evaluate(request, reply);
     }
-    return process.evaluation().evaluate(
-        request,
-        answer -> {
-          if (Outgrown.is(answer) && Objects.requireNonNull(request.command()).runsAgainAsItIs()) {
-            runLarge(request, reply::receive);
-          } else {
-            reply.receive(answer);
-          }
-        });
+    return process
+        .evaluation()
+        .evaluate(
+            request,
+            answer -> {
+              if (Outgrown.is(answer)
+                  && Objects.requireNonNull(request.command()).runsAgainAsItIs()) {
+                runLarge(request, reply::receive);
+              } else {
+                reply.receive(answer);
+              }
+            });
   }
 
   @Override

@@ -1,36 +1,14 @@
 package io.starling.chaos.simulation.cluster;
 
-import io.starling.chaos.simulation.services.SimulatedServices;
-import io.starling.gossip.agreement.Configuration;
-import io.starling.gossip.assignment.AssignmentExchange;
-import io.starling.gossip.assignment.AssignmentMap;
-import io.starling.gossip.assignment.AssignmentMessage;
-import io.starling.gossip.assignment.AssignmentOutput;
-import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.Reply;
-import io.starling.node.control.maintenance.MaintenanceStatus;
-import io.starling.node.lease.LeaseMessage.LeaseAnswer;
-import io.starling.node.quota.NodeQuota;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Evaluation;
-import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReadReceiver;
-import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
-import io.starling.node.shard.Shard.LoopPlace;
-import io.starling.node.transaction.TransactionRunner;
-import io.starling.storage.id.KnownLayout;
-import io.starling.storage.id.NodeId;
-import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /** Passes requests to the shard of a process, and shows the checkers what becomes of them. */
 public final class NodeEvaluation {
@@ -61,7 +39,12 @@ public final class NodeEvaluation {
   public void submit(SegmentRequest asked, ReplyReceiver receiver, RefusalReceiver refusals) {
     SegmentRequest request = understood(asked);
     Acknowledgement acknowledgement =
-        new Acknowledgement(machine, context, shard, asked, reply -> receiver.receive(context.sabotage().reply(reply)));
+        new Acknowledgement(
+            machine,
+            context,
+            shard,
+            asked,
+            reply -> receiver.receive(context.sabotage().reply(reply)));
     if (evaluate(request, acknowledgement) instanceof Evaluation.NotServed refused
         && !isReadHere(request, acknowledgement, refusals, refused)) {
       refusals.refused(refused);
@@ -146,5 +129,4 @@ public final class NodeEvaluation {
   public interface RefusalReceiver {
     void refused(Evaluation.NotServed refusal);
   }
-
 }

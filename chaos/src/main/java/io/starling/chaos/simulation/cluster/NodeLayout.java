@@ -1,19 +1,23 @@
 package io.starling.chaos.simulation.cluster;
+
+import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.membership.Member;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.controlloop.LayoutNode;
 import io.starling.node.shard.Shard;
 import io.starling.node.transaction.LayoutChange;
-import io.starling.node.control.placement.KnownConfigurations;
-import io.starling.gossip.agreement.Configuration;
-import io.starling.node.controlloop.LayoutNode;
-import java.util.List;
+import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.storage.id.NodeId;
+import java.util.List;
 import java.util.function.BiConsumer;
-import io.starling.gossip.membership.Member;
 import java.util.function.ObjLongConsumer;
 
-import io.starling.node.transaction.driver.TransactionDriver;
-
 /** A simulated process as the server's {@link PartitionService} sees it. */
-record NodeLayout(Cluster cluster, NodeProcess process, long transferBytes, ObjLongConsumer<LayoutChange> onChange)
+record NodeLayout(
+    Cluster cluster,
+    NodeProcess process,
+    long transferBytes,
+    ObjLongConsumer<LayoutChange> onChange)
     implements LayoutNode {
   @Override
   public NodeId self() {
@@ -72,6 +76,9 @@ record NodeLayout(Cluster cluster, NodeProcess process, long transferBytes, ObjL
 
   @Override
   public void lostLayout(int segment) {
-    cluster.witness().trace().note(cluster.queue().nowNanos(), segment, () -> "it has lost its layout");
+    cluster
+        .witness()
+        .trace()
+        .note(cluster.queue().nowNanos(), segment, () -> "it has lost its layout");
   }
 }

@@ -1,25 +1,21 @@
 package io.starling.chaos.simulation.cluster;
-import io.starling.node.control.placement.KnownConfigurations;
-import io.starling.chaos.simulation.services.PortInputs;
-import io.starling.node.command.observe.ChangeNotice;
 
+import io.starling.chaos.simulation.services.PortInputs;
 import io.starling.chaos.simulation.services.SimulatedServices;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.assignment.AssignmentExchange;
 import io.starling.gossip.assignment.AssignmentMap;
 import io.starling.gossip.assignment.AssignmentMessage;
 import io.starling.gossip.assignment.AssignmentOutput;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.WaiterId;
-import io.starling.node.command.reply.Reply;
 import io.starling.node.control.maintenance.MaintenanceStatus;
+import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.replication.Replica;
-import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
-import io.starling.node.replication.protocol.ReadReceiver;
 import io.starling.node.replication.protocol.SegmentRecord;
-import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.shard.Shard;
@@ -31,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -58,13 +53,13 @@ public final class NodeProcess {
   private final Shard shard;
   private final NodeDispatcher dispatcher;
   private final NodeEvaluation evaluation;
-private final NodeControl control;
+  private final NodeControl control;
   private final NodeTransactions transactions;
   private final AssignmentMap map;
   private final AssignmentExchange exchange;
   private final Deque<Runnable> backlog = new ArrayDeque<>();
   private PortInputs port = PortInputs.NONE;
-private boolean alive = true;
+  private boolean alive = true;
   private boolean sleeping;
   private long wakeAtNanos;
 
@@ -90,7 +85,8 @@ private boolean alive = true;
             new KnownLayout(context.character().layout()),
             context.large().turn(),
             context.large().limits(),
-            this::wake, this::notify);
+            this::wake,
+            this::notify);
     this.dispatcher = new NodeDispatcher(machine, context, this, incarnation);
     NodeOutput output = new NodeOutput(machine, context, this);
     Sabotage sabotage = context.sabotage();
@@ -104,7 +100,7 @@ private boolean alive = true;
             quota.ofLoop(0),
             now());
     this.evaluation = new NodeEvaluation(machine, context, shard, incarnation);
-this.control = new NodeControl(machine, context, incarnation, peers, shard, random);
+    this.control = new NodeControl(machine, context, incarnation, peers, shard, random);
     shard.limitMoves(
         random.nextBoolean()
             ? Double.POSITIVE_INFINITY
@@ -228,8 +224,8 @@ this.control = new NodeControl(machine, context, incarnation, peers, shard, rand
       case PeerMessage.Status status -> control.receive(from, status.message());
       case PeerMessage.Membership membership -> peers.receive(from, membership);
       case PeerMessage.WakeUp wakeUp -> port.wake(wakeUp.number());
-case PeerMessage.Notice notice -> port.receive(notice.notice());
-case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
+      case PeerMessage.Notice notice -> port.receive(notice.notice());
+      case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
       case PeerMessage.Probe probe -> {}
       case PeerMessage.Assignment assignment -> exchange.onMessage(from, assignment.message());
     }
@@ -304,11 +300,11 @@ case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
   }
 
   /** The true time at which its latest pause ends. */
-public long pausedUntilNanos() {
-return machine.pausedUntilNanos();
-}
+  public long pausedUntilNanos() {
+    return machine.pausedUntilNanos();
+  }
 
-public PortInputs port() {
+  public PortInputs port() {
     return port;
   }
 

@@ -1,5 +1,4 @@
 package io.starling.chaos.simulation.cluster;
-import io.starling.node.routing.RunReceiver;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.Shortcut;
@@ -16,6 +15,7 @@ import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardedRun;
 import io.starling.node.routing.Levels.FollowerRead;
 import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.RunReceiver;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.NodeId;
@@ -54,10 +54,10 @@ final class NodeRuns implements RunDispatcher.Loop {
   }
 
   void serve(RequestRun run, RunReceiver client) {
-runs.serve(run, run.all(), client, machine.now());
-}
+    runs.serve(run, run.all(), client, machine.now());
+  }
 
-void serveAlone(SegmentRequest request, ReplyReceiver client) {
+  void serveAlone(SegmentRequest request, ReplyReceiver client) {
     RequestRun run = pack(request);
     if (run == null) {
       dispatcher.serve(request, client, machine.now());
@@ -101,7 +101,7 @@ void serveAlone(SegmentRequest request, ReplyReceiver client) {
   @Override
   public @Nullable Shortcut shortcutOf(Command command) {
     // A request that takes a shortcut cannot become large.
-return packs ? command.shortcut() : null;
+    return packs ? command.shortcut() : null;
   }
 
   /** The witness sees it as it does any evaluation. */

@@ -8,17 +8,13 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.StepStatus;
 import io.starling.node.transaction.Steps;
-import io.starling.node.transaction.TransactionRunner;
 import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.driver.TransactionRecovery;
 import io.starling.node.transaction.proto.TransactionProto.Step;
-import io.starling.node.transfer.LayoutAgent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the real driver and recovery of transactions on a simulated node. Steps are queued, as in an

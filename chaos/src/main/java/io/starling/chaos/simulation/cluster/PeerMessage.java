@@ -1,14 +1,14 @@
 package io.starling.chaos.simulation.cluster;
-import io.starling.node.pubsub.PubSubMessage;
-import io.starling.node.command.observe.ChangeNotice;
 
 import io.starling.antientropy.sync.SyncMessage.SyncAbort;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.assignment.AssignmentMessage;
 import io.starling.gossip.status.StatusMessage;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationMessage.Declined;
 import io.starling.node.lease.LeaseMessage;
+import io.starling.node.pubsub.PubSubMessage;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
@@ -35,8 +35,8 @@ public sealed interface PeerMessage {
       case Status status -> {}
       case Membership membership -> {}
       case WakeUp wakeUp -> {}
-case Notice notice -> {}
-case PubSub pubSub -> {}
+      case Notice notice -> {}
+      case PubSub pubSub -> {}
       case Probe probe -> {}
     }
   }
@@ -78,8 +78,8 @@ case PubSub pubSub -> {}
 
   record Notice(ChangeNotice notice) implements PeerMessage {}
 
-record PubSub(PubSubMessage message) implements PeerMessage {}
+  record PubSub(PubSubMessage message) implements PeerMessage {}
 
-/** I am there: stands for what membership sends. */
+  /** I am there: stands for what membership sends. */
   record Probe() implements PeerMessage {}
 }

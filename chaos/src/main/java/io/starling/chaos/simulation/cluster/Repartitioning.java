@@ -1,12 +1,4 @@
 package io.starling.chaos.simulation.cluster;
-import java.util.LinkedHashMap;
-import io.starling.node.controlloop.PartitionService;
-import io.starling.node.controlloop.LayoutService;
-import io.starling.node.replication.protocol.Now;
-import io.starling.node.control.partition.PartitionSettings;
-import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 
 import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
@@ -17,25 +9,29 @@ import io.starling.chaos.simulation.check.InvariantViolatedException;
 import io.starling.chaos.simulation.check.TransferEvent;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.command.argument.RefusedException;
+import io.starling.node.control.partition.PartitionSettings;
+import io.starling.node.controlloop.LayoutService;
+import io.starling.node.controlloop.PartitionService;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.Replica;
+import io.starling.node.replication.protocol.Now;
 import io.starling.node.transaction.LayoutChange;
-import io.starling.node.transfer.LayoutAgent;
 import io.starling.node.transfer.LayoutOrders;
 import io.starling.node.transfer.LayoutTask;
-import io.starling.storage.id.FeatureLevel;
-import io.starling.storage.id.NodeId;
 import io.starling.storage.id.SegmentLayout;
 import io.starling.storage.id.proto.LayoutProto.KeyGroup;
+import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
 import io.starling.storage.keyspace.DatabaseMap;
 import io.starling.storage.keyspace.StoredKeys;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,7 +52,12 @@ public final class Repartitioning {
   private static final String BY_OPERATOR = "simulated";
   private static final double SPLIT_LOAD = 0.5;
   private static final PartitionSettings NO_RULES =
-      new PartitionSettings(/* learnsGroups= */ false, /* splits= */ false, SPLIT_LOAD, Long.MAX_VALUE, Duration.ZERO);
+      new PartitionSettings(
+          /* learnsGroups= */ false,
+          /* splits= */ false,
+          SPLIT_LOAD,
+          Long.MAX_VALUE,
+          Duration.ZERO);
 
   /** A run is too short for rules that wait half a minute, so their clock runs this much faster. */
   private static final int RULES_SPEEDUP = 10;
@@ -67,7 +68,7 @@ public final class Repartitioning {
   private final long pauseNanosMax;
   private final NavigableMap<Integer, SegmentLayout> committed = new TreeMap<>();
   private final Map<NodeProcess, PartitionService> services = new LinkedHashMap<>();
-private PartitionSettings rules = NO_RULES;
+  private PartitionSettings rules = NO_RULES;
   private boolean stopped;
 
   /** No further round begins, so that the audit meets no transfer. */
@@ -88,11 +89,11 @@ private PartitionSettings rules = NO_RULES;
   public void start(boolean withOperator) {
     rules =
         new PartitionSettings(
-            /* learnsGroups= */ true,
+            /* learnsGroups= */ random.nextInt(3) > 0,
             /* splits= */ true,
             SPLIT_LOAD,
-            random.nextLong(4_000, 16_000),
-            Duration.ofSeconds(random.nextInt(1, 60)));
+            3_000L << random.nextInt(5),
+            Duration.ofSeconds(random.nextInt(1, 30)));
     cluster.machines().forEach(machine -> runLater(machine, random.nextLong(ROUND.toNanos())));
     if (withOperator) {
       orderLater(this::draw);
@@ -110,7 +111,9 @@ private PartitionSettings rules = NO_RULES;
   }
 
   private void runLater(Machine machine, long delayNanos) {
-    cluster.queue().after(
+    cluster
+        .queue()
+        .after(
             delayNanos,
             () -> {
               NodeProcess process = machine.process();
@@ -143,7 +146,9 @@ private PartitionSettings rules = NO_RULES;
             node,
             rules,
             process.control().controller(),
-            task -> node.run(() -> {
+            task ->
+                node.run(
+                    () -> {
                       if (!stopped) {
                         task.run();
                       }
@@ -178,7 +183,8 @@ private PartitionSettings rules = NO_RULES;
                   cluster.machines().get(once.nextInt(cluster.machines().size())).process();
               if (cluster.incidents().happens(Incidents.Source.MOVE) && process != null) {
                 LayoutService at = serviceOf(process).layouts();
-                var unused = at.order(BY_OPERATOR, latest -> orders.next(at, latest.layout(), once));
+                var unused =
+                    at.order(BY_OPERATOR, latest -> orders.next(at, latest.layout(), once));
               }
               orderLater(orders);
             });
@@ -239,11 +245,15 @@ private PartitionSettings rules = NO_RULES;
   }
 
   private Stream<LayoutService> liveServices() {
-    return services.entrySet().stream().filter(each -> each.getKey().isAlive()).map(each -> each.getValue().layouts());
+    return services.entrySet().stream()
+        .filter(each -> each.getKey().isAlive())
+        .map(each -> each.getValue().layouts());
   }
 
   private List<String> obstacles(LayoutTask task) {
-    return liveServices().flatMap(service -> Stream.ofNullable(service.obstacles().get(task.title()))).toList();
+    return liveServices()
+        .flatMap(service -> Stream.ofNullable(service.obstacles().get(task.title())))
+        .toList();
   }
 
   /** To be called when all changes have ended, and the cluster is whole. */
@@ -291,30 +301,30 @@ private PartitionSettings rules = NO_RULES;
     return primary == null || !primary.isServing() ? null : primary.copy();
   }
 
-private void changed(LayoutChange change, long keys) {
-      SegmentLayout next = change.next();
-      if (committed.put(next.version(), next) != null) {
-        throw new InvariantViolatedException(
-            Invariant.I38, InvariantViolatedException.NO_SEGMENT, next + " was committed twice");
-      }
-      cluster.sabotage().committed(next);
-      Coverage coverage = cluster.witness().coverage();
-      coverage.happened(keys > 0 ? TransferEvent.KEYS_TRANSFERRED : TransferEvent.LAYOUT_CHANGED);
-      if (next.segmentCount() > change.before().segmentCount()) {
-        coverage.happened(TransferEvent.SEGMENT_ADDED);
-      } else if (LayoutTask.all(next).size() < LayoutTask.all(change.before()).size()) {
-        coverage.happened(TransferEvent.TASK_FINISHED);
-      }
-      LayoutEvent latest = next.state().getEventsList().getLast();
-      if (latest.getVersion() == next.version() && !latest.getReason().equals(BY_OPERATOR)) {
-        TransferEvent.ofRule(latest.getWhat()).ifPresent(coverage::happened);
-      }
-      cluster
-          .witness()
-          .trace()
-          .incident(
-              cluster.queue().nowNanos(),
-              InvariantViolatedException.NO_SEGMENT,
-              () -> (next + ": " + keys + " keys in " + change.transfer()).replace('\n', ' '));
+  private void changed(LayoutChange change, long keys) {
+    SegmentLayout next = change.next();
+    if (committed.put(next.version(), next) != null) {
+      throw new InvariantViolatedException(
+          Invariant.I38, InvariantViolatedException.NO_SEGMENT, next + " was committed twice");
     }
+    cluster.sabotage().committed(next);
+    Coverage coverage = cluster.witness().coverage();
+    coverage.happened(keys > 0 ? TransferEvent.KEYS_TRANSFERRED : TransferEvent.LAYOUT_CHANGED);
+    if (next.segmentCount() > change.before().segmentCount()) {
+      coverage.happened(TransferEvent.SEGMENT_ADDED);
+    } else if (LayoutTask.all(next).size() < LayoutTask.all(change.before()).size()) {
+      coverage.happened(TransferEvent.TASK_FINISHED);
+    }
+    LayoutEvent latest = next.state().getEventsList().getLast();
+    if (latest.getVersion() == next.version() && !latest.getReason().equals(BY_OPERATOR)) {
+      TransferEvent.ofRule(latest.getWhat()).ifPresent(coverage::happened);
+    }
+    cluster
+        .witness()
+        .trace()
+        .incident(
+            cluster.queue().nowNanos(),
+            InvariantViolatedException.NO_SEGMENT,
+            () -> (next + ": " + keys + " keys in " + change.transfer()).replace('\n', ' '));
   }
+}

@@ -1,5 +1,4 @@
 package io.starling.chaos.simulation.cluster;
-import java.util.List;
 
 import io.starling.antientropy.sync.SyncSettings;
 import io.starling.gossip.agreement.ChainSettings;
@@ -14,6 +13,7 @@ import io.starling.node.replication.protocol.ReplicaSettings;
 import io.starling.storage.eviction.EvictionPolicy;
 import io.starling.storage.id.SegmentLayout;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -79,9 +79,10 @@ public record RunCharacter(
   /** With few, tombstones are purged without absent members all the time. */
   private static final int[] TOMBSTONES_MAX = {0, 2, 1_000};
 
-  private static final List<EvictionPolicy> POLICIES = List.of(EvictionPolicy.NOEVICTION, EvictionPolicy.ALLKEYS_LRU, EvictionPolicy.VOLATILE_LRU);
+  private static final List<EvictionPolicy> POLICIES =
+      List.of(EvictionPolicy.NOEVICTION, EvictionPolicy.ALLKEYS_LRU, EvictionPolicy.VOLATILE_LRU);
 
-private static final int SEGMENTS_LOG_MAX = 3;
+  private static final int SEGMENTS_LOG_MAX = 3;
   private static final int DISTANCES = 4;
   private static final int FEW = 2;
   private static final int MEMORY_SPREAD = 4_000;
@@ -157,6 +158,11 @@ private static final int SEGMENTS_LOG_MAX = 3;
         mailWaits,
         turn,
         large);
+  }
+
+  /** Whether nodes evict any keys, or those with a deadline. */
+  public boolean mayEvict() {
+    return memory.policy() != EvictionPolicy.NOEVICTION;
   }
 
   /** The same with other limits for large requests. */

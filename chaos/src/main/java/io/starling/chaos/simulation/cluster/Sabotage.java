@@ -1,9 +1,9 @@
 package io.starling.chaos.simulation.cluster;
-import io.starling.node.level.NodeLevel;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.Shortcut;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.routing.Ordering;

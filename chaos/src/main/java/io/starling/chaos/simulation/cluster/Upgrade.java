@@ -8,7 +8,6 @@ import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.ReplicaEvent;
 import io.starling.storage.id.FeatureLevel;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,7 +21,7 @@ import java.util.random.RandomGenerator;
  */
 public final class Upgrade {
   private static final int OLD_ONE_IN = 5;
-private static final long START_NANOS_MAX = Duration.ofSeconds(20).toNanos();
+  private static final long START_NANOS_MAX = Duration.ofSeconds(20).toNanos();
   private static final long NEWS_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
   private final Cluster cluster;
@@ -36,10 +35,13 @@ private static final long START_NANOS_MAX = Duration.ofSeconds(20).toNanos();
   public Upgrade(Cluster cluster, RandomGenerator random, boolean transfers) {
     this.cluster = cluster;
     this.random = random;
-    
+
     boolean elastic = transfers || cluster.character().large().isTiny();
     int oldest = elastic ? FeatureLevel.DATA_TYPES : FeatureLevel.STRINGS;
-this.foundingLevel = random.nextInt(OLD_ONE_IN) == 0 ? random.nextInt(oldest, FeatureLevel.LATEST) : FeatureLevel.LATEST;
+    this.foundingLevel =
+        random.nextInt(OLD_ONE_IN) == 0
+            ? random.nextInt(oldest, FeatureLevel.LATEST)
+            : FeatureLevel.LATEST;
     boolean stays = foundingLevel == FeatureLevel.DATA_TYPES && random.nextBoolean() && !elastic;
     this.finalLevel = stays ? foundingLevel : FeatureLevel.LATEST;
   }

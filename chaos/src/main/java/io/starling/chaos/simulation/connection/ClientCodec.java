@@ -1,10 +1,10 @@
 package io.starling.chaos.simulation.connection;
-import java.util.ArrayList;
-import java.util.List;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.starling.chaos.application.ApplicationClient.Response;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A client's side of RESP. It flattens replies as {@link Response} describes. */
 final class ClientCodec {
@@ -12,9 +12,9 @@ final class ClientCodec {
   record Message(char type, List<String> values) {}
 
   /** The type of every nil, also in RESP2. */
-static final char NIL = '_';
+  static final char NIL = '_';
 
-private final StringBuilder input = new StringBuilder();
+  private final StringBuilder input = new StringBuilder();
   private int position;
 
   static String encode(List<String> words) {

@@ -1,8 +1,8 @@
 package io.starling.chaos.simulation.connection;
-import io.starling.node.client.io.TaskLoop;
-import java.util.concurrent.atomic.AtomicBoolean;
+
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.NodeProcess;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.command.observe.DatabaseKey;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.snapshot.proto.SnapshotProto.Read;
@@ -10,13 +10,13 @@ import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
 import io.starling.storage.id.KnownLayout;
 import java.util.List;
-import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A process as the loop of its client connections. Replies come in later steps of the loop, as from
  * another event loop, so no request is submitted from within a shard.
  */
-record PortNode(Cluster cluster, NodeProcess process) implements TaskLoop {
+record PortNode(Cluster cluster, NodeProcess process, RequestDelays delays) implements TaskLoop {
   @Override
   public void execute(Runnable task) {
     cluster.queue().after(0, () -> process.inLoop(task));

@@ -1,13 +1,15 @@
 package io.starling.chaos.simulation.connection;
-import io.starling.node.routing.RunReceiver;
-import io.starling.node.command.reply.Reply;
-import io.starling.node.routing.RequestRun;
-import io.starling.node.command.spec.Trait;
+
 import io.starling.node.command.Command;
-import io.starling.node.routing.SegmentRouter;
-import io.starling.node.routing.SegmentRequest;
 import io.starling.node.command.reply.ErrorCode;
+import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
+import io.starling.node.routing.RequestRun;
+import io.starling.node.routing.RunReceiver;
+import io.starling.node.routing.SegmentRequest;
+import io.starling.node.routing.SegmentRouter;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /** Takes requests to a process' dispatcher, and replies back in a later step. */
 record PortRouter(PortNode node) implements SegmentRouter {
@@ -16,15 +18,31 @@ record PortRouter(PortNode node) implements SegmentRouter {
 
   @Override
   public void submit(SegmentRequest request, SegmentRouter.ReplyReceiver receiver) {
+    Consumer<Reply> answered = node.delays().sent();
     SegmentRouter.ReplyReceiver returning =
         new SegmentRouter.ReplyReceiver() {
           @Override
           public void receive(Reply reply) {
             if (isPop(request, reply) && node.cluster().peerQueues().losesPop()) {
-              node.schedule(() -> receiver.receive(LOST), LOSS_NOTICED.toNanos());
+              node.schedule(() -> deliver(LOST), LOSS_NOTICED.toNanos());
             } else {
-              node.execute(() -> receiver.receive(reply));
+              node.execute(() -> deliver(reply));
             }
+          }
+
+          private void deliver(Reply reply) {
+            answered.accept(reply);
+            receiver.receive(reply);
+          }
+
+          @Override
+          public long position() {
+            return receiver.position();
+          }
+
+          @Override
+          public int lossesKnown() {
+            return receiver.lossesKnown();
           }
         };
     node.process().inLoop(() -> node.process().dispatcher().serve(request, returning));
@@ -37,6 +55,16 @@ record PortRouter(PortNode node) implements SegmentRouter {
           @Override
           public void receive(long answered) {
             node.execute(() -> receiver.receive(answered));
+          }
+
+          @Override
+          public long position(int index) {
+            return receiver.position(index);
+          }
+
+          @Override
+          public int lossesKnown(int index) {
+            return receiver.lossesKnown(index);
           }
         };
     node.process().inLoop(() -> node.process().dispatcher().serve(run, returning));

@@ -1,15 +1,15 @@
 package io.starling.chaos.simulation.connection;
-import io.starling.storage.id.KnownLayout;
-import io.starling.node.client.cluster.ClusterView;
-import org.jspecify.annotations.Nullable;
-import io.starling.chaos.simulation.cluster.NodeProcess;
-import io.starling.node.routing.ReadShare;
-import io.starling.node.client.cluster.ClusterNode;
-import java.util.List;
-import io.starling.storage.id.NodeId;
-import io.starling.node.client.cluster.SegmentPlacement;
 
+import io.starling.chaos.simulation.cluster.NodeProcess;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.client.cluster.ClusterNode;
+import io.starling.node.client.cluster.ClusterView;
+import io.starling.node.client.cluster.SegmentPlacement;
+import io.starling.node.routing.ReadShare;
+import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.NodeId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a process knows of its cluster, as far as the plain port needs it. */
 record PortView(NodeProcess process) implements ClusterView {

@@ -1,9 +1,4 @@
 package io.starling.chaos.simulation.connection;
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import io.starling.node.command.reply.ErrorCode;
-import io.starling.chaos.simulation.cluster.Machine;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -11,18 +6,20 @@ import io.starling.chaos.application.Application;
 import io.starling.chaos.application.ApplicationClient.Fate;
 import io.starling.chaos.application.ApplicationClient.Response;
 import io.starling.chaos.simulation.check.InvariantViolatedException;
-import io.starling.chaos.simulation.client.Responses;
 import io.starling.chaos.simulation.cluster.Cluster;
+import io.starling.chaos.simulation.cluster.Machine;
 import io.starling.chaos.simulation.cluster.NodeProcess;
 import io.starling.chaos.simulation.world.EventQueue;
-import io.starling.node.command.reply.Reply;
+import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.routing.Ordering;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +44,7 @@ public final class SimulatedConnection {
   private static final long GAP_NANOS_MAX = 200_000;
   private static final long RESET_NOTICED_NANOS = 250_000_000;
   private static final long BLOCKED_POLL_NANOS = 2_000_000;
-private static final int PIPELINES_A_CONNECTION = 20;
+  private static final int PIPELINES_A_CONNECTION = 20;
 
   private final Cluster cluster;
   private final EventQueue queue;
@@ -59,9 +56,9 @@ private static final int PIPELINES_A_CONNECTION = 20;
   private @Nullable Consumer<List<String>> onPush;
 
   private boolean sticky;
-private int sockets;
+  private int sockets;
 
-/** The replies that are still to come to what the client sent when it connected. */
+  /** The replies that are still to come to what the client sent when it connected. */
   private int greetings;
 
   public SimulatedConnection(Cluster cluster, Options options, RandomGenerator random) {
@@ -80,11 +77,11 @@ private int sockets;
   }
 
   /** It connects to another node only when it must. */
-public void stayWithNode() {
-sticky = true;
-}
+  public void stayWithNode() {
+    sticky = true;
+  }
 
-/** Makes it speak RESP3, and stay with its first node. It must not have connected yet. */
+  /** Makes it speak RESP3, and stay with its first node. It must not have connected yet. */
   public void receivePushes(Consumer<List<String>> listener) {
     onPush = listener;
   }
@@ -92,6 +89,11 @@ sticky = true;
   /** The process that it is connected to; null if it is not, or no longer. */
   public @Nullable NodeProcess process() {
     return socket != null && socket.isOpen() ? socket.process() : null;
+  }
+
+  /** Whether a segment was unavailable to its node for long enough that a pop may skip it. */
+  public boolean mayHaveSkippedSegment(Response pop) {
+    return socket != null && socket.delays().excusesSkipSince(pop.sentNanos());
   }
 
   public void close() {
@@ -131,7 +133,11 @@ sticky = true;
 
   /** The same on the socket that has sent WATCH. It is not applied if that has closed. */
   public void watchedTransaction(List<String> commands, Consumer<Response> then) {
-    start(socket, wordsOf(multi(commands)), /* inOnePacket= */ false, responses -> then.accept(responses.getLast()));
+    start(
+        socket,
+        wordsOf(multi(commands)),
+        /* inOnePacket= */ false,
+        responses -> then.accept(responses.getLast()));
   }
 
   /** The commands between MULTI and EXEC. */
@@ -170,7 +176,8 @@ sticky = true;
     }
   }
 
-  private void start(List<List<String>> commands, boolean inOnePacket, Consumer<List<Response>> then) {
+  private void start(
+      List<List<String>> commands, boolean inOnePacket, Consumer<List<Response>> then) {
     boolean stays =
         onPush == null
             ? process() != null && (sticky || random.nextInt(PIPELINES_A_CONNECTION) > 0)
@@ -181,7 +188,11 @@ sticky = true;
     start(socket, commands, inOnePacket, then);
   }
 
-  private void start(@Nullable SimulatedSocket to, List<List<String>> commands, boolean inOnePacket, Consumer<List<Response>> then) {
+  private void start(
+      @Nullable SimulatedSocket to,
+      List<List<String>> commands,
+      boolean inOnePacket,
+      Consumer<List<Response>> then) {
     if (open != null) {
       throw new IllegalStateException("a pipeline is in flight: " + open.commands);
     }
@@ -198,7 +209,8 @@ sticky = true;
   private void connect() {
     close();
     socket = null;
-    NodeProcess process = cluster.machines().get(random.nextInt(cluster.machines().size())).process();
+    NodeProcess process =
+        cluster.machines().get(random.nextInt(cluster.machines().size())).process();
     if (process == null || !cluster.level().hasDataTypes()) {
       return;
     }
@@ -264,7 +276,9 @@ sticky = true;
       long delay = way();
       for (int from = 0; from < bytes.length; delay += random.nextLong(GAP_NANOS_MAX)) {
         int end =
-            inOnePacket || random.nextBoolean() ? bytes.length : random.nextInt(from, bytes.length) + 1;
+            inOnePacket || random.nextBoolean()
+                ? bytes.length
+                : random.nextInt(from, bytes.length) + 1;
         to.send(Arrays.copyOfRange(bytes, from, end), delay);
         from = end;
       }
@@ -285,7 +299,8 @@ sticky = true;
 
     void answered(ClientCodec.Message reply) {
       boolean aborted =
-          reply.type() == ClientCodec.NIL && commands.get(responses.size()).getFirst().equals("EXEC");
+          reply.type() == ClientCodec.NIL
+              && commands.get(responses.size()).getFirst().equals("EXEC");
       Fate fate = aborted ? Fate.NOT_APPLIED : Fate.APPLIED;
       if (reply.type() == '-') {
         fate =

@@ -1,73 +1,73 @@
 package io.starling.chaos.simulation.connection;
-import io.starling.node.client.ClientConnection;
-import io.starling.node.client.ClientLoop;
-import io.starling.node.client.keys.AnyKeyRouting;
-import java.util.List;
-import io.starling.node.client.limits.ConnectionSettings;
-import io.starling.node.client.LocalLoop;
-import io.starling.node.command.observe.ChangeNotice;
-import io.starling.node.command.table.CommandTable;
-import io.starling.chaos.simulation.cluster.PeerMessage;
-import io.starling.storage.id.NodeId;
-import io.starling.node.pubsub.PubSubMessage;
-import io.starling.node.client.connection.LevelGate;
-import io.starling.chaos.simulation.services.PortInputs;
+
+import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.cluster.NodeProcess;
-import io.starling.node.client.CommandDispatch;
-import io.starling.node.client.script.ScriptExtension;
+import io.starling.chaos.simulation.cluster.PeerMessage;
+import io.starling.chaos.simulation.services.PortInputs;
 import io.starling.chaos.simulation.services.SimulatedServices;
-import io.starling.node.routing.SegmentRouter;
-import java.util.Map;
-import io.starling.node.client.connection.CrossSegment;
-import java.time.Duration;
-import io.starling.node.client.connection.ConnectionExtension;
-import io.starling.node.client.tracking.TrackingService;
-import java.util.ArrayList;
-import io.starling.node.client.io.ClientSocket;
+import io.starling.node.catalog.MemoryCatalog;
+import io.starling.node.client.ClientConnection;
 import io.starling.node.client.ClientDirectory;
-import java.util.SplittableRandom;
-import io.starling.node.level.NodeLevel;
-import io.starling.node.transaction.RequestMemory;
-import io.starling.node.client.server.ClientStatistics;
-import io.starling.node.client.pubsub.Broker;
-import io.starling.node.client.pubsub.PubSubService;
-import io.starling.node.client.connection.ConnectionCommand;
-import io.starling.node.settings.ClientLimits;
+import io.starling.node.client.ClientLoop;
+import io.starling.node.client.ClientPort;
+import io.starling.node.client.CommandDispatch;
+import io.starling.node.client.KeyAccess;
+import io.starling.node.client.LocalLoop;
+import io.starling.node.client.blocking.BlockedClients;
 import io.starling.node.client.cluster.ClusterView;
-import io.starling.node.client.stats.CommandStatistics;
+import io.starling.node.client.connection.ConnectionCommand;
+import io.starling.node.client.connection.ConnectionExtension;
+import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.client.connection.LevelGate;
+import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.io.ClientSocket;
+import io.starling.node.client.keys.AnyKeyRouting;
+import io.starling.node.client.keys.SpanningCommands;
+import io.starling.node.client.keys.WholeKeyspace;
+import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.Credentials;
 import io.starling.node.client.limits.MemoryBudget;
-import io.starling.node.client.KeyAccess;
-import io.starling.storage.id.FeatureLevel;
-import io.starling.node.catalog.MemoryCatalog;
-import io.starling.node.pubsub.KeyspaceEvents;
-import java.util.TreeMap;
-import io.starling.node.command.Command;
-import io.starling.node.client.keys.WholeKeyspace;
-import io.starling.node.client.tracking.Tracker;
-import io.starling.node.routing.Levels;
-import io.starling.node.client.keys.SpanningCommands;
-import io.starling.node.client.blocking.BlockedClients;
+import io.starling.node.client.pubsub.Broker;
+import io.starling.node.client.pubsub.PubSubService;
+import io.starling.node.client.script.ScriptExtension;
+import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.ServerFacts;
-
-import io.starling.node.client.ClientPort;
-import io.starling.node.client.connection.Connection;
+import io.starling.node.client.stats.CommandStatistics;
+import io.starling.node.client.tracking.Tracker;
+import io.starling.node.client.tracking.TrackingService;
+import io.starling.node.command.Command;
+import io.starling.node.command.observe.ChangeNotice;
+import io.starling.node.command.table.CommandTable;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.metrics.NodeMetrics;
-import io.starling.chaos.simulation.cluster.Cluster;
-import io.starling.chaos.simulation.cluster.Machine;
-import io.starling.node.client.connection.PortMode;
+import io.starling.node.pubsub.KeyspaceEvents;
+import io.starling.node.pubsub.PubSubMessage;
+import io.starling.node.routing.Levels;
+import io.starling.node.routing.SegmentRouter;
+import io.starling.node.settings.ClientLimits;
+import io.starling.node.transaction.RequestMemory;
+import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /** The plain port of a process: the server's classes, wired as {@code ClientServer} does. */
 final class SimulatedPort implements PortInputs {
   private static final int CLIENTS_MAX = 1_000_000;
-private static final long HEAP_BYTES = 1L << 30;
+  private static final long HEAP_BYTES = 1L << 30;
   private static final ConnectionSettings SMALL_REQUESTS =
       ConnectionSettings.of(
-          new ClientLimits(CLIENTS_MAX, 64L << 20, 64L << 20, Duration.ZERO),
-          Credentials.OPEN,
-          /* protectedMode= */ false,
-          Levels.DEFAULT);
-  private static final ConnectionSettings LARGE_REQUESTS = SMALL_REQUESTS.withLargeRequests(1 << 20);
+              new ClientLimits(CLIENTS_MAX, 64L << 20, 64L << 20, Duration.ZERO),
+              Credentials.OPEN,
+              /* protectedMode= */ false,
+              Levels.DEFAULT)
+          .withIsolatedMset(true);
+  private static final ConnectionSettings LARGE_REQUESTS =
+      SMALL_REQUESTS.withLargeRequests(1 << 20);
 
   private final PortNode node;
   private final SplittableRandom random;
@@ -102,7 +102,8 @@ private static final long HEAP_BYTES = 1L << 30;
             level,
             node);
     this.loop = new ClientLoop(node, metrics.of(node), LocalLoop.NONE);
-    SpanningCommands spanning = new SpanningCommands(router, across.runner(), level, node::nanoTime);
+    SpanningCommands spanning =
+        new SpanningCommands(router, across.runner(), level, node::nanoTime);
     AnyKeyRouting keys = new AnyKeyRouting(spanning);
     this.port =
         new ClientPort(
@@ -127,7 +128,8 @@ private static final long HEAP_BYTES = 1L << 30;
     if (process.port() instanceof SimulatedPort open) {
       return open;
     }
-    SimulatedPort opened = new SimulatedPort(new PortNode(cluster, process));
+    SimulatedPort opened =
+        new SimulatedPort(new PortNode(cluster, process, new RequestDelays(cluster.queue())));
     process.open(opened);
     return opened;
   }
@@ -158,7 +160,8 @@ private static final long HEAP_BYTES = 1L << 30;
             command.name(),
             (connection, arguments, reply) -> {
               int segment = connection.session().layout().segmentOfKey(arguments.get(1));
-              node.router().submit(connection.session().request(segment, command, arguments), reply);
+              node.router()
+                  .submit(connection.session().request(segment, command, arguments), reply);
             });
       }
     }

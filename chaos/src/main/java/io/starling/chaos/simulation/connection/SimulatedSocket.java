@@ -1,25 +1,28 @@
 package io.starling.chaos.simulation.connection;
-import java.net.InetAddress;
-import java.util.ArrayDeque;
-import io.starling.node.client.io.ClientSocket;
-import io.netty.buffer.ByteBuf;
-import io.starling.node.client.ClientConnection;
-import io.starling.chaos.simulation.world.EventQueue;
-import org.jspecify.annotations.Nullable;
-import io.starling.chaos.simulation.cluster.NodeProcess;
-import io.netty.buffer.ByteBufAllocator;
-import java.util.function.Consumer;
-import java.util.Deque;
-import java.net.SocketAddress;
 
 import io.netty.buffer.AbstractByteBufAllocator;
-import io.netty.buffer.UnpooledHeapByteBuf;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.UnpooledHeapByteBuf;
+import io.starling.chaos.simulation.cluster.NodeProcess;
+import io.starling.chaos.simulation.world.EventQueue;
+import io.starling.node.client.ClientConnection;
+import io.starling.node.client.io.ClientSocket;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Both directions of a client's socket. Each keeps its order, and loses nothing while it is open. */
+/**
+ * Both directions of a client's socket. Each keeps its order, and loses nothing while it is open.
+ */
 final class SimulatedSocket implements ClientSocket {
-  private static final SocketAddress ADDRESS = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+  private static final SocketAddress ADDRESS =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
 
   /** A process that dies frees no buffer, so all are on the heap. */
   private static final ByteBufAllocator HEAP =
@@ -90,6 +93,10 @@ final class SimulatedSocket implements ClientSocket {
   /** Whether the client waits in a blocking command, as CLIENT LIST would show. */
   boolean isBlocked() {
     return connection != null && connection.handle().session().isBlocked();
+  }
+
+  RequestDelays delays() {
+    return node.delays();
   }
 
   NodeProcess process() {

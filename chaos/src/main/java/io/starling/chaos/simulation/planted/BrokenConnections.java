@@ -1,5 +1,4 @@
 package io.starling.chaos.simulation.planted;
-import io.starling.node.level.NodeLevel;
 
 import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.node.command.Command;
@@ -9,6 +8,7 @@ import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.command.transaction.CheckedReads;
+import io.starling.node.level.NodeLevel;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRequest;

@@ -296,7 +296,7 @@ public final class Stage {
     NodeProcess process = machine.process();
     if (process != null) {
       SegmentRequest write = stagedWrite(segment);
-process.inLoop(() -> process.evaluation().submit(write, reply -> {}, refusal -> {}));
+      process.inLoop(() -> process.evaluation().submit(write, reply -> {}, refusal -> {}));
     }
   }
 

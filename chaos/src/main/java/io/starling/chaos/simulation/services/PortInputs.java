@@ -1,7 +1,8 @@
 package io.starling.chaos.simulation.services;
+
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.pubsub.PubSubMessage;
 import io.starling.storage.id.NodeId;
-import io.starling.node.command.observe.ChangeNotice;
 
 /** What the rest of a process passes to its client port. */
 public interface PortInputs {

@@ -1,7 +1,4 @@
 package io.starling.chaos.simulation.services;
-import io.starling.node.command.observe.ChangeNotice;
-import io.starling.storage.id.NodeId;
-import java.util.function.BiConsumer;
 
 import io.starling.node.catalog.MemoryCatalog;
 import io.starling.node.client.server.InfoReport;
@@ -10,13 +7,16 @@ import io.starling.node.command.LargeLimits;
 import io.starling.node.command.SegmentCut;
 import io.starling.node.command.TurnLimits;
 import io.starling.node.command.engine.Programs;
+import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.lua.LuaEngine;
 import io.starling.node.lua.LuaSettings;
 import io.starling.node.script.Scripting;
 import io.starling.storage.id.KnownLayout;
+import io.starling.storage.id.NodeId;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +50,9 @@ public final class SimulatedServices implements CommandServices {
       KnownLayout layouts,
       TurnLimits turnLimits,
       LargeLimits limits,
-      Consumer<WaiterId> wakeUps, BiConsumer<NodeId, ChangeNotice> notices) {
-this.notices = notices;
+      Consumer<WaiterId> wakeUps,
+      BiConsumer<NodeId, ChangeNotice> notices) {
+    this.notices = notices;
     this.turnLimits = turnLimits;
     this.limits = limits;
     this.machine = machine;
@@ -90,12 +91,12 @@ this.notices = notices;
   }
 
   @Override
-public void sendNotice(NodeId to, ChangeNotice notice) {
-notices.accept(to, notice);
-}
+  public void sendNotice(NodeId to, ChangeNotice notice) {
+    notices.accept(to, notice);
+  }
 
-@Override
-public Programs programs() {
+  @Override
+  public Programs programs() {
     if (programs == null) {
       programs = newScripting().programs();
     }

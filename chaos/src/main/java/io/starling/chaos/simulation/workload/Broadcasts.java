@@ -1,21 +1,18 @@
 package io.starling.chaos.simulation.workload;
-import java.util.LinkedHashMap;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import io.starling.chaos.simulation.connection.SimulatedConnection;
-import java.util.SplittableRandom;
-import java.util.stream.IntStream;
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import io.starling.chaos.simulation.check.Invariant;
-import org.jspecify.annotations.Nullable;
 
-import io.starling.chaos.application.ApplicationClient.Fate;
-import io.starling.chaos.application.ApplicationClient.Response;
+import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
 import io.starling.chaos.simulation.cluster.NodeProcess;
-
+import io.starling.chaos.simulation.connection.SimulatedConnection;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connections publish numbered messages in pipelines. A subscriber gets those of one pipeline in
@@ -48,7 +45,9 @@ final class Broadcasts extends ConnectionWorkload {
     }
     long pipeline = nextPipeline++;
     List<String> messages =
-        IntStream.range(0, random.nextInt(MESSAGES_MAX) + 1).mapToObj(i -> pipeline + "-" + i).toList();
+        IntStream.range(0, random.nextInt(MESSAGES_MAX) + 1)
+            .mapToObj(i -> pipeline + "-" + i)
+            .toList();
     publisher.pipeline(
         messages.stream().map(message -> "PUBLISH " + prefix + " " + message).toList(),
         responses -> {
@@ -85,7 +84,8 @@ final class Broadcasts extends ConnectionWorkload {
   private void receive(String message) {
     String pipeline = message.substring(0, message.indexOf('-') + 1);
     int index = Integer.parseInt(message.substring(pipeline.length()));
-    if (IntStream.range(index, MESSAGES_MAX).anyMatch(later -> received.contains(pipeline + later))) {
+    if (IntStream.range(index, MESSAGES_MAX)
+        .anyMatch(later -> received.contains(pipeline + later))) {
       throw violation(Invariant.I42, "message " + message + " came twice, or after a later one");
     }
     received.add(message);
@@ -95,8 +95,13 @@ final class Broadcasts extends ConnectionWorkload {
   @Override
   void audit(SimulatedConnection connection, Runnable done) {
     SimulatedConnection.startPubSub(cluster);
-    cluster.queue().after(DELIVERY_MAX.toNanos(), () -> {
-              owed.entrySet().removeIf(each -> received.contains(each.getKey()) || !each.getValue().isAlive());
+    cluster
+        .queue()
+        .after(
+            DELIVERY_MAX.toNanos(),
+            () -> {
+              owed.entrySet()
+                  .removeIf(each -> received.contains(each.getKey()) || !each.getValue().isAlive());
               if (subscriber != null && subscriber.process() != null && !owed.isEmpty()) {
                 throw violation(Invariant.I42, "an open subscriber never got " + owed.keySet());
               }

@@ -1,21 +1,19 @@
 package io.starling.chaos.simulation.workload;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
-import io.starling.chaos.simulation.connection.SimulatedConnection;
-import java.util.SplittableRandom;
-import java.time.Duration;
-import java.util.function.Consumer;
-import java.util.List;
-import java.util.Map;
-import io.starling.chaos.simulation.check.Invariant;
-import io.starling.node.tracking.FeedSubscriptions;
 
-import io.starling.chaos.application.ApplicationClient.Fate;
 import io.starling.chaos.application.ApplicationClient.Response;
+import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
 import io.starling.chaos.simulation.cluster.NodeProcess;
-
+import io.starling.chaos.simulation.connection.SimulatedConnection;
+import io.starling.node.tracking.FeedSubscriptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client caches counters with CLIENT TRACKING while others raise them. It learns of each change
@@ -24,7 +22,9 @@ import io.starling.chaos.simulation.cluster.NodeProcess;
 final class CachingClients extends ConnectionWorkload {
   private static final int KEYS = 4;
 
-  /** The silence after which a node distrusts a primary, a renewal, and a margin for clock drift. */
+  /**
+   * The silence after which a node distrusts a primary, a renewal, and a margin for clock drift.
+   */
   private static final Duration STALE_MAX =
       FeedSubscriptions.SILENCE_MAX.plus(FeedSubscriptions.RENEWAL).plusSeconds(1);
 
@@ -44,7 +44,8 @@ final class CachingClients extends ConnectionWorkload {
     check();
     String key = prefix + random.nextInt(KEYS);
     if (busy || random.nextInt(3) == 0) {
-      List<String> keys = random.nextBoolean() ? List.of(key) : List.of(key, prefix + random.nextInt(KEYS));
+      List<String> keys =
+          random.nextBoolean() ? List.of(key) : List.of(key, prefix + random.nextInt(KEYS));
       raise(writer, keys, done);
       return;
     }
@@ -63,7 +64,8 @@ final class CachingClients extends ConnectionWorkload {
           "GET " + key,
           response -> {
             if (response.isApplied()) {
-              cached.put(key, hasValue(response) ? Long.parseLong(response.values().getFirst()) : 0);
+              cached.put(
+                  key, hasValue(response) ? Long.parseLong(response.values().getFirst()) : 0);
             }
             idle.run();
           });
@@ -121,7 +123,8 @@ final class CachingClients extends ConnectionWorkload {
         (key, value) -> {
           for (Raised write : writes.getOrDefault(key, List.of())) {
             if (write.to() > value && write.acknowledgedNanos() < staleBefore) {
-              throw violation(Invariant.I41, "a cache still has " + key + " = " + value + " after " + write);
+              throw violation(
+                  Invariant.I41, "a cache still has " + key + " = " + value + " after " + write);
             }
           }
         });
@@ -129,7 +132,11 @@ final class CachingClients extends ConnectionWorkload {
 
   @Override
   void audit(SimulatedConnection connection, Runnable done) {
-    cluster.queue().after(STALE_MAX.toNanos() + 1, () -> {
+    cluster
+        .queue()
+        .after(
+            STALE_MAX.toNanos() + 1,
+            () -> {
               check();
               done.run();
             });

@@ -7,6 +7,7 @@ import io.starling.chaos.simulation.check.Observation;
 import io.starling.chaos.simulation.cluster.Cluster;
 import io.starling.chaos.simulation.connection.SimulatedConnection;
 import io.starling.node.routing.Ordering;
+import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.SegmentLayout;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -42,9 +43,9 @@ abstract class ConnectionWorkload {
   abstract void step(SimulatedConnection connection, SplittableRandom random, Runnable done);
 
   /** No further step follows. */
-void stop() {}
+  void stop() {}
 
-/** Makes the final checks. The cluster is whole, and no step is in flight. */
+  /** Makes the final checks. The cluster is whole, and no step is in flight. */
   void audit(SimulatedConnection connection, Runnable done) {
     done.run();
   }
@@ -82,6 +83,12 @@ void stop() {}
       }
     }
     return String.join(" ", keys);
+  }
+
+  /** Whether an upgrade to feature level 3 has reached every segment. */
+  final boolean isElastic() {
+    return cluster.witness().configurations().latest().stream()
+        .allMatch(each -> each.featureLevel() >= FeatureLevel.ELASTIC);
   }
 
   final long nowNanos() {

@@ -19,7 +19,8 @@ public final class ConnectionWorkloads {
 
   private static final int ONE_RUN_IN = 12;
   private static final int ONE_LARGE_RUN_IN = 6;
-  private static final int ONE_TRANSFERRING_RUN_IN = 6;
+  private static final int ONE_TRANSFERRING_RUN_IN = 8;
+  private static final int ONE_WAVE_RUN_IN = 3;
   private static final int CONNECTIONS = 3;
 
   /** Above the numbers of all other clients. */
@@ -45,7 +46,7 @@ public final class ConnectionWorkloads {
       SplittableRandom own = random.split();
       int oneIn = cluster.character().large().isTiny() ? ONE_LARGE_RUN_IN : ONE_RUN_IN;
       oneIn = transfers ? ONE_TRANSFERRING_RUN_IN : oneIn;
-      if (own.nextInt(kind == WorkloadKind.JOB_WAVES ? 2 : oneIn) == 0
+      if (own.nextInt(kind == WorkloadKind.JOB_WAVES ? ONE_WAVE_RUN_IN : oneIn) == 0
           && kind.fits(cluster.character())) {
         drawn.put(kind, own);
       }
@@ -105,13 +106,17 @@ public final class ConnectionWorkloads {
     }
   }
 
+  public boolean haveWaves() {
+    return drawn.containsKey(WorkloadKind.JOB_WAVES);
+  }
+
   public boolean spanSegments() {
     return !running.isEmpty() && cluster.character().layout().segmentCount() > 1;
   }
 
   public void stop() {
     stopped = true;
-running.forEach(ConnectionWorkload::stop);
+    running.forEach(ConnectionWorkload::stop);
     cluster.peerQueues().stop();
   }
 

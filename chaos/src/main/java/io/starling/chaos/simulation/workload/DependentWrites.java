@@ -1,17 +1,14 @@
 package io.starling.chaos.simulation.workload;
-import io.starling.node.routing.Ordering;
-import io.starling.chaos.simulation.connection.SimulatedConnection;
-import java.util.SplittableRandom;
-import java.util.regex.Pattern;
-import java.util.function.Consumer;
-import java.util.List;
-import io.starling.chaos.simulation.check.Invariant;
 
-import io.starling.chaos.application.ApplicationClient.Fate;
 import io.starling.chaos.application.ApplicationClient.Response;
+import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
-import io.starling.chaos.simulation.cluster.NodeProcess;
-
+import io.starling.chaos.simulation.connection.SimulatedConnection;
+import io.starling.node.routing.Ordering;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * A pipeline stores data, and then hands it over or releases it. Whoever sees the second write also
@@ -36,8 +33,8 @@ final class DependentWrites extends ConnectionWorkload {
           new Second("SREM @ holder", false));
   private static final Second PLAIN = new Second("SET @ 1", true);
 
-  /** As in Redis, a pipeline goes on after a write that was refused for lack of space. */
-  private static final Pattern NO_SPACE = Pattern.compile("OOM|DISKFULL");
+  /** As in Redis, a pipeline goes on after a write that is invalid, or finds no space. */
+  private static final Pattern REFUSED = Pattern.compile("\\b(ERR|OOM|DISKFULL)\\b");
 
   private final Ordering ordering;
 
@@ -103,7 +100,8 @@ final class DependentWrites extends ConnectionWorkload {
                     after -> {
                       check(pair, written, beside, after);
                       writer.send(
-                          "DEL %s %s %2$s-copy".formatted(pair.data, pair.key), deleted -> done.run());
+                          "DEL %s %s %2$s-copy".formatted(pair.data, pair.key),
+                          deleted -> done.run());
                     }));
     writer.pipelineAtOnce(pair.commands(), race::written);
     read(connect(random), pair, race::read);
@@ -115,9 +113,10 @@ final class DependentWrites extends ConnectionWorkload {
         second -> reader.send("EXISTS " + pair.data, first -> then.accept(List.of(second, first))));
   }
 
-  private void check(Pair pair, List<Response> written, List<Response> beside, List<Response> after) {
+  private void check(
+      Pair pair, List<Response> written, List<Response> beside, List<Response> after) {
     Response first = written.getFirst();
-    if (NO_SPACE.matcher(first.values().toString()).find()) {
+    if (REFUSED.matcher(first.values().toString()).find()) {
       return;
     }
     if (pair.showsOnlySecond(beside) || pair.showsOnlySecond(after)) {

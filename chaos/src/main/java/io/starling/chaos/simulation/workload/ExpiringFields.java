@@ -1,17 +1,14 @@
 package io.starling.chaos.simulation.workload;
-import java.util.LinkedHashMap;
-import io.starling.chaos.simulation.connection.SimulatedConnection;
-import java.util.SplittableRandom;
-import java.time.Duration;
-import java.util.function.Consumer;
-import io.starling.chaos.simulation.check.Invariant;
-import java.util.SequencedMap;
 
-import io.starling.chaos.application.ApplicationClient.Fate;
 import io.starling.chaos.application.ApplicationClient.Response;
+import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
-import io.starling.chaos.simulation.cluster.NodeProcess;
-
+import io.starling.chaos.simulation.connection.SimulatedConnection;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * Writers add fields with lifetimes to one hash, and readers list it. A field is there until its

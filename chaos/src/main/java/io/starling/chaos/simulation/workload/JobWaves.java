@@ -1,18 +1,14 @@
 package io.starling.chaos.simulation.workload;
-import java.util.ArrayDeque;
-import io.starling.chaos.simulation.connection.SimulatedConnection;
-import java.util.SplittableRandom;
-import java.time.Duration;
-import java.util.List;
+
 import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.connection.SimulatedConnection;
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-
-import io.starling.chaos.application.ApplicationClient.Fate;
-import io.starling.chaos.application.ApplicationClient.Response;
-import io.starling.chaos.simulation.check.Observation;
-import io.starling.chaos.simulation.cluster.NodeProcess;
-
 
 /**
  * One client fills a queue with jobs, and empties it again, in transactions that meet at one key.
@@ -22,7 +18,8 @@ import io.starling.chaos.simulation.cluster.NodeProcess;
 final class JobWaves extends ConnectionWorkload {
   private static final Duration PAUSE = Duration.ofMillis(60);
   private static final Duration FILLING = Duration.ofSeconds(12);
-  private static final String DATA = "x".repeat(100);
+  private static final int REMOVALS_AT_ONCE = 8;
+  private static final String DATA = "x".repeat(200);
 
   private final Deque<Long> jobs = new ArrayDeque<>();
   private @Nullable SimulatedConnection client;
@@ -55,20 +52,40 @@ final class JobWaves extends ConnectionWorkload {
       done.run();
       return;
     }
-    boolean fills = nowNanos() / FILLING.toNanos() % 3 == 0 || jobs.isEmpty();
-    long job = fills ? nextJob++ : jobs.remove();
+    Runnable goOn = () -> cluster.queue().after(PAUSE.toNanos(), () -> next(connection, done));
+    if (nowNanos() / FILLING.toNanos() % 4 == 0) {
+      add(connection, goOn);
+    } else if (jobs.isEmpty()) {
+      goOn.run();
+    } else {
+      remove(connection, goOn);
+    }
+  }
+
+  private void add(SimulatedConnection connection, Runnable then) {
+    long job = nextJob++;
+    jobs.add(job);
     connection.transaction(
-        fills
-            ? List.of("SET " + keyOf(job) + " " + DATA, "RPUSH " + prefix + "queue " + job)
-            : List.of("DEL " + keyOf(job), "LREM " + prefix + "queue 1 " + job),
+        List.of("SET " + keyOf(job) + " " + DATA, "RPUSH " + prefix + "queue " + job),
+        response -> then.run());
+  }
+
+  private void remove(SimulatedConnection connection, Runnable then) {
+    List<Long> oldest = jobs.stream().limit(REMOVALS_AT_ONCE).toList();
+    connection.transaction(
+        oldest.stream()
+            .flatMap(job -> Stream.of("DEL " + keyOf(job), "LREM " + prefix + "queue 1 " + job))
+            .toList(),
         response -> {
-          if (fills ? response.fate() != Fate.NOT_APPLIED : !response.isApplied()) {
-            jobs.add(job);
+          List<String> removed = response.values();
+          for (int i = 0; response.isApplied() && i < removed.size(); i += 2) {
+            long job = jobs.remove();
+            if (!removed.get(i).equals(removed.get(i + 1))) {
+              throw violation(
+                  Invariant.I22, "job " + job + " had only its data, or only its place");
+            }
           }
-          if (!fills && response.isApplied() && response.values().stream().distinct().count() > 1) {
-            throw violation(Invariant.I22, "job " + job + " had only its data, or only its place");
-          }
-          cluster.queue().after(PAUSE.toNanos(), () -> next(connection, done));
+          then.run();
         });
   }
 

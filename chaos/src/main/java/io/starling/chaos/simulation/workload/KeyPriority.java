@@ -4,10 +4,9 @@ import io.starling.chaos.application.ApplicationClient.Response;
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
 import io.starling.chaos.simulation.connection.SimulatedConnection;
-import io.starling.node.command.blocking.LocalWaits;
-import io.starling.storage.id.FeatureLevel;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * A client blocks on two lists, and one transaction pushes to both, then or meanwhile. It gets the
@@ -18,9 +17,6 @@ import java.util.SplittableRandom;
  * the transaction, and must find an element however short their timeout is (I32).
  */
 final class KeyPriority extends ConnectionWorkload {
-
-  /** A pop skips a segment that has failed for one renewal period, by a clock that may drift. */
-  private static final long SKIP_NANOS_MIN = LocalWaits.RENEWAL.toNanos() * 9 / 10;
 
   KeyPriority(Setup setup) {
     super(setup);
@@ -76,13 +72,15 @@ final class KeyPriority extends ConnectionWorkload {
                     throw violation(
                         Invariant.I32, "a pop timed out although " + lists.high + " was filled");
                   }
-                  checkOrder(lists, popped, /* unguarded= */ !written.getLast().isApplied());
+                  checkOrder(
+                      lists,
+                      popped,
+                      !written.getLast().isApplied() || worker.mayHaveSkippedSegment(popped));
                   producer.send(lists.delete(), deleted -> done.run());
                 }));
   }
 
-  private void checkOrder(Lists lists, Response popped, boolean unguarded) {
-    boolean maySkip = unguarded || popped.endedNanos() - popped.sentNanos() >= SKIP_NANOS_MIN;
+  private void checkOrder(Lists lists, Response popped, boolean maySkip) {
     if (!maySkip && popped.values().contains(lists.low)) {
       throw violation(
           Invariant.I33,
@@ -100,17 +98,21 @@ final class KeyPriority extends ConnectionWorkload {
       Runnable done) {
     String pop = lists.pop("2");
 
-    boolean unguarded = overlaps && cluster.level().current() < FeatureLevel.ELASTIC;
+    boolean unguarded = overlaps && !isElastic();
     Race race =
         new Race(
             (written, read) -> {
-              checkOrder(lists, read.getFirst(), unguarded);
               producer.send(lists.delete(), deleted -> done.run());
             });
+    Consumer<Response> popped =
+        response -> {
+          checkOrder(lists, response, unguarded || worker.mayHaveSkippedSegment(response));
+          race.read(List.of(response));
+        };
     Runnable fill = () -> producer.pipeline(lists.fill(), race::written);
     if (overlaps) {
       fill.run();
-      worker.send(pop, response -> race.read(List.of(response)));
+      worker.send(pop, popped);
       return;
     }
     worker.block(
@@ -118,7 +120,7 @@ final class KeyPriority extends ConnectionWorkload {
         fill,
         (response, blocked) -> {
           if (blocked) {
-            race.read(List.of(response));
+            popped.accept(response);
           } else {
             done.run();
           }

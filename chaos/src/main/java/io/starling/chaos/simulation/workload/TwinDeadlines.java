@@ -1,15 +1,16 @@
 package io.starling.chaos.simulation.workload;
-import io.starling.node.transaction.Steps;
 
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.check.Observation;
 import io.starling.chaos.simulation.connection.SimulatedConnection;
+import io.starling.node.transaction.Steps;
 import java.util.List;
 import java.util.SplittableRandom;
 
 /**
  * One transaction gives two keys the same short lifetime, and others read what is left of both.
- * They must find the same (I30). One key may be gone early by as much as wall clocks differ. Clocks that are too far apart to share a time each judge their own key.
+ * They must find the same (I30). One key may be gone early by as much as wall clocks differ. Clocks
+ * that are too far apart to share a time each judge their own key.
  */
 final class TwinDeadlines extends ConnectionWorkload {
 

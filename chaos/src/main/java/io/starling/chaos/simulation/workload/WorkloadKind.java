@@ -1,5 +1,4 @@
 package io.starling.chaos.simulation.workload;
-import io.starling.storage.eviction.EvictionPolicy;
 
 import io.starling.chaos.simulation.check.Invariant;
 import io.starling.chaos.simulation.cluster.RunCharacter;
@@ -19,13 +18,14 @@ enum WorkloadKind {
   SCANS,
   SCRIPTED_TRANSFERS,
   SNAPSHOTS_OF_TRANSFERS,
-DEPENDENT_WRITES,
-STRICT_DEPENDENT_WRITES,
-CACHING_CLIENTS,
-BROADCASTS,
-EXPIRING_FIELDS,
-/** Only in runs with transfers, and in half of those. */
-JOB_WAVES,
+  DEPENDENT_WRITES,
+  STRICT_DEPENDENT_WRITES,
+  COMPETING_MSETS,
+  CACHING_CLIENTS,
+  BROADCASTS,
+  EXPIRING_FIELDS,
+  /** Only in runs with transfers, and in a third of those. */
+  JOB_WAVES,
   /** Only in runs with transfers. The string workload flushes in the others. */
   FLUSHES,
   /** Only in runs with transfers. */
@@ -44,12 +44,13 @@ JOB_WAVES,
       case FLUSHES -> new Flushes(setup);
       case STABLE_KEYS -> new StableKeys(setup);
       case DEPENDENT_WRITES -> new DependentWrites(setup, Ordering.DEFAULT);
-case STRICT_DEPENDENT_WRITES -> new DependentWrites(setup, Ordering.STRICT);
-case CACHING_CLIENTS -> new CachingClients(setup);
-case BROADCASTS -> new Broadcasts(setup);
-case EXPIRING_FIELDS -> new ExpiringFields(setup);
-case JOB_WAVES -> new JobWaves(setup);
-case SCANS -> new Scans(setup);
+      case STRICT_DEPENDENT_WRITES -> new DependentWrites(setup, Ordering.STRICT);
+      case CACHING_CLIENTS -> new CachingClients(setup);
+      case BROADCASTS -> new Broadcasts(setup);
+      case EXPIRING_FIELDS -> new ExpiringFields(setup);
+      case JOB_WAVES -> new JobWaves(setup);
+      case COMPETING_MSETS -> new CompetingMsets(setup);
+      case SCANS -> new Scans(setup);
       case SCRIPTED_TRANSFERS -> new ScriptedTransfers(setup);
       case SNAPSHOTS_OF_TRANSFERS -> new SnapshotsOfTransfers(setup);
     };
@@ -69,10 +70,11 @@ case SCANS -> new Scans(setup);
       case FLUSHES -> List.of(Invariant.I39);
       case STABLE_KEYS -> List.of(Invariant.I40);
       case CACHING_CLIENTS -> List.of(Invariant.I41);
-case BROADCASTS -> List.of(Invariant.I42);
-case EXPIRING_FIELDS -> List.of(Invariant.I43);
-case JOB_WAVES -> List.of(); // The applications check I22 in other runs too.
-case SCANS -> List.of(Invariant.I34);
+      case BROADCASTS -> List.of(Invariant.I42);
+      case EXPIRING_FIELDS -> List.of(Invariant.I43);
+      case JOB_WAVES -> List.of(); // The applications check I22 in other runs too.
+      case COMPETING_MSETS -> List.of(Invariant.I44);
+      case SCANS -> List.of(Invariant.I34);
       case SCRIPTED_TRANSFERS -> List.of(Invariant.I35);
       case SNAPSHOTS_OF_TRANSFERS -> List.of(Invariant.I36);
     };
@@ -85,12 +87,12 @@ case SCANS -> List.of(Invariant.I34);
   /** Whether it is of use in such a cluster. Nothing is promised of a key that may be evicted. */
   boolean fits(RunCharacter character) {
     boolean severalSegments = character.layout().segmentCount() > 1;
-    EvictionPolicy policy = character.memory().policy();
-    boolean keepsKeys = policy != EvictionPolicy.ALLKEYS_LRU;
+    boolean keepsKeys = !character.memory().evicts();
     return switch (this) {
       case BROADCASTS -> true;
-      case JOB_HANDOVER, STRICT_PIPELINES, STRICT_SPLIT_READS, SPLIT_READS, KEY_PRIORITY -> keepsKeys && severalSegments;
-      case TWIN_DEADLINES -> policy == EvictionPolicy.NOEVICTION && severalSegments;
+      case JOB_HANDOVER, STRICT_PIPELINES, STRICT_SPLIT_READS, SPLIT_READS, KEY_PRIORITY ->
+          keepsKeys && severalSegments;
+      case TWIN_DEADLINES -> !character.mayEvict() && severalSegments;
       default -> keepsKeys;
     };
   }

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server's balancers, deciding every second, under sudden, noisy and forecast load. */
+@Tag("long")
 class ReactionTest {
   private final Cluster cluster =
       new InitialPlacement(1).node(8, "a").node(8, "b").node(8, "c").node(8, "d").cluster(48, 0.1);

@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Five nodes of eight cores with the server's balancers, under hot spots. */
+@Tag("long")
 class ReliefTest {
   private static final double BASE_CORES = 0.01;
 

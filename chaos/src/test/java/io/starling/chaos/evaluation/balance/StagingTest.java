@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.starling.forecast.shed.Policy;
 import io.starling.forecast.shed.Strategy;
 import io.starling.node.chart.SvgChart;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sample of what {@code starling simulate-balance} shows. */
+@Tag("long")
 class StagingTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})

@@ -9,8 +9,10 @@ import io.starling.forecast.shed.Strategy;
 import io.starling.node.cli.series.Load;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class PlacementExperimentTest {
   @Test
   void replayedForecastsGiveTheResultOfARunOnItsOwn() {

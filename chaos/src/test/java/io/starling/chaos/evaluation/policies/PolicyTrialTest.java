@@ -10,8 +10,10 @@ import io.starling.forecast.shed.Strategy;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class PolicyTrialTest {
   private static final int SEGMENTS = 64;
   private static final int OPENS = 10 * 3600;

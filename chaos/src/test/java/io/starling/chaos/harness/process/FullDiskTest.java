@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A node on a file system of its own, which is tiny and full. Needs root, to mount it. */
+@Tag("long")
 final class FullDiskTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int BLOCK = 1 << 16;

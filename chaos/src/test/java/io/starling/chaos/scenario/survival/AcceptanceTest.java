@@ -14,11 +14,13 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
 /** One real scenario in a real cluster: the long runs are commands. */
+@Tag("long")
 final class AcceptanceTest {
   @Test
   @Timeout(value = 4, unit = TimeUnit.MINUTES)

@@ -14,10 +14,12 @@ import java.util.Collections;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All primary roles are put on one node after another, whose balancer wants to pass them on. */
+@Tag("long")
 class CooldownTest {
   private static final int MACHINES = 3;
   private static final int SEGMENTS = 4;

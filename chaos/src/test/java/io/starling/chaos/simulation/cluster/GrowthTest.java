@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random seeds accept refusals, because of their faults. Growth alone must cause none. */
+@Tag("long")
 class GrowthTest {
   private static final int MACHINES = 12;
   private static final int SEGMENTS = 32;

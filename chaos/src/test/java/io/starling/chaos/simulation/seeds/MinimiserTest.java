@@ -14,8 +14,10 @@ import io.starling.chaos.simulation.planted.PlantedBug;
 import io.starling.chaos.simulation.seeds.Minimiser.Minimum;
 import java.util.Comparator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("long")
 class MinimiserTest {
   private static final int SEEDS = 8;
 

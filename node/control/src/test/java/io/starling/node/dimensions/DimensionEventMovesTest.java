@@ -50,9 +50,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From sampled keys to moves, through three real controllers in virtual time. */
+@Tag("long")
 class DimensionEventMovesTest {
   private static final int RATE = 500;
   private static final int REPLY_BYTES = 1_000;

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Attempt implements ReplyReceiver {
   private SegmentRequest request;
   private final ReplyReceiver receiver;
+  private final BrokenLines brokenLines;
   private long deadlineNanos;
   private long firstDeadlineNanos;
   private final long turn;
@@ -36,7 +37,13 @@ final class Attempt implements ReplyReceiver {
   /**
    * @param turn which request of the loop it is
    */
-  Attempt(SegmentRequest request, ReplyReceiver receiver, long deadlineNanos, long turn) {
+  Attempt(
+      SegmentRequest request,
+      ReplyReceiver receiver,
+      long deadlineNanos,
+      long turn,
+      BrokenLines brokenLines) {
+    this.brokenLines = brokenLines;
     this.request = request;
     this.receiver = receiver;
     this.deadlineNanos = deadlineNanos;
@@ -160,15 +167,23 @@ final class Attempt implements ReplyReceiver {
     if (answered) {
       return;
     }
-    if (reply instanceof Reply.Failure && isDeferredBy(reply)) {
-      deferral = reply;
-      if (handBack != null) {
-        notServed();
+    if (reply instanceof Reply.Failure) {
+      if (isDeferredBy(reply)) {
+        deferral = reply;
+        if (handBack != null) {
+          notServed();
+        }
+        return;
       }
-    } else {
-      answered = true;
-      receiver.receive(reply);
+      brokenLines.note(request, receiver, reply);
     }
+    answered = true;
+    receiver.receive(reply);
+  }
+
+  /** Whether it was sent behind a write that has been lost since. */
+  boolean followsLoss() {
+    return brokenLines.refuses(request, receiver);
   }
 
   /** Whether a reply means that the request is to wait for a large one, or to run as one. */

@@ -2,9 +2,11 @@ package io.starling.node.forwarding;
 
 import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.LargeLock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The requests of local clients that a primary has handed back because they are outgrown, or need a
@@ -53,15 +55,19 @@ final class Deferrals {
     if (!attempt.stepAside()) {
       return false;
     }
-    host.runLarge(
-        attempt.request(),
+    Consumer<Reply> end =
         reply -> {
           count--;
           if (order.releaseLine(attempt)) {
             host.tryAgainSoon();
           }
           attempt.receive(reply);
-        });
+        };
+    if (attempt.followsLoss()) {
+      end.accept(FailedWrites.REFUSAL);
+    } else {
+      host.runLarge(attempt.request(), end);
+    }
     return true;
   }
 

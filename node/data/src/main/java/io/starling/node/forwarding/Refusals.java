@@ -2,6 +2,7 @@ package io.starling.node.forwarding;
 
 import io.starling.node.command.reply.Reply;
 import io.starling.node.replication.protocol.SegmentPause;
+import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.ForwardMessage.Forward;
 import io.starling.node.routing.ForwardMessage.NotServedHere;
 import io.starling.node.routing.SegmentRequest;
@@ -37,6 +38,14 @@ final class Refusals {
     }
     boolean resuming = host.pauseOf(request.segment()) == SegmentPause.RESUMING;
     boolean unused = host.send(from, new NotServedHere(id, resuming));
+  }
+
+  /** After a lost write, the sender must decide anew about what it had sent behind it. */
+  void answer(NodeId from, long id, SegmentRequest request, Reply reply) {
+    if (FailedWrites.isLoss(reply) && request.mayWrite() && !request.isTransactionStep()) {
+      pipelines.add(from, request, host.nanos());
+    }
+    answers.answer(from, id, reply, request.mayWrite());
   }
 
   /** The primary had taken the request, and gives it back. */

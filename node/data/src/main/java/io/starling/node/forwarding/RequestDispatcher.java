@@ -9,6 +9,7 @@ import io.starling.node.replication.protocol.Evaluation.Reason;
 import io.starling.node.replication.protocol.Evaluation.Taken;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReadReceiver;
+import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.ForwardMessage;
 import io.starling.node.routing.ForwardMessage.Answer;
 import io.starling.node.routing.ForwardMessage.AnswerPart;
@@ -69,6 +70,7 @@ public final class RequestDispatcher {
   private final Consumer<Attempt> handedBack;
   private final Forwards forwarded;
   private final Refusals refusals;
+  private final BrokenLines brokenLines;
   private final AnswerSender answers;
   private final OverloadTimeouts timeouts;
   private int awaitingWord;
@@ -92,6 +94,7 @@ public final class RequestDispatcher {
 
     this.answers = new AnswerSender(context::send, settings.partBytes());
     this.refusals = new Refusals(context, answers, settings);
+    this.brokenLines = new BrokenLines(context::nanos, settings.longestWait().toNanos());
     this.forwarded = new Forwards(firstId, idStep, order, settings, context::tryAgainSoon);
     this.deferrals = new Deferrals(context, order, timeoutNanos);
     this.handedBack = deferrals::handedBack;
@@ -110,7 +113,8 @@ public final class RequestDispatcher {
   }
 
   private Attempt begin(SegmentRequest request, ReplyReceiver receiver, Now now) {
-    return new Attempt(request, receiver, now.monotonicNanos() + timeoutNanos, nextTurn++);
+    return new Attempt(
+        request, receiver, now.monotonicNanos() + timeoutNanos, nextTurn++, brokenLines);
   }
 
   /** Gives the requests of a run their turns, and returns the first. */
@@ -152,8 +156,12 @@ public final class RequestDispatcher {
     return order.holdsNothingOf(connection);
   }
 
-  boolean refusesNothingOf(NodeId peer, long connection) {
-    return refusals.includeNothingOf(peer, connection);
+  BrokenLines brokenLines() {
+    return brokenLines;
+  }
+
+  Refusals refusals() {
+    return refusals;
   }
 
   AnswerSender answers() {
@@ -170,6 +178,10 @@ public final class RequestDispatcher {
   }
 
   private void attempt(Attempt attempt, Now now) {
+    if (attempt.followsLoss()) {
+      attempt.receive(FailedWrites.REFUSAL);
+      return;
+    }
     switch (context.submit(attempt.request(), attempt, now)) {
       case Taken taken -> underWay.add(attempt, handedBack);
       case NotServed notServed -> takeElsewhere(attempt, notServed, now);
@@ -289,8 +301,7 @@ public final class RequestDispatcher {
 
   /** A request that another node forwarded; it is served here or refused at once. */
   public void serveForwarded(NodeId from, Forward message, Now now) {
-    ReplyReceiver sendBack =
-        reply -> answers.answer(from, message.id(), reply, message.request().mayWrite());
+    ReplyReceiver sendBack = reply -> refusals.answer(from, message.id(), message.request(), reply);
     Attempt attempt = begin(message.request(), sendBack, now);
     if (refusals.include(from, message)) {
       refusals.refuse(from, message.id(), message.request(), now.monotonicNanos());
@@ -431,6 +442,7 @@ public final class RequestDispatcher {
     goOn(now);
     endOldDoubts(now);
     refusals.tick(now.monotonicNanos());
+    brokenLines.expire(now.monotonicNanos());
     answers.tick();
     deferrals.tick(now.monotonicNanos());
     tryAgain(now);

@@ -122,6 +122,11 @@ public final class RunDispatcher {
 
     void forwardAll() {}
 
+    @Override
+    public final BrokenLines brokenLines() {
+      return dispatcher.brokenLines();
+    }
+
     /** Its turns follow those of the requests that were taken on their own so far. */
     final WaitingRun newWaitingRun() {
       return new WaitingRun(run, this, now.monotonicNanos(), dispatcher.takeTurns(run));
@@ -204,7 +209,8 @@ public final class RunDispatcher {
     @Override
     boolean isClear() {
       return dispatcher.holdsNothingOf(run.origin().connection())
-          && loop.admitsAtOnce(null, connection);
+          && loop.admitsAtOnce(null, connection)
+          && !(run.mayWrite() && brokenLines().refusesAny(run, replies));
     }
 
     @Override
@@ -212,7 +218,11 @@ public final class RunDispatcher {
       for (long left = requests; left != 0; left &= left - 1) {
         int index = Long.numberOfTrailingZeros(left);
         int segment = run.segment(index);
-        loop.observe(segment, run.reply(index), now);
+        Reply reply = run.reply(index);
+        loop.observe(segment, reply, now);
+        if (reply instanceof Reply.Failure) {
+          brokenLines().note(run.request(index), new RunReceiver.One(replies, run, index), reply);
+        }
         if (primaries != null && primaries[index] != null) {
           host.answeredElsewhere(segment);
         }
@@ -283,7 +293,7 @@ public final class RunDispatcher {
 
     @Override
     boolean isClear() {
-      return dispatcher.refusesNothingOf(from, run.origin().connection())
+      return dispatcher.refusals().includeNothingOf(from, run.origin().connection())
           && loop.admitsAtOnce(from, run.origin().connection());
     }
 
@@ -292,13 +302,18 @@ public final class RunDispatcher {
       AnswerSender answers = dispatcher.answers();
       for (long left = requests; left != 0; left &= left - 1) {
         int index = Long.numberOfTrailingZeros(left);
-        answers.answer(from, ids[index], run.reply(index), run.mayWrite());
+        Reply reply = run.reply(index);
+        if (reply instanceof Reply.Failure) {
+          receiver(index).receive(reply);
+        } else {
+          answers.answer(from, ids[index], reply, run.mayWrite());
+        }
       }
     }
 
     @Override
     public ReplyReceiver receiver(int index) {
-      return reply -> dispatcher.answers().answer(from, ids[index], reply, run.mayWrite());
+      return reply -> dispatcher.refusals().answer(from, ids[index], run.request(index), reply);
     }
 
     @Override

@@ -18,6 +18,8 @@ final class WaitingRun {
     void answered(long requests);
 
     ReplyReceiver receiver(int index);
+
+    BrokenLines brokenLines();
   }
 
   private final RequestRun run;
@@ -98,7 +100,8 @@ final class WaitingRun {
               run.request(index),
               owner.receiver(index),
               sinceNanos + timeoutNanos,
-              firstTurn + index);
+              firstTurn + index,
+              owner.brokenLines());
       expanded[index] = attempt;
       each.accept(attempt, index);
     }

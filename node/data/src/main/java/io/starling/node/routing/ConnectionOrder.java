@@ -34,10 +34,13 @@ import org.jspecify.annotations.Nullable;
  * two rules. A request waits for the earlier ones of an older layout. And one that roams counts as
  * being in every segment.
  *
+ * <p>A write that would wait for a {@linkplain FailedWrites lost} one is refused.
+ *
  * <p>Other requests pass those that are held. The connection's request window bounds their number.
  * Belongs to the connection's event loop.
  */
 public final class ConnectionOrder implements SegmentRouter {
+  final FailedWrites losses = new FailedWrites();
   private final SegmentRouter router;
   private final Executor later;
   private final KnownLayout known;
@@ -68,6 +71,7 @@ public final class ConnectionOrder implements SegmentRouter {
   /** Whether refused requests have yet to join {@link #held}. */
   private boolean hasReturned;
 
+  private boolean strict;
   private boolean refreshing;
   private boolean resumeScheduled;
   private long nextPosition;
@@ -87,6 +91,23 @@ public final class ConnectionOrder implements SegmentRouter {
     return layout;
   }
 
+  public FailedWrites losses() {
+    return losses;
+  }
+
+  public void setOrdering(Ordering ordering) {
+    strict = ordering == Ordering.STRICT;
+  }
+
+  /** Takes the reply to a write that all later commands of the connection have waited for. */
+  public void noteAwaitedWrite(Reply reply) {
+    if (FailedWrites.isLoss(reply) || Misrouted.isStale(reply)) {
+      losses.stopAll(reply);
+      held.forEach(entry -> entry.followsLoss |= entry.isClientWrite);
+      resumeIfHeld();
+    }
+  }
+
   /** Sets what runs when {@link #layout} has changed. */
   public void onAdoption(Runnable listener) {
     onAdoption = listener;
@@ -99,6 +120,9 @@ public final class ConnectionOrder implements SegmentRouter {
       layout = next;
       mixed = true;
       irregular = true;
+      if (losses.any()) {
+        losses.stopAll(FailedWrites.REFUSAL);
+      }
       onAdoption.run();
       resumeSoon();
     }
@@ -143,9 +167,8 @@ public final class ConnectionOrder implements SegmentRouter {
     if (last == null || (!mixed && last.kind == kind)) {
       return true;
     }
-    return held.isEmpty()
-        && ((kind == RequestKinds.READ && !irregular)
-            || firstBlockerFrom(last, segment, kind, /* roams= */ false) == null);
+    return (kind == RequestKinds.READ && !irregular && held.isEmpty())
+        || (!hasReturned && firstBlockerFrom(last, segment, kind, /* roams= */ false) == null);
   }
 
   /** Submits a run, for each request of which {@link #admitsAtOnce} has just been true. */
@@ -188,6 +211,11 @@ public final class ConnectionOrder implements SegmentRouter {
       entry.rerouteIfOutdated();
       mixed = true;
       irregular = true;
+    }
+    if (losses.stops(entry, irregular)) {
+      losses.add(entry.segment, entry.kind, FailedWrites.REFUSAL);
+      refuse(entry, FailedWrites.REFUSAL);
+      return;
     }
     if (mixed && (entry.kind != RequestKinds.READ || irregular || !held.isEmpty())) {
       entry.blocker = entry.firstBlocker(entry.previous);
@@ -248,7 +276,39 @@ public final class ConnectionOrder implements SegmentRouter {
     }
   }
 
-  void noteFailure(int segment, Reply.Failure failure) {
+  /** A request that was submitted has failed. It is still in the list. */
+  void noteFailure(Unfinished failed, int segment, Reply.Failure failure) {
+    if (failed.isClientWrite && FailedWrites.isLoss(failure)) {
+      losses.countAfter(segment, failed.lossesKnownIn(segment));
+      noteLoss(failed, segment, failure);
+    }
+    if (!failure.equals(FailedWrites.REFUSAL)) {
+      noteOutage(segment, failure);
+    }
+  }
+
+  /** Those that are under way are marked too, since a segment may return them as stale. */
+  private void noteLoss(Unfinished lost, int segment, Reply reply) {
+    losses.add(segment, lost.kind, reply);
+    if (strict || irregular) {
+      losses.stopAll(reply);
+    }
+    for (Unfinished later = lost; later != null; later = later.next) {
+      later.followsLoss |= losses.stops(later, irregular);
+      if (later.followsLoss && later instanceof OrderedRequest entry && entry.blocker != null) {
+        losses.add(entry.segment, entry.kind, FailedWrites.REFUSAL);
+      }
+    }
+    resumeIfHeld();
+  }
+
+  private static void refuse(OrderedRequest entry, Reply reply) {
+    entry.blocker = null;
+    entry.refused = true;
+    entry.receive(reply);
+  }
+
+  private void noteOutage(int segment, Reply.Failure failure) {
     if (!held.isEmpty()
         && (failure.code() == ErrorCode.CLUSTERDOWN || failure.code() == ErrorCode.TRYAGAIN)
         && !Outgrown.is(failure)) {
@@ -282,11 +342,16 @@ public final class ConnectionOrder implements SegmentRouter {
         continue;
       }
       Reply outage = outages.get(entry.segment);
-      entry.blocker = outage == null ? nextBlocker(entry, blocker) : null;
-      if (outage != null) {
-        entry.refused = true;
-        entry.receive(outage);
-      } else if (entry.blocker == null) {
+      if (outage != null && entry.isClientWrite) {
+        noteLoss(entry, entry.segment, outage);
+      }
+      if (outage != null || entry.followsLoss) {
+        refuse(entry, outage == null ? FailedWrites.REFUSAL : outage);
+        continue;
+      }
+      entry.blocker = nextBlocker(entry, blocker);
+      if (entry.blocker == null) {
+        entry.lossesKnown = losses.counts();
         router.submit(entry.request, entry);
       }
     }
@@ -327,7 +392,7 @@ public final class ConnectionOrder implements SegmentRouter {
         reply -> {
           refreshing = false;
           if (layout.version() == refusedVersion) {
-            noteFailure(segment, (Reply.Failure) Misrouted.STALE);
+            noteOutage(segment, (Reply.Failure) Misrouted.STALE);
           }
           resumeSoon();
         });

@@ -3,6 +3,7 @@ package io.starling.node.routing;
 import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** A single request of a {@link ConnectionOrder}, which may be held, or routed again. */
@@ -28,6 +29,7 @@ final class OrderedRequest extends Unfinished implements ReplyReceiver {
       long position) {
     super(
         order,
+        request.command(),
         RequestKinds.of(request.command(), request.arguments()),
         position,
         request.context());
@@ -62,6 +64,11 @@ final class OrderedRequest extends Unfinished implements ReplyReceiver {
   }
 
   @Override
+  boolean isInAny(BitSet segments) {
+    return segments.get(segment);
+  }
+
+  @Override
   boolean blocks(int laterSegment, int laterKind) {
     return (segment == laterSegment && blocker != null)
         || (!evaluated && blocks(segment == laterSegment, laterKind));
@@ -83,7 +90,7 @@ final class OrderedRequest extends Unfinished implements ReplyReceiver {
         order.returned();
         return;
       }
-      order.noteFailure(segment, failure);
+      order.noteFailure(this, segment, failure);
     }
     answered = true;
     if (endsWithReply) {
@@ -102,6 +109,11 @@ final class OrderedRequest extends Unfinished implements ReplyReceiver {
   @Override
   public long position() {
     return position;
+  }
+
+  @Override
+  public int lossesKnown() {
+    return lossesKnownIn(segment);
   }
 
   @Override

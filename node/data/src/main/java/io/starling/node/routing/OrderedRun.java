@@ -2,6 +2,7 @@ package io.starling.node.routing;
 
 import io.starling.node.command.Misrouted;
 import io.starling.node.command.reply.Reply;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -22,6 +23,7 @@ final class OrderedRun extends Unfinished implements RunReceiver {
   OrderedRun(ConnectionOrder order, RequestRun run, RunReceiver receiver, boolean endsWithReplies) {
     super(
         order,
+        run.command(),
         RequestKinds.of(run.command(), List.of()),
         order.takePositions(run.size()),
         run.origin().context());
@@ -43,6 +45,11 @@ final class OrderedRun extends Unfinished implements RunReceiver {
     return IntStream.range(0, run.size()).allMatch(index -> run.segment(index) == segment);
   }
 
+  @Override
+  boolean isInAny(BitSet segments) {
+    return IntStream.range(0, run.size()).map(run::segment).anyMatch(segments::get);
+  }
+
   /** The entries stand before the run, which stays only if its reads may be repeated. */
   private @Nullable OrderedRequest[] split() {
     @Nullable OrderedRequest[] entries = new OrderedRequest[run.size()];
@@ -55,6 +62,8 @@ final class OrderedRun extends Unfinished implements RunReceiver {
               new RunReceiver.One(receiver, run, index),
               /* endsWithReply= */ true,
               position + index);
+      entry.followsLoss = followsLoss;
+      entry.lossesKnown = lossesKnown;
       entry.previous = previous;
       entry.next = this;
       if (previous != null) {
@@ -92,12 +101,13 @@ final class OrderedRun extends Unfinished implements RunReceiver {
 
   @Override
   public void receive(long answered) {
-    if (singles == null && run.hasReply(answered, Misrouted.STALE)) {
+    long failed = singles == null ? run.failed(answered) : 0;
+    if (failed != 0 && hasStale(failed)) {
       singles = split();
     }
     @Nullable OrderedRequest[] entries = singles;
     if (entries == null) {
-      receiveTogether(answered);
+      receiveTogether(answered, failed);
       return;
     }
     for (long left = answered; left != 0; left &= left - 1) {
@@ -106,13 +116,16 @@ final class OrderedRun extends Unfinished implements RunReceiver {
     }
   }
 
-  private void receiveTogether(long answered) {
+  private boolean hasStale(long failed) {
+    return IntStream.range(0, run.size())
+        .anyMatch(index -> (failed >>> index & 1) != 0 && Misrouted.isStale(run.reply(index)));
+  }
+
+  private void receiveTogether(long answered, long failed) {
     unanswered &= ~answered;
-    for (long left = order.holdsAny() ? answered : 0; left != 0; left &= left - 1) {
+    for (long left = failed; left != 0; left &= left - 1) {
       int index = Long.numberOfTrailingZeros(left);
-      if (run.reply(index) instanceof Reply.Failure failure) {
-        order.noteFailure(run.segment(index), failure);
-      }
+      order.noteFailure(this, run.segment(index), (Reply.Failure) run.reply(index));
     }
     unfinished &= endsWithReplies ? ~answered : -1L;
     if (unfinished == 0) {
@@ -131,6 +144,11 @@ final class OrderedRun extends Unfinished implements RunReceiver {
   @Override
   public long position(int index) {
     return position + index;
+  }
+
+  @Override
+  public int lossesKnown(int index) {
+    return lossesKnownIn(run.segment(index));
   }
 
   @Override

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Classifies requests for {@link ConnectionOrder}. A kind is a set of bits, one for each sort of
- * write in the request. Scripts may do anything, so each script is a kind of its own.
+ * write in the request. Scripts may do anything, so each script is a kind of its own. So is each
+ * command that releases.
  */
 final class RequestKinds {
   static final int READ = 0;
@@ -24,9 +25,13 @@ final class RequestKinds {
   private static final int SORTED_SET_ADD = 1 << 3;
   private static final int PUBLICATION = 1 << 4;
   private static final int SCRIPT = 1 << 5;
+  private static final int SET_ADD = 1 << 6;
+  private static final int RELEASE = 1 << 7;
 
-  /** The bits from here on are a hash of the script. */
-  private static final int SCRIPT_SHIFT = 6;
+  /** The bits from here on are a hash of the script, or of the command that releases. */
+  private static final int HASH_SHIFT = 8;
+
+  private static final int GOLDEN_RATIO = 0x9e3779b9;
 
   private static final int[] BY_COMMAND_ID =
       CommandTable.byId().stream().mapToInt(RequestKinds::ofCommand).toArray();
@@ -48,7 +53,7 @@ final class RequestKinds {
     }
     int kind = BY_COMMAND_ID[id];
     return kind == SCRIPT && arguments.size() > 1
-        ? kind | (Arrays.hashCode(arguments.get(1)) << SCRIPT_SHIFT)
+        ? kind | (Arrays.hashCode(arguments.get(1)) << HASH_SHIFT)
         : kind;
   }
 
@@ -80,6 +85,9 @@ final class RequestKinds {
       case STREAM_ADD -> STREAM_ADD;
       case SORTED_SET_ADD -> SORTED_SET_ADD;
       case PUBLICATION -> PUBLICATION;
+      case SET_ADD -> SET_ADD;
+      case RELEASE ->
+          RELEASE | (command.name().hashCode() * GOLDEN_RATIO) >>> HASH_SHIFT << HASH_SHIFT;
       case PLAIN -> command.is(CommandFlag.READONLY) ? READ : OTHER_WRITE;
     };
   }

@@ -197,15 +197,15 @@ public final class RequestRun {
     return Objects.requireNonNull(replies[index]);
   }
 
-  /** Whether one of these requests was answered with this failure. */
-  boolean hasReply(long requests, Reply failure) {
+  /** Those of these answered requests whose reply is an error. */
+  public long failed(long requests) {
+    long failed = 0;
     for (long left = requests; left != 0; left &= left - 1) {
-      if (replies[Long.numberOfTrailingZeros(left)] instanceof Reply.Failure each
-          && each.equals(failure)) {
-        return true;
+      if (replies[Long.numberOfTrailingZeros(left)] instanceof Reply.Failure) {
+        failed |= Long.lowestOneBit(left);
       }
     }
-    return false;
+    return failed;
   }
 
   /** A view of all replies; only those of answered requests may be read. */

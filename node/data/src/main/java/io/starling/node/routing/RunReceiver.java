@@ -22,6 +22,11 @@ public interface RunReceiver {
     return Long.MAX_VALUE;
   }
 
+  /** See {@link ReplyReceiver#lossesKnown}. */
+  default int lossesKnown(int index) {
+    return ReplyReceiver.UNTRACKED;
+  }
+
   /** See {@link ReplyReceiver#reserve}. */
   default boolean reserve(int index, long replyBytes) {
     return true;
@@ -48,6 +53,11 @@ public interface RunReceiver {
     @Override
     public long position() {
       return all.position(index);
+    }
+
+    @Override
+    public int lossesKnown() {
+      return all.lossesKnown(index);
     }
 
     @Override

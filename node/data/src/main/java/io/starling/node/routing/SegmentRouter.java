@@ -44,6 +44,9 @@ public interface SegmentRouter {
     /** Any negative size makes {@link #reserve} do what {@link #stepAside} describes. */
     long NO_ROOM = -1;
 
+    /** See {@link #lossesKnown}. */
+    int UNTRACKED = -1;
+
     void receive(Reply reply);
 
     /** In place of a reply: the request waited for a lock, and its primary has stopped serving. */
@@ -67,6 +70,14 @@ public interface SegmentRouter {
      */
     default long position() {
       return Long.MAX_VALUE;
+    }
+
+    /**
+     * For a client's write: a number that its connection raises when it learns of a {@linkplain
+     * FailedWrites lost write} in this segment. Otherwise {@link #UNTRACKED}.
+     */
+    default int lossesKnown() {
+      return UNTRACKED;
     }
 
     /**

@@ -1,6 +1,10 @@
 package io.starling.node.routing;
 
 import io.starling.node.command.ClientContext;
+import io.starling.node.command.Command;
+import io.starling.node.command.spec.Trait;
+import java.util.BitSet;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A request or a run in the list of a {@link ConnectionOrder}. */
@@ -9,6 +13,15 @@ abstract class Unfinished {
   final int kind;
   final long position;
 
+  /** Whether its failure reaches the client. A blocking command, for one, tries again. */
+  final boolean isClientWrite;
+
+  /** Whether it must not be submitted, or not again. */
+  boolean followsLoss;
+
+  /** The counts of {@link FailedWrites} when it was last submitted. Read in the segment's loop. */
+  Map<Integer, Integer> lossesKnown;
+
   /** A finished one keeps it, so that a search can go on from there. */
   @Nullable Unfinished previous;
 
@@ -16,7 +29,17 @@ abstract class Unfinished {
   boolean finished;
   ClientContext context;
 
-  Unfinished(ConnectionOrder order, int kind, long position, ClientContext context) {
+  Unfinished(
+      ConnectionOrder order,
+      @Nullable Command command,
+      int kind,
+      long position,
+      ClientContext context) {
+    this.isClientWrite =
+        kind != RequestKinds.READ
+            && command != null
+            && (command.id() >= 0 || command.has(Trait.CARRIES_TRANSACTION));
+    this.lossesKnown = order.losses.counts();
     this.order = order;
     this.kind = kind;
     this.position = position;
@@ -31,6 +54,14 @@ abstract class Unfinished {
   abstract boolean isAnswered();
 
   abstract boolean isOnlyIn(int segment);
+
+  abstract boolean isInAny(BitSet segments);
+
+  final int lossesKnownIn(int segment) {
+    return isClientWrite
+        ? lossesKnown.getOrDefault(segment, 0)
+        : SegmentRouter.ReplyReceiver.UNTRACKED;
+  }
 
   final boolean blocksAcrossSegments(int laterSegment, int laterKind, boolean laterRoams) {
     boolean bothRead = kind == RequestKinds.READ && laterKind == RequestKinds.READ;

@@ -20,13 +20,16 @@ import java.util.TreeMap;
  * @param level raised to {@code quorum} if it is {@code one}
  * @param watches the tokens of WATCH registrations by segment; the caller ends them afterwards
  * @param segment the only one that it may use, or {@link #ANY_SEGMENT}
+ * @param atomic false for an MSET that holds all its locks at once, but commits in each segment
+ *     alone
  */
 public record Transaction(
     List<byte[]> arguments,
     ClientContext context,
     WriteLevel level,
     SortedMap<Integer, String> watches,
-    int segment) {
+    int segment,
+    boolean atomic) {
   public static final int ANY_SEGMENT = -1;
 
   public Transaction {
@@ -38,7 +41,7 @@ public record Transaction(
       ClientContext context,
       WriteLevel level,
       SortedMap<Integer, String> watches) {
-    this(arguments, context, level, watches, ANY_SEGMENT);
+    this(arguments, context, level, watches, ANY_SEGMENT, /* atomic= */ true);
   }
 
   public Transaction(List<byte[]> arguments, ClientContext context, WriteLevel level) {
@@ -60,7 +63,12 @@ public record Transaction(
         request.context(),
         request.levels().write(),
         watches,
-        request.context().roams() ? ANY_SEGMENT : request.segment());
+        request.context().roams() ? ANY_SEGMENT : request.segment(),
+        /* atomic= */ true);
+  }
+
+  public Transaction isolatedOnly() {
+    return new Transaction(arguments, context, level, watches, segment, /* atomic= */ false);
   }
 
   /** It is no longer confined to a segment that has gained or lost keys since it was routed. */

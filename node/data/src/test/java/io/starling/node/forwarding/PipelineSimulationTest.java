@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
  * else. Whatever happens, the writes of a connection are evaluated in the order in which it sent
  * them, and its reads see those before them and none behind them.
  */
+@Tag("long")
 class PipelineSimulationTest {
   private static final int SEEDS = 400;
   private static final int NODES = 3;

@@ -13,9 +13,11 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The messages that a transaction needs are proportional to what it reads. */
+@Tag("long")
 class TransactionReadsTest {
   private static final int MIB = 1 << 20;
   private static final String ELEMENT = "x".repeat(500);

@@ -95,7 +95,17 @@ class ConnectionOrderTest {
     "HSET j f v, 1, EVALSHA s 1 q, true",
     "HSET j f v, 1, SADD a b; RPUSH q j, true",
     "HSET j f v, 1, SADD a b; PUBLISH c j, true",
-    "HSET j f v, 1, SADD a b; GET c, false",
+    "HSET j f v, 1, HSET a b c; GET c, false",
+    "HSET j f v, 1, SADD a b, true",
+    "SET k 1, 1, DEL l, true",
+    "SET k 1, 1, UNLINK l, true",
+    "SET k 1, 1, XACK s g 1-1, true",
+    "SET k 1, 1, LREM q 1 j, true",
+    "HDEL j f, 1, DEL l, true",
+    "SET k 1, 0, DEL l, false",
+    "DEL k, 1, DEL l, false",
+    "DEL l, 1, SET k 1, false",
+    "SADD a b, 1, SADD c d, false",
     "HSET j f v, 0, LPUSH q j, false",
     "HSET j f v, 1, SET k 1, false",
     "ZADD z 1 j, 1, LPUSH q j, true",
@@ -178,7 +188,65 @@ class ConnectionOrderTest {
     first.answer(failure);
     assertEquals(failure, second.reply);
     assertFalse(second.isSent());
-    assertTrue(push.isSent() && lastPush.isSent());
+    assertRefused(push);
+    assertRefused(lastPush);
+  }
+
+  private static void assertRefused(Call call) {
+    assertFalse(call.isSent());
+    assertEquals(FailedWrites.REFUSAL, call.reply);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UNKNOWN, true",
+    "CLUSTERDOWN, true",
+    "TRYAGAIN, true",
+    "BUSY, true",
+    "WRONGTYPE, false",
+    "OOM, false"
+  })
+  void theWritesThatWaitedForAFailedOneAreRefused(ErrorCode code, boolean refused) {
+    Call store = submit(0, "HSET j f v");
+    Call push = submit(1, "LPUSH q j");
+    Call behindPush = submit(1, "EXPIRE q 9");
+    Call read = submit(1, "LLEN q");
+
+    store.answer(Reply.failure(code, "no"));
+    Call late = submit(2, "DEL l");
+
+    for (Call call : List.of(push, behindPush, late)) {
+      assertEquals(refused ? FailedWrites.REFUSAL : null, call.reply);
+      assertFalse(refused && call.isSent());
+    }
+    assertTrue(read.isSent());
+  }
+
+  @Test
+  void aFailedWriteStopsOnlyItsSegmentAndOnlyItsPipeline() {
+    submit(0, "SET a 1").answer(DOWN);
+
+    assertRefused(submit(0, "SET b 1"));
+    assertTrue(submit(1, "SET c 1").isSent());
+
+    order.losses().clear();
+    assertTrue(submit(0, "SET b 1").isSent());
+  }
+
+  @Test
+  void withStrictOrderingAFailedWriteStopsAllOthers() {
+    order.setOrdering(Ordering.STRICT);
+    submit(0, "SET a 1").answer(DOWN);
+
+    assertRefused(submit(1, "SET c 1"));
+    assertTrue(submit(1, "GET c").isSent());
+  }
+
+  @Test
+  void aFailedReadStopsNoWriteElsewhere() {
+    submit(0, "GET a").answer(DOWN);
+
+    assertTrue(submit(1, "LPUSH q j").isSent());
   }
 
   @Property(tries = 300)

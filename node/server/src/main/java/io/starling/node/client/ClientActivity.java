@@ -1,8 +1,7 @@
 package io.starling.node.client;
-import io.starling.node.client.io.ClientSocket;
 
-import io.netty.channel.Channel;
 import io.starling.node.client.connection.Session;
+import io.starling.node.client.io.ClientSocket;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.stats.CommandRecorder;
 import io.starling.node.client.stats.CommandStatistics;

@@ -1,28 +1,25 @@
 package io.starling.node.client;
-import io.netty.util.DefaultAttributeMap;
-import io.starling.node.client.io.TaskLoop;
-import io.starling.node.client.io.ClientSocket;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.DefaultAttributeMap;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.Session;
+import io.starling.node.client.io.ClientSocket;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.limits.ConnectionClock;
-import io.starling.node.client.limits.ErrorThrottle;
 import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.reply.RequestBarrier;
-import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.LoopMetrics;
 import io.starling.node.resp.ProtocolException;
 import io.starling.node.resp.RequestDecoder;
 import io.starling.node.resp.RequestLimits;
+import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.Ordering;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +43,7 @@ public final class ClientConnection implements ReplyStream.Listener {
 
   private final ClientPort port;
   private final ClientSocket socket;
-private final TaskLoop tasks;
+  private final TaskLoop tasks;
   private final long id;
   private final RequestDecoder decoder;
   private final RequestIntake intake;
@@ -54,7 +51,9 @@ private final TaskLoop tasks;
   private final Session session;
   private final ClientActivity activity;
   private final ConnectionTimeouts timeouts;
-  private final ErrorThrottle throttle;
+  private final ReplyErrors errors;
+  private final FailedWrites losses;
+  private final PipelineEnd pipelineEnd;
   private final ConnectionClock clock;
   private final ConnectionDrain draining = new ConnectionDrain();
   private final LoopMetrics metrics;
@@ -70,13 +69,12 @@ private final TaskLoop tasks;
   /** Whether no whole request was left when requests were last taken. */
   private boolean tookAll;
 
-  private boolean throttled;
   private boolean awaitsTurn;
   private boolean sendScheduled;
   private boolean inputEnded;
   private boolean ending;
   private boolean closing;
-private boolean aborted;
+  private boolean aborted;
 
   ClientConnection(ClientPort port, ClientSocket socket, ClientLoop loop) {
     long now = port.nanoTime().getAsLong();
@@ -96,15 +94,19 @@ private boolean aborted;
             port.memory(),
             activity.recorder(),
             loop.replies);
-    this.throttle = new ErrorThrottle(now);
+    this.errors = new ReplyErrors(session, tasks, port.nanoTime(), this::decodeAndSend);
+    this.losses = session.router().losses();
+    this.pipelineEnd = new PipelineEnd(losses);
     this.clock = new ConnectionClock(now);
     this.inputMemory = new InputMemory(port, session, tasks, this::memoryReady);
     this.decoder = new RequestDecoder(inputMemory);
     this.timeouts =
-        new ConnectionTimeouts(port, socket, tasks, clock, replies, inputMemory, this::mayTakeRequest);
+        new ConnectionTimeouts(
+            port, socket, tasks, clock, replies, inputMemory, this::mayTakeRequest);
     this.input = new ClientInput(socket.allocator());
-    this.barrier = new RequestBarrier(replies);
-    this.handle = new ConnectionHandle(this, port, socket, tasks, replies, new DefaultAttributeMap());
+    this.barrier = new RequestBarrier(replies, session.router()::noteAwaitedWrite);
+    this.handle =
+        new ConnectionHandle(this, port, socket, tasks, replies, new DefaultAttributeMap());
     this.intake = new RequestIntake(this, port, loop, replies);
   }
 
@@ -118,6 +120,7 @@ private boolean aborted;
       return;
     }
     input.add(packet);
+    pipelineEnd.received(bytes);
     session.deliverInvalidations();
     decode();
     regulateReading();
@@ -132,7 +135,7 @@ private boolean aborted;
   public void endOfInput() {
     inputEnded = true;
     attendBlocked();
-    decode(); send();
+    decodeAndSend();
   }
 
   /** Perhaps there is room again for requests; also called in the middle of writing. */
@@ -184,10 +187,12 @@ private boolean aborted;
   /** Takes a run or a single request, and returns how many requests that were. */
   private int takeRequests(ByteBuf bytes, int before) throws ProtocolException {
     RequestLimits limits = requestLimits();
+    boolean begins = decoder.isBetweenRequests() && bytes.isReadable();
+    if (begins && losses.any()) {
+      pipelineEnd.beforeRequest(input.size(), port.nanoTime().getAsLong());
+    }
     int taken =
-        decoder.isBetweenRequests() && bytes.isReadable()
-            ? intake.takeRun(bytes, limits, before)
-            : RequestIntake.NO_RUN;
+        begins && !losses.any() ? intake.takeRun(bytes, limits, before) : RequestIntake.NO_RUN;
     if (taken == RequestIntake.NO_RUN) {
       List<byte[]> request = decoder.next(bytes, limits);
       if (request == null) {
@@ -227,7 +232,7 @@ private boolean aborted;
 
   private boolean mayTakeRequest() {
     return !ending
-        && !throttled
+        && !errors.isPaused()
         && !awaitsTurn
         && barrier.isOpen()
         && (session.ordering() == Ordering.DEFAULT || replies.isIdle())
@@ -244,11 +249,10 @@ private boolean aborted;
    */
   private boolean mayKeepForLater() {
     boolean readsAhead =
-        (!socket.isWritable() || session.isBlocked())
-            && port.memory().hasRoomToReadAhead();
+        (!socket.isWritable() || session.isBlocked()) && port.memory().hasRoomToReadAhead();
     long bytesMax =
         readsAhead ? port.settings().get().limits().queryBufferBytes() : ClientInput.SMALL_BYTES;
-    return !ending && !throttled && session.authenticated() && input.size() < bytesMax;
+    return !ending && !errors.isPaused() && session.authenticated() && input.size() < bytesMax;
   }
 
   private RequestLimits requestLimits() {
@@ -260,33 +264,18 @@ private boolean aborted;
   @Override
   public void onWritten(Reply reply) {
     if (reply instanceof Reply.Failure failure) {
-      onFailure(failure);
+      errors.onFailure(failure);
     } else {
-      throttle.onSuccesses(1);
+      errors.onSuccesses(1);
     }
   }
 
   @Override
   public void onSuccesses(int count) {
-    throttle.onSuccesses(count);
+    errors.onSuccesses(count);
   }
 
-  private void onFailure(Reply.Failure failure) {
-    if (failure.code() == ErrorCode.UNKNOWN) {
-      session.noteUnknown();
-    }
-    if (failure.code() != ErrorCode.ERR && failure.code() != ErrorCode.NOAUTH) {
-      return; // MOVED, OOM and their like are no fault of the client.
-    }
-    long waitNanos = throttle.onError(port.nanoTime().getAsLong());
-    if (waitNanos > 0 && !throttled) {
-      throttled = true;
-      tasks.schedule(this::endThrottling, waitNanos);
-    }
-  }
-
-  private void endThrottling() {
-    throttled = false;
+  private void decodeAndSend() {
     decode();
     send();
   }
@@ -328,6 +317,9 @@ private boolean aborted;
     if (activity.pushMonitorOutput(replies)) {
       sendSoon();
     }
+    if (losses.any()) {
+      pipelineEnd.beforeOutput(input.size() == 0 && decoder.isBetweenRequests());
+    }
     replies.flush();
     long now = port.nanoTime().getAsLong();
     metrics.outputBytes().add(replies.takeWrittenBytes());
@@ -353,12 +345,14 @@ private boolean aborted;
     boolean answeredAll = replies.isIdle() && barrier.isOpen();
     boolean nothingBegun = input.size() == 0 && !decoder.inRequest();
     boolean nothingToDecode = inputEnded && mayTakeRequest() && (tookAll || input.size() == 0);
-    if (answeredAll && !closing && (ending
+    if (answeredAll
+        && !closing
+        && (ending
             || nothingToDecode
             || (nothingBegun && draining.isGoodAfter(session.lastCommand())))) {
       end();
       closing = true;
-socket.closeAfterOutput(inputEnded);
+      socket.closeAfterOutput(inputEnded);
     }
   }
 

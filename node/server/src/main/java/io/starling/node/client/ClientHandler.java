@@ -52,8 +52,8 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
       refuse(context, TOO_MANY);
     } else {
       socket = new ChannelSocket(context);
-connection = port.open(socket, loop);
-}
+      connection = port.open(socket, loop);
+    }
   }
 
   private static boolean deniedByProtectedMode(ConnectionSettings settings, SocketAddress remote) {
@@ -104,8 +104,10 @@ connection = port.open(socket, loop);
     ClientConnection admitted = connection;
     if (event instanceof ChannelInputShutdownEvent && admitted != null) {
       boolean lingers = socket != null && socket.isLingering();
-admitted.endOfInput();
-if (lingers) { context.close(); }
+      admitted.endOfInput();
+      if (lingers) {
+        context.close();
+      }
     }
   }
 
@@ -115,7 +117,7 @@ if (lingers) { context.close(); }
     if (admitted != null) {
       connection = null;
       port.closed(admitted);
-}
+    }
   }
 
   @Override

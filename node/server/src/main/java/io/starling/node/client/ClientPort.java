@@ -44,6 +44,12 @@ public record ClientPort(
 
   Session newSession(long id, ClientLoop loop) {
     Executor later = task -> loop.tasks.schedule(task, POLL_NANOS);
-    return new Session(id, settings.get(), dispatch.newOrder(loop.tasks), loop.metrics.chains(), later, nanoTime.getAsLong());
-}
+    return new Session(
+        id,
+        settings.get(),
+        dispatch.newOrder(loop.tasks),
+        loop.metrics.chains(),
+        later,
+        nanoTime.getAsLong());
+  }
 }

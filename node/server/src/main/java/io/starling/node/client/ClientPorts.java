@@ -1,8 +1,4 @@
 package io.starling.node.client;
-import java.util.concurrent.Executor;
-import java.util.IdentityHashMap;
-import io.starling.node.client.io.IdleThread;
-import io.starling.node.client.io.NettyLoop;
 
 import static io.starling.node.client.connection.Arguments.error;
 import static io.starling.node.client.connection.ConnectionCommand.answering;
@@ -11,7 +7,6 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.Future;
@@ -20,6 +15,8 @@ import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.io.IdleThread;
+import io.starling.node.client.io.NettyLoop;
 import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.client.keys.KeyRouting;
 import io.starling.node.client.keys.RedirectingRouting;
@@ -29,7 +26,6 @@ import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.client.limits.AcceptThrottle;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.MemoryBudget;
-import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.reply.ReplyStream;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.client.server.InfoReport;
@@ -45,12 +41,13 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -72,7 +69,7 @@ public final class ClientPorts implements AutoCloseable {
 
   private static final Executor ALLOCATOR = IdleThread.named("starling-arguments");
 
-private final IoEventLoopGroup loops;
+  private final IoEventLoopGroup loops;
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
   private final ClientDirectory directory = new ClientDirectory();
   private final MemoryBudget memory;
@@ -102,7 +99,10 @@ private final IoEventLoopGroup loops;
     this.memory = node.memory();
     this.accepts = new AcceptThrottle(() -> settings.get().limits().maxclients());
     this.statistics = new ClientStatistics(node.facts()::keyEvents, node.metrics(), commands);
-    loops.forEach(loop -> shared.put(loop, new ClientLoop(new NettyLoop(loop), node.metrics().of(loop), node.loop())));
+    loops.forEach(
+        loop ->
+            shared.put(
+                loop, new ClientLoop(new NettyLoop(loop), node.metrics().of(loop), node.loop())));
     this.info = new InfoReport(node.facts(), statistics);
     ScanCoverage scans =
         new ScanCoverage(
@@ -112,10 +112,7 @@ private final IoEventLoopGroup loops;
       ports.put(
           mode,
           new ClientPort(
-              dispatch,
-              settings,
-              statistics,
-              directory, memory, ALLOCATOR, System::nanoTime));
+              dispatch, settings, statistics, directory, memory, ALLOCATOR, System::nanoTime));
     }
     timeoutWatch = loops.next().scheduleWithFixedDelay(this::watchTimeouts, 1, 1, TimeUnit.SECONDS);
     roleWatch = loops.next().scheduleWithFixedDelay(scans::sample, 1, 1, TimeUnit.SECONDS);
@@ -134,7 +131,7 @@ private final IoEventLoopGroup loops;
     WholeKeyspace keyspace =
         new WholeKeyspace(spanning, view.layouts(), keys, random, memory.largeRequests());
     Map<String, ConnectionCommand> commands = new HashMap<>();
-        commands.putAll(new DiagnosticCommands(statistics.commands()).all());
+    commands.putAll(new DiagnosticCommands(statistics.commands()).all());
     KeyspaceCensus census =
         new KeyspaceCensus(
             node.router(),

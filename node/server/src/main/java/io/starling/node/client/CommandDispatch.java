@@ -1,5 +1,4 @@
 package io.starling.node.client;
-import java.util.TreeMap;
 
 import io.starling.node.client.connection.CommandQueue;
 import io.starling.node.client.connection.Connection;
@@ -32,9 +31,9 @@ import io.starling.node.routing.RequestRun;
 import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.id.KnownLayout;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +70,8 @@ public final class CommandDispatch {
   /**
    * The dispatch of a port.
    *
-   * @param connectionCommands by full name, such as {@code config|get}; HELLO, CLIENT and their like are built in
+   * @param connectionCommands by full name, such as {@code config|get}; HELLO, CLIENT and their
+   *     like are built in
    */
   public CommandDispatch(
       PortMode mode,
@@ -98,8 +98,8 @@ public final class CommandDispatch {
             .flatMap(extension -> extension.checks().stream())
             .toArray(ConnectionExtension.Check[]::new);
     Map<String, ConnectionCommand> byName = new TreeMap<>(new GreetingCommands(mode).all());
-byName.putAll(ClientCommands.all(level));
-byName.putAll(connectionCommands);
+    byName.putAll(ClientCommands.all(level));
+    byName.putAll(connectionCommands);
     extensions.forEach(extension -> byName.putAll(extension.commands(mode)));
     this.evaluatorsById = new ConnectionCommand[CommandTable.byId().size()];
     for (Command command : CommandTable.byId()) {
@@ -257,10 +257,10 @@ byName.putAll(connectionCommands);
           route(connection.handle(), command, arguments, reply);
       case ExecutionScope.ByEverySegment everySegment -> {
         // Nothing overtakes a FLUSHALL on the way to a segment, nor is overtaken by it.
-        connection.barrier().hold();
         connection
-            .barrier()
-            .whenAllBeforeAreAnswered(() -> keyspace.submit(command, arguments, session, reply));
+            .handle()
+            .runAfterAllBefore(
+                command, reply, () -> keyspace.submit(command, arguments, session, reply));
       }
       case ExecutionScope.ByConnection byConnection ->
           reply.receive(CommandErrors.unknownCommand(arguments));
@@ -282,7 +282,11 @@ byName.putAll(connectionCommands);
     }
     Session session = connection.session();
     session.noteKeyCommand(command, arguments);
-    keys.submit(command, arguments, session, reply);
+    if (across.isolates(connection, command, arguments)) {
+      across.runIsolated(connection, arguments, reply);
+    } else {
+      keys.submit(command, arguments, session, reply);
+    }
   }
 
   /**

@@ -1,16 +1,14 @@
 package io.starling.node.client;
-import io.netty.util.AttributeMap;
-import io.starling.node.client.io.TaskLoop;
-import io.starling.node.client.io.ClientSocket;
 
-import io.netty.channel.Channel;
-import io.netty.channel.EventLoop;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
+import io.netty.util.AttributeMap;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.PortMode;
 import io.starling.node.client.connection.QueuedDispatch;
 import io.starling.node.client.connection.Session;
+import io.starling.node.client.io.ClientSocket;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.TurnBudget;
@@ -32,7 +30,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Offers the parts of a {@link ClientConnection} to its commands. */
 record ConnectionHandle(
-    ClientConnection connection, ClientPort port, ClientSocket socket, TaskLoop loop, ReplyStream replies, AttributeMap attributes)
+    ClientConnection connection,
+    ClientPort port,
+    ClientSocket socket,
+    TaskLoop loop,
+    ReplyStream replies,
+    AttributeMap attributes)
     implements Connection {
   /** Takes a connection off the list at once. Its own loop closes it a little later. */
   private static final AttributeKey<Boolean> KILLED = AttributeKey.valueOf("killed");

@@ -1,12 +1,11 @@
 package io.starling.node.client;
-import java.util.concurrent.Executor;
-import io.starling.node.client.io.ClientSocket;
 
-import io.netty.channel.Channel;
+import io.starling.node.client.io.ClientSocket;
 import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.reply.ReplyStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -17,7 +16,8 @@ import java.util.function.Consumer;
  */
 record ConnectionTimeouts(
     ClientPort port,
-    ClientSocket socket, Executor loop,
+    ClientSocket socket,
+    Executor loop,
     ConnectionClock clock,
     ReplyStream replies,
     InputMemory memory,
@@ -43,9 +43,7 @@ record ConnectionTimeouts(
     long now = port.nanoTime().getAsLong();
     noteOutput(now);
     // A client that is still sending its pipeline cannot be expected to read.
-    if (socket.isWritable()
-        ? !takesInput.getAsBoolean()
-        : memory.isWaiting() && replies.isIdle()) {
+    if (socket.isWritable() ? !takesInput.getAsBoolean() : memory.isWaiting() && replies.isIdle()) {
       clock.excuse(now);
     }
     if (memory.isInUse() && clock.isTooSlow(now) && port.memory().arguments().isCongested()) {

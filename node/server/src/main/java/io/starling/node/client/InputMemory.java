@@ -8,9 +8,6 @@ import io.starling.node.client.reply.PendingReply;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.resp.RequestDecoder;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +24,8 @@ final class InputMemory implements RequestDecoder.Memory {
   private final Session session;
   private final Executor loop;
 
-/** Each reservation has at most one task in its queue. */
-private final Executor allocator;
+  /** Each reservation has at most one task in its queue. */
+  private final Executor allocator;
 
   private final Runnable onReady;
   private @Nullable Permit permit;
@@ -39,7 +36,9 @@ private final Executor allocator;
   /**
    * @param onReady runs in the event loop when a wait has ended
    */
-  InputMemory(ClientPort port, Session session, Executor loop, Runnable onReady) { this.budget = port.memory(); this.allocator = port.background();
+  InputMemory(ClientPort port, Session session, Executor loop, Runnable onReady) {
+    this.budget = port.memory();
+    this.allocator = port.background();
     this.buffers = budget.new Share();
     this.session = session;
     this.loop = loop;

@@ -40,10 +40,7 @@ final class RequestIntake {
   private final LoopMetrics metrics;
 
   RequestIntake(
-      ClientConnection connection,
-      ClientPort port,
-      ClientLoop loop,
-      ReplyStream replies) {
+      ClientConnection connection, ClientPort port, ClientLoop loop, ReplyStream replies) {
     this.connection = connection;
     this.memory = port.memory();
     this.dispatch = port.dispatch();

@@ -104,7 +104,9 @@ public final class ControlLoop {
     this.history =
         new HistoryService(
             controller.load().history(), disk, thread, node.transport(), node.configurations());
-    this.partition = new PartitionService(new LiveLayoutNode(node), node.settings().balance().partition(), controller, thread);
+    this.partition =
+        new PartitionService(
+            new LiveLayoutNode(node), node.settings().balance().partition(), controller, thread);
     this.coAccess = new CoAccessService(node, controller.load());
     this.decisions = new DecisionPersistence(controller.balancer().log(), disk);
     this.training =

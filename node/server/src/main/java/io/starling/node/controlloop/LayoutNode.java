@@ -1,13 +1,13 @@
 package io.starling.node.controlloop;
-import io.starling.node.shard.Shard;
-import io.starling.storage.id.NodeId;
-import io.starling.node.transaction.LayoutChange;
-import io.starling.node.control.placement.KnownConfigurations;
+
 import io.starling.gossip.agreement.Configuration;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.shard.Shard;
+import io.starling.node.transaction.LayoutChange;
+import io.starling.node.transaction.driver.TransactionDriver;
+import io.starling.storage.id.NodeId;
 import java.util.List;
 import java.util.function.BiConsumer;
-
-import io.starling.node.transaction.driver.TransactionDriver;
 
 /** The node as {@link LayoutService} and {@link PartitionService} see it. Any thread. */
 public interface LayoutNode {

@@ -1,6 +1,4 @@
 package io.starling.node.controlloop;
-import java.util.concurrent.atomic.AtomicInteger;
-import io.starling.node.routing.SegmentRouter;
 
 import com.google.protobuf.ByteString;
 import io.starling.antientropy.copy.SegmentCopy;
@@ -11,10 +9,10 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.control.balance.DecisionLog;
 import io.starling.node.control.balance.Reason;
 import io.starling.node.control.placement.KnownConfigurations;
-import io.starling.node.loop.NodeLoop;
 import io.starling.node.metrics.LatencyBuckets;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.replication.Replica;
+import io.starling.node.routing.SegmentRouter;
 import io.starling.node.shard.Shard;
 import io.starling.node.transaction.LayoutChange;
 import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
@@ -38,14 +36,12 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the node's {@link LayoutAgent} in its first event loop, and keeps the node's layout current.
@@ -53,7 +49,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LayoutService {
   private final LayoutNode node;
-private final DecisionLog decisions;
+  private final DecisionLog decisions;
   private final Function<NodeId, NodeLifecycle> lifecycles;
   private final SegmentRouter router;
   private final KnownLayout known;
@@ -63,17 +59,23 @@ private final DecisionLog decisions;
   private final LatencyBuckets transfers = new LatencyBuckets();
   private final AtomicBoolean polling = new AtomicBoolean();
   private final AtomicInteger openOrders = new AtomicInteger();
-private final Set<Integer> restoring = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> restoring = ConcurrentHashMap.newKeySet();
   private volatile SortedMap<String, String> obstacles = Collections.emptySortedMap();
 
-  LayoutService(LayoutNode node, DecisionLog decisions, Function<NodeId, NodeLifecycle> lifecycles) {
+  LayoutService(
+      LayoutNode node, DecisionLog decisions, Function<NodeId, NodeLifecycle> lifecycles) {
     this.lifecycles = lifecycles;
     this.node = node;
     this.decisions = decisions;
     this.router = node.driver().router();
     this.known = node.driver().services().layouts();
     this.survey = new LayoutSurvey(router, known);
-    this.agent = new LayoutAgent(node.driver(), new Host(), node.transferBytes(), new SplittableRandom(node.self().low()));
+    this.agent =
+        new LayoutAgent(
+            node.driver(),
+            new Host(),
+            node.transferBytes(),
+            new SplittableRandom(node.self().low()));
   }
 
   public SegmentLayout layout() {
@@ -163,18 +165,18 @@ private final Set<Integer> restoring = ConcurrentHashMap.newKeySet();
               ErrorCode.ERR, "this needs feature level 3: run `starling upgrade finalize`"));
     }
     CompletableFuture<Reply> result = new CompletableFuture<>();
-openOrders.incrementAndGet();
-var unused = result.thenRun(openOrders::decrementAndGet);
+    openOrders.incrementAndGet();
+    var unused = result.thenRun(openOrders::decrementAndGet);
     afterSurvey(() -> record(reason, change, result::complete), result::complete);
     return result;
   }
 
   /** Whether an order has no result yet. */
-public boolean hasOpenOrders() {
-return openOrders.get() > 0;
-}
+  public boolean hasOpenOrders() {
+    return openOrders.get() > 0;
+  }
 
-private void afterSurvey(Runnable task, Consumer<Reply> failed) {
+  private void afterSurvey(Runnable task, Consumer<Reply> failed) {
     node.run(
         () ->
             survey(
@@ -192,8 +194,7 @@ private void afterSurvey(Runnable task, Consumer<Reply> failed) {
     AtomicReference<LayoutEvent> event = new AtomicReference<>(LayoutEvent.getDefaultInstance());
     agent.order(
         layout -> {
-          LayoutChange made =
-              change.apply(new LayoutOrders(layout, node.wallMillis(), reason));
+          LayoutChange made = change.apply(new LayoutOrders(layout, node.wallMillis(), reason));
           event.set(made.next().state().getEventsList().getLast());
           return made;
         },
@@ -210,13 +211,15 @@ private void afterSurvey(Runnable task, Consumer<Reply> failed) {
 
   /**
    * The members of a segment, the live one with the fewest primary roles first. None if it is
-   * unknown, or if one is being drained: that node could be gone before it learns of a new segment.
+   * unknown or still waits for its founding copies, or if one is being drained: that node could be
+   * gone before it learns of a new segment.
    */
   public List<NodeId> membersLike(int segment) {
     KnownConfigurations all = node.configurations();
     Configuration like = segment < all.segmentCount() ? all.of(segment) : null;
     List<NodeId> live = node.liveNodes();
     return like == null
+            || like.isFounding()
             || like.members().stream()
                 .map(lifecycles)
                 .anyMatch(it -> it == NodeLifecycle.DRAINS || it == NodeLifecycle.EVACUATES)
@@ -256,11 +259,7 @@ private void afterSurvey(Runnable task, Consumer<Reply> failed) {
   private void sweep(int segment) {
     node.lostLayout(segment);
     new ForeignKeySweep(
-            router,
-            known,
-            segment,
-            task -> node.after(0, task),
-            swept -> restore(segment, swept))
+            router, known, segment, task -> node.after(0, task), swept -> restore(segment, swept))
         .start();
   }
 
@@ -296,8 +295,12 @@ private void afterSurvey(Runnable task, Consumer<Reply> failed) {
       if (change.transfer() != null) {
         transfers.record(tookNanos, 1);
       }
-for (LayoutEvent event : eventsOf(change)) {
-        decisions.decided(event.getSegments(0), event.getWhat(), new Reason(Reason.Kind.LAYOUT, event.getReason()), event.getAtMillis());
+      for (LayoutEvent event : eventsOf(change)) {
+        decisions.decided(
+            event.getSegments(0),
+            event.getWhat(),
+            new Reason(Reason.Kind.LAYOUT, event.getReason()),
+            event.getAtMillis());
       }
       node.changed(change, moved);
     }
@@ -307,7 +310,9 @@ for (LayoutEvent event : eventsOf(change)) {
   static List<LayoutEvent> eventsOf(LayoutChange change) {
     return change.next().state().getEventsList().stream()
         .filter(event -> event.getVersion() == change.next().version())
-        .map(event -> event.toBuilder().setWhat(event.getWhat().replaceAll("'.*'", "of keys")).build())
+        .map(
+            event ->
+                event.toBuilder().setWhat(event.getWhat().replaceAll("'.*'", "of keys")).build())
         .toList();
   }
 }

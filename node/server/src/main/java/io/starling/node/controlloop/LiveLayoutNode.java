@@ -1,18 +1,18 @@
 package io.starling.node.controlloop;
-import io.starling.node.shard.Shard;
-import org.slf4j.Logger;
-import io.starling.node.transaction.LayoutChange;
-import io.starling.node.control.placement.KnownConfigurations;
+
 import io.starling.gossip.agreement.Configuration;
-import org.slf4j.LoggerFactory;
-import java.util.concurrent.TimeUnit;
+import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.loop.NodeLoop;
+import io.starling.node.shard.Shard;
+import io.starling.node.transaction.LayoutChange;
+import io.starling.node.transaction.driver.TransactionDriver;
+import io.starling.storage.id.NodeId;
 import io.starling.storage.id.proto.LayoutProto.LayoutEvent;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import io.starling.storage.id.NodeId;
-import io.starling.node.loop.NodeLoop;
-
-import io.starling.node.transaction.driver.TransactionDriver;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The server's side of a {@link LayoutNode}. */
 record LiveLayoutNode(NodeParts node) implements LayoutNode {

@@ -1,7 +1,4 @@
 package io.starling.node.controlloop;
-import io.starling.node.shard.Shard;
-import io.starling.node.transaction.driver.TransactionDriver;
-import io.starling.node.control.partition.PartitionSettings;
 
 import com.google.protobuf.ByteString;
 import io.starling.gossip.status.LoopLoad;
@@ -9,13 +6,15 @@ import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.Controller;
 import io.starling.node.control.balance.Reason;
 import io.starling.node.control.partition.GroupRoom;
+import io.starling.node.control.partition.PartitionSettings;
 import io.starling.node.control.partition.Partitioner;
 import io.starling.node.control.partition.SplitRule;
 import io.starling.node.load.SegmentLoad;
-import io.starling.node.loop.NodeLoop;
 import io.starling.node.replication.protocol.Now;
+import io.starling.node.shard.Shard;
 import io.starling.node.sketch.Reservoir;
 import io.starling.node.transaction.LayoutChange;
+import io.starling.node.transaction.driver.TransactionDriver;
 import io.starling.node.transaction.proto.TransactionProto.FoundKeys;
 import io.starling.node.transfer.LayoutOrders;
 import io.starling.node.transfer.LayoutTask;
@@ -53,8 +52,9 @@ public final class PartitionService {
   private int followedVersion;
   private long seconds;
 
-  public PartitionService(LayoutNode node, PartitionSettings settings, Controller controller, Executor thread) {
-this.startedMillis = node.wallMillis();
+  public PartitionService(
+      LayoutNode node, PartitionSettings settings, Controller controller, Executor thread) {
+    this.startedMillis = node.wallMillis();
     this.node = node;
     this.controller = controller;
     this.thread = thread;
@@ -160,8 +160,7 @@ this.startedMillis = node.wallMillis();
     @Override
     public SplitRule.Room room() {
       double fastest =
-          LoopLoad.capacityCores(
-              controller.load().load().capacity().cpu(), node.loopCount());
+          LoopLoad.capacityCores(controller.load().load().capacity().cpu(), node.loopCount());
       int loops = 0;
       for (NodeStatus status : controller.input().statuses()) {
         int own = Math.max(1, status.report().load().loops().size());
@@ -229,8 +228,7 @@ this.startedMillis = node.wallMillis();
       controller
           .balancer()
           .log()
-          .decided(
-              segment, what, new Reason(Reason.Kind.LAYOUT, reason), node.wallMillis());
+          .decided(segment, what, new Reason(Reason.Kind.LAYOUT, reason), node.wallMillis());
     }
   }
 }

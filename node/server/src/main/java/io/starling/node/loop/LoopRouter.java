@@ -97,6 +97,11 @@ final class LoopRouter implements SegmentRouter {
     }
 
     @Override
+    public int lossesKnown() {
+      return receiver.lossesKnown();
+    }
+
+    @Override
     public boolean reserve(long replyBytes) {
       return receiver.reserve(replyBytes);
     }
@@ -122,6 +127,11 @@ final class LoopRouter implements SegmentRouter {
     @Override
     public long position(int index) {
       return receiver.position(index);
+    }
+
+    @Override
+    public int lossesKnown(int index) {
+      return receiver.lossesKnown(index);
     }
 
     @Override

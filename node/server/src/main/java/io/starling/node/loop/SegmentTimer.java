@@ -123,6 +123,11 @@ final class SegmentTimer {
     }
 
     @Override
+    public int lossesKnown() {
+      return receiver.lossesKnown();
+    }
+
+    @Override
     public boolean reserve(long replyBytes) {
       return receiver.reserve(replyBytes);
     }

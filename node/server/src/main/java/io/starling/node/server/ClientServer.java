@@ -1,6 +1,4 @@
 package io.starling.node.server;
-import io.starling.node.client.io.IdleThread;
-import io.starling.node.client.io.NettyLoop;
 
 import io.starling.node.actions.cluster.HistoryBackup;
 import io.starling.node.client.ClientPorts;
@@ -15,6 +13,8 @@ import io.starling.node.client.connection.LevelGate;
 import io.starling.node.client.export.LoadHistoryExtension;
 import io.starling.node.client.export.RdbExport;
 import io.starling.node.client.export.SyncExtension;
+import io.starling.node.client.io.IdleThread;
+import io.starling.node.client.io.NettyLoop;
 import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.pubsub.PubSubService;
 import io.starling.node.client.script.ScriptExtension;
@@ -155,7 +155,12 @@ final class ClientServer {
     all.add(new LevelGate(services.level()));
     all.add(new ClusterPortRules());
     all.add(new AclExtension(services.access()));
-    all.add(new ScriptExtension(services.scripting(), crossSegment, facts::isOutOfMemory, IdleThread.named("starling-scripts")));
+    all.add(
+        new ScriptExtension(
+            services.scripting(),
+            crossSegment,
+            facts::isOutOfMemory,
+            IdleThread.named("starling-scripts")));
     all.add(blocked);
     all.add(
         new SyncExtension(

@@ -55,6 +55,7 @@ final class ClientSettings {
                     /* protectedMode= */ true,
                     settings.cluster().levels())
                 .withOrdering(settings.ordering())
+                .withIsolatedMset(settings.isolatesMset())
                 .withLatency(settings.latency()));
   }
 

@@ -1,11 +1,11 @@
 package io.starling.node.server;
-import io.starling.node.client.io.NettyLoop;
 
 import io.netty.channel.IoEventLoopGroup;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.node.acl.AccessControl;
 import io.starling.node.acl.Passwords;
+import io.starling.node.client.io.NettyLoop;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.client.tracking.Tracker;
@@ -74,7 +74,11 @@ final class DataPlane {
     this.configurations = new KnownConfigurations(layout.segmentCount(), System::nanoTime);
     this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations);
     this.broker =
-        new Broker(new PubSubLink(transport)::send, entry.incarnation(), disk.level(), new NettyLoop(eventLoops.iterator().next()));
+        new Broker(
+            new PubSubLink(transport)::send,
+            entry.incarnation(),
+            disk.level(),
+            new NettyLoop(eventLoops.iterator().next()));
     RequestMemory memory = new RequestMemory(settings.largeRequests().memoryBytes());
     this.snapshots =
         new SnapshotService(
@@ -86,7 +90,11 @@ final class DataPlane {
     this.largeLimits = new AtomicReference<>(settings.largeRequests().limits());
     KnownLayout layouts = new KnownLayout(layout);
     this.tracker =
-        new Tracker(disk.nodeId(), layouts, () -> loops().router(), new NettyLoop(eventLoops.iterator().next()));
+        new Tracker(
+            disk.nodeId(),
+            layouts,
+            () -> loops().router(),
+            new NettyLoop(eventLoops.iterator().next()));
     this.services = newServices(settings, layouts, random, memory);
     LoopContext context =
         new LoopContext(

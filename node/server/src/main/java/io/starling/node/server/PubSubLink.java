@@ -1,16 +1,16 @@
 package io.starling.node.server;
-import io.starling.storage.id.NodeId;
-import io.starling.node.wire.PeerKind;
-import io.starling.gossip.transport.PeerTransport;
-import io.starling.gossip.transport.PeerListener;
-import io.starling.gossip.membership.Membership;
-import io.starling.gossip.membership.Member;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.membership.Membership;
+import io.starling.gossip.transport.PeerListener;
+import io.starling.gossip.transport.PeerTransport;
 import io.starling.node.client.pubsub.Broker;
 import io.starling.node.pubsub.PubSubMessage;
+import io.starling.node.wire.PeerKind;
 import io.starling.node.wire.PubSubCodec;
+import io.starling.storage.id.NodeId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

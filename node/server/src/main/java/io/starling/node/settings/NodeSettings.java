@@ -25,6 +25,7 @@ public record NodeSettings(
     ClientLimits clients,
     LargeRequestSettings largeRequests,
     Ordering ordering,
+    boolean isolatesMset,
     LatencySettings latency,
     ClusterPortSettings clusterPort,
     ProcessSettings process) {
@@ -68,6 +69,7 @@ public record NodeSettings(
         clients,
         largeRequests,
         ordering,
+        isolatesMset,
         latency,
         clusterPort,
         process);

@@ -299,6 +299,11 @@ public enum Setting {
       "MODE",
       "default",
       "default, or strict: a connection runs one command at a time, and MSET and DEL are atomic."),
+  ISOLATE_MSET(
+      Group.CLIENTS,
+      "yes|no",
+      "no",
+      "An MSET across segments locks its keys, so that two never leave a mix."),
   CLUSTER_SLOTS_REPLICAS(
       Group.CLIENTS,
       "WHEN",

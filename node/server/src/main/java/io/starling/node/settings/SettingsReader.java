@@ -57,6 +57,7 @@ final class SettingsReader {
           LargeRequestSettings.parse(
               setting -> sources.value(setting).text(), Runtime.getRuntime().maxMemory()),
           parsed(Setting.ORDERING, text -> SettingText.choice(text, Ordering.class)),
+          parsed(Setting.ISOLATE_MSET, SettingText::yesOrNo),
           LatencySettings.parse(setting -> sources.value(setting).text()),
           clusterPort(),
           process());

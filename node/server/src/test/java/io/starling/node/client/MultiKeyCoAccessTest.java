@@ -30,7 +30,9 @@ class MultiKeyCoAccessTest {
             1,
             ConnectionSettings.of(TestPort.LIMITS, Credentials.OPEN, true, Levels.DEFAULT),
             new ConnectionOrder((request, reply) -> {}, new FakeNode().layouts(), Runnable::run),
-            sampler, Runnable::run, 0);
+            sampler,
+            Runnable::run,
+            0);
     AnyKeyRouting routing = new FakeNode().routing();
     for (int i = 0; i < 10_000; i++) {
       List<byte[]> arguments =

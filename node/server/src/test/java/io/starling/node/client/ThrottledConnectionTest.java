@@ -1,5 +1,4 @@
 package io.starling.node.client;
-import io.starling.node.client.io.NettyLoop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +8,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.io.NettyLoop;
 import io.starling.node.client.keys.AnyKeyRouting;
 import io.starling.node.client.keys.WholeKeyspace;
 import io.starling.node.client.limits.ArgumentMemory;
@@ -18,16 +18,13 @@ import io.starling.node.client.limits.Credentials;
 import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.TurnBudget;
 import io.starling.node.client.server.ClientStatistics;
-import io.starling.node.client.server.ParameterTable;
 import io.starling.node.client.stats.CommandStatistics;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
-import io.starling.node.settings.ClusterPortSettings;
 import io.starling.node.transaction.RequestMemory;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -59,13 +56,22 @@ class ThrottledConnectionTest {
                 PortMode.PLAIN,
                 Map.of(),
                 new KeyAccess(node, node.across(), node, memory, node::isOutOfMemory, List.of()),
-keys,
+                keys,
                 new WholeKeyspace(
                     node.spanning(), node.layouts(), keys, new Random(7), memory.largeRequests())),
             () -> settings,
-            new ClientStatistics(node::keyEvents, metrics, new CommandStatistics()), directory, memory, Runnable::run,() -> nowNanos);
-    ClientLoop loop = new ClientLoop(new NettyLoop(channel.eventLoop()), metrics.of(channel.eventLoop()), LocalLoop.NONE, new TurnBudget(laterTurns::add));
-channel.pipeline().addLast(new ClientHandler(port, loop));
+            new ClientStatistics(node::keyEvents, metrics, new CommandStatistics()),
+            directory,
+            memory,
+            Runnable::run,
+            () -> nowNanos);
+    ClientLoop loop =
+        new ClientLoop(
+            new NettyLoop(channel.eventLoop()),
+            metrics.of(channel.eventLoop()),
+            LocalLoop.NONE,
+            new TurnBudget(laterTurns::add));
+    channel.pipeline().addLast(new ClientHandler(port, loop));
     channel.pipeline().fireChannelActive();
   }
 

@@ -53,7 +53,8 @@ class SpanningReadTest {
               Levels.DEFAULT),
           new ConnectionOrder(this::route, cluster.layouts(), Runnable::run),
           new ChainSampler(),
-          later::add, 0);
+          later::add,
+          0);
 
   @BeforeEach
   void outlastTheStartOfThePrimaries() {

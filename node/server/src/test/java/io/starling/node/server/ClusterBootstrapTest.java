@@ -20,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import redis.clients.jedis.Jedis;
 
 /** Whole nodes with identical settings. */
 @Timeout(120)
+@Tag("long")
 class ClusterBootstrapTest {
   private final List<Integer> peerPorts = Stream.generate(RealNode::freePort).limit(3).toList();
   private final List<Integer> adminPorts = Stream.generate(RealNode::freePort).limit(3).toList();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.ClientSetInfoConfig;
@@ -27,6 +28,7 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
 import redis.clients.jedis.exceptions.JedisRedirectionException;
 
 /** A segment moves to a new node while it is read on both ports: each read sees the last write. */
+@Tag("long")
 class RampOnNodesTest {
   /** With a lease so long that no role passes because four nodes share a process. */
   private static final Map<Setting, String> SLOWLY =

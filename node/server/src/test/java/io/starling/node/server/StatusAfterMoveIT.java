@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The status agrees with the routing of clients while a segment moves back and forth. */
+@Tag("long")
 class StatusAfterMoveIT {
   private static final Map<Setting, String> SETTINGS =
       Map.of(Setting.SEGMENTS, "1", Setting.WARM_UP, "0s", Setting.RAMP, "0s");

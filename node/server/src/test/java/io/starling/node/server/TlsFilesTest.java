@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator reads of files that TLS cannot use. */
+@Tag("long")
 final class TlsFilesTest {
   private final Instant soon = Instant.now().plus(Duration.ofDays(1));
   private final Instant later = soon.plus(Duration.ofDays(3650));

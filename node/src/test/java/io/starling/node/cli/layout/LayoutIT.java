@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import redis.clients.jedis.params.XReadParams;
 import redis.clients.jedis.resps.ScanResult;
 
 /** Changes the layout of three real nodes through the command line, while clients work. */
+@Tag("long")
 class LayoutIT {
   private static final int KEYS = 3_000;
   private static final String COUNT = "return redis.call('incr', ARGV[1])";

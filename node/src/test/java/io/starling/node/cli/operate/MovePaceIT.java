@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** An operator's view and control of the pace, on whole nodes. */
+@Tag("long")
 class MovePaceIT {
   @Test
   void aRepairIsHeldToTheCeilingAndReportedLateUntilThatIsRaised(@TempDir Path data)

@@ -103,6 +103,15 @@ final class LoopRun extends TransactionRun {
     }
   }
 
+  @Override
+  void sendChanges(Evaluated evaluated) {
+    if (transaction().atomic() || evaluated.changes().size() < reads().segments().size()) {
+      super.sendChanges(evaluated);
+    } else {
+      new SeparateCommits(loop, this, evaluated).run();
+    }
+  }
+
   private boolean tookTooManyRounds() {
     TurnLimits limits = loop.services().turnLimits();
     return ++rounds >= limits.rounds() || workUnits > limits.workUnits();

@@ -60,7 +60,12 @@ abstract class TransactionRun extends LockingRun implements TwoPhaseCommit.Liste
 
   final void commit(Evaluated evaluated) {
     result = evaluated;
-    new TwoPhaseCommit(this, sender(), reads(), result.changes(), command.is(CommandFlag.DENYOOM))
+    sendChanges(evaluated);
+  }
+
+  void sendChanges(Evaluated evaluated) {
+    new TwoPhaseCommit(
+            this, sender(), reads(), evaluated.changes(), command.is(CommandFlag.DENYOOM))
         .run(this);
   }
 

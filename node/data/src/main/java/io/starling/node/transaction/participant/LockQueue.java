@@ -193,10 +193,13 @@ public final class LockQueue {
         line.forEach(this::remove);
         line.forEach(wait -> wait.receive(LargeLock.REPLY));
       } else if (nowNanos - late.arrivedNanos() > WAIT_MAX.toNanos()) {
-        remove(late);
+        // The writes behind a lost one are for their dispatcher to refuse.
+        List<LockWait> line = late.request().mayWrite() ? lineFrom(late) : List.of(late);
+        line.forEach(this::remove);
         late.receive(
             Reply.failure(
                 ErrorCode.TRYAGAIN, "timed out waiting for a key that a transaction has locked"));
+        line.stream().filter(wait -> !wait.equals(late)).forEach(LockWait::notServed);
       }
     }
   }

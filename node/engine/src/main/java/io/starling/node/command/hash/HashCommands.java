@@ -27,6 +27,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
 import io.starling.node.command.Row;
 import io.starling.node.command.argument.Deadlines.Form;
+import io.starling.node.command.spec.WriteKind;
 import java.util.List;
 
 /** The rows of the command table for hashes. */
@@ -50,6 +51,7 @@ public final class HashCommands {
           row("hdel", -3, EDIT_FAST, key(TRIM), HashWrites::hdel)
               .since("2.0.0", "Deletes fields.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <field> ..."),
           row("hincrby", 4, GROW_FAST, key(READ_AND_UPDATE), HashWrites::hincrby)
               .since("2.0.0", "Adds an integer to a field.")
@@ -128,6 +130,7 @@ public final class HashCommands {
           row("hgetdel", -5, EDIT_FAST, key(TAKE), HashWrites::hgetdel)
               .since("8.0.0", "Returns the values of fields and deletes them.")
               .reply(ELEMENT_PER_ARGUMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> " + FIELDS));
 
   private HashCommands() {}

@@ -47,6 +47,7 @@ import io.starling.node.command.Misrouted;
 import io.starling.node.command.Row;
 import io.starling.node.command.spec.HitRule;
 import io.starling.node.command.spec.Tip;
+import io.starling.node.command.spec.WriteKind;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -63,6 +64,7 @@ public final class KeyspaceCommands {
           row("del", -2, EDIT_SLOW, allKeys(REMOVE), Keyspace::del)
               .since("1.0.0", "Deletes keys.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .shortcut(Keyspace::delOne)
               .split(Split.SUM)
               .acl(KEYSPACE)
@@ -71,6 +73,7 @@ public final class KeyspaceCommands {
           row("unlink", -2, EDIT_FAST, allKeys(REMOVE), Keyspace::del)
               .since("4.0.0", "Deletes keys; same as DEL.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .shortcut(Keyspace::delOne)
               .split(Split.SUM)
               .acl(KEYSPACE)
@@ -161,16 +164,19 @@ public final class KeyspaceCommands {
           row("rename", 3, EDIT_SLOW, twoKeys(TAKE, OVERWRITE), Transfers::rename)
               .since("1.0.0", "Gives a value another key.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .acl(KEYSPACE)
               .syntax("<key> <newkey:key>"),
           row("renamenx", 3, EDIT_FAST, twoKeys(TAKE, CREATE), Transfers::renamenx)
               .since("1.0.0", "Gives a value another key, unless that exists.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .acl(KEYSPACE)
               .syntax("<key> <newkey:key>"),
           row("move", 3, EDIT_FAST, key(READ_AND_UPDATE), Transfers::move)
               .since("1.0.0", "Moves a key to another database.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .acl(KEYSPACE)
               .onClusterPort(arguments -> "MOVE is not allowed in cluster mode")
               .syntax("<key> <db:int>"),

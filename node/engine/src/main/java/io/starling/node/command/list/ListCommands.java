@@ -66,14 +66,17 @@ public final class ListCommands {
           row("lpop", -2, EDIT_FAST, key(TAKE), ListEnd.LEFT::pop)
               .since("1.0.0", "Takes elements from the head.")
               .reply(COUNT_ARGUMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> [<count:int>]"),
           row("rpop", -2, EDIT_FAST, key(TAKE), ListEnd.RIGHT::pop)
               .since("1.0.0", "Takes elements from the tail.")
               .reply(COUNT_ARGUMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> [<count:int>]"),
           row("lmpop", -4, EDIT_SLOW, countedKeys(1, TAKE), ListPops::lmpop)
               .since("7.0.0", "Takes elements from the first list that has any.")
               .reply(COUNT_OR_ONE, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<numkeys:int> <key> ... (LEFT|RIGHT) [COUNT <count:int>]"),
           row("lmove", 5, GROW_SLOW, twoKeys(TAKE, INSERT), ListPops::lmove)
               .since("6.2.0", "Moves an element between the ends of two lists.")
@@ -88,16 +91,19 @@ public final class ListCommands {
           row("blpop", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ListPops::blpop)
               .since("2.0.0", "LPOP that waits for an element.")
               .reply(ONE_ELEMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .blocks(BlockingForm.POP)
               .syntax("<key> ... <timeout:float>"),
           row("brpop", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ListPops::brpop)
               .since("2.0.0", "RPOP that waits for an element.")
               .reply(ONE_ELEMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .blocks(BlockingForm.POP)
               .syntax("<key> ... <timeout:float>"),
           row("blmpop", -5, flags(WRITE, BLOCKING), countedKeys(2, TAKE), ListPops::blmpop)
               .since("7.0.0", "LMPOP that waits for an element.")
               .reply(COUNT_OR_ONE, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .blocks(BlockingForm.COUNTED_POP)
               .syntax("<timeout:float> <numkeys:int> <key> ... (LEFT|RIGHT) [COUNT <count:int>]"),
           row("blmove", 6, BLOCKING_MOVE, twoKeys(TAKE, INSERT), ListPops::blmove)
@@ -125,10 +131,12 @@ public final class ListCommands {
           row("lrem", 4, EDIT_SLOW, key(TRIM), ListEdits::lrem)
               .since("1.0.0", "Removes elements by value.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <count:int> <element>"),
           row("ltrim", 4, EDIT_SLOW, key(TRIM), ListEdits::ltrim)
               .since("1.0.0", "Keeps only a range.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <start:int> <stop:int>"),
           row("llen", 2, READ_FAST, key(INSPECT), ListReads::llen)
               .since("1.0.0", "Counts the elements.")

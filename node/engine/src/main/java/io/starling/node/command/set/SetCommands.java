@@ -29,6 +29,7 @@ import static io.starling.node.command.spec.Tip.OUTPUT_VARIES;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandGroup;
+import io.starling.node.command.spec.WriteKind;
 import java.util.List;
 
 /** The rows of the command table for sets. */
@@ -38,18 +39,22 @@ public final class SetCommands {
           row("sadd", -3, GROW_FAST, key(INSERT), SetMembers::sadd)
               .since("1.0.0", "Adds members.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.SET_ADD)
               .syntax("<key> <member> ..."),
           row("srem", -3, EDIT_FAST, key(TRIM), SetMembers::srem)
               .since("1.0.0", "Removes members.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <member> ..."),
           row("smove", 4, EDIT_FAST, twoKeys(TAKE, INSERT), SetMembers::smove)
               .since("1.0.0", "Moves a member to another set.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.SET_ADD)
               .syntax("<source:key> <destination:key> <member>"),
           row("spop", -2, EDIT_FAST, key(TAKE), SetMembers::spop)
               .since("1.0.0", "Removes and returns random members.")
               .reply(COUNT_ARGUMENT, OUTPUT_VARIES)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> [<count:int>]"),
           row("scard", 2, READ_FAST, key(INSPECT), SetMembers::scard)
               .since("1.0.0", "Counts the members.")

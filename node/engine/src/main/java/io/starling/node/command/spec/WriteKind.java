@@ -1,9 +1,9 @@
 package io.starling.node.command.spec;
 
 /**
- * Whether a write hands work to another client, which may act on it at once. In a pipeline, such a
- * write waits for the earlier writes of other kinds, which may prepare the work; see {@code
- * ConnectionOrder}.
+ * Whether another client may act on a write at once, because it hands over work, indexes it or
+ * releases it. In a pipeline, such a write waits for the earlier writes of other kinds, which may
+ * prepare the work; see {@code ConnectionOrder}.
  */
 public enum WriteKind {
   /** It hands nothing over. */
@@ -11,5 +11,11 @@ public enum WriteKind {
   PUSH,
   STREAM_ADD,
   SORTED_SET_ADD,
-  PUBLICATION
+  PUBLICATION,
+  SET_ADD,
+
+  /**
+   * It deletes keys, or removes or acknowledges elements. Each such command is a kind of its own.
+   */
+  RELEASE
 }

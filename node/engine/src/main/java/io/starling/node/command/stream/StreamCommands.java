@@ -51,18 +51,22 @@ public final class StreamCommands {
           row("xtrim", -4, EDIT_SLOW, key(TRIM), StreamWrites::xtrim)
               .since("5.0.0", "Removes the oldest entries.")
               .reply(SMALL, OUTPUT_VARIES)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> (MAXLEN|MINID) [=|~] <threshold> [LIMIT <count:int>]"),
           row("xdel", -3, EDIT_FAST, key(TRIM), StreamWrites::xdel)
               .since("5.0.0", "Removes entries by ID.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <id> ..."),
           row("xdelex", -5, EDIT_FAST, key(TRIM), ReferenceRule::xdelex)
               .since("8.2.0", "Removes entries with regard to the consumer groups.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> [KEEPREF|DELREF|ACKED] IDS <numids:int> <id> ..."),
           row("xackdel", -6, EDIT_FAST, key(TRIM), ReferenceRule::xackdel)
               .since("8.2.0", "Acknowledges pending entries and removes them.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <group> [KEEPREF|DELREF|ACKED] IDS <numids:int> <id> ..."),
           row("xsetid", -3, GROW_FAST, key(UPDATE), StreamWrites::xsetid)
               .since("5.0.0", "Sets the last generated ID and the counters.")
@@ -98,6 +102,7 @@ public final class StreamCommands {
           row("xack", -4, EDIT_FAST, key(UPDATE), PendingCommands::xack)
               .since("5.0.0", "Acknowledges pending entries.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <group> <id> ..."),
           row("xpending", -3, READ_SLOW, key(READ), PendingCommands::xpending)
               .since("5.0.0", "Counts or lists a group's pending entries.")

@@ -36,6 +36,7 @@ import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.spec.HitRule;
 import io.starling.node.command.spec.KeyUsage;
 import io.starling.node.command.spec.Keys;
+import io.starling.node.command.spec.WriteKind;
 import java.util.List;
 
 /** The rows of the command table for strings. */
@@ -70,6 +71,7 @@ public final class StringCommands {
           row("getdel", 2, EDIT_FAST, key(TAKE), StringWrites::getdel)
               .since("6.2.0", "Returns a value and deletes its key.")
               .reply(WHOLE_STRING, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .hits(HitRule.VALUE)
               .traits(LEVEL_ONE)
               .syntax("<key>"),
@@ -108,6 +110,7 @@ public final class StringCommands {
           row("delifeq", 3, EDIT_FAST, key(KeyUsage.REMOVE), StringWrites::delifeq)
               .since("9.0.0", "Deletes a key if it has this value.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <value>"),
           row("setnx", 3, GROW_FAST, key(CREATE), StringWrites::setnx)
               .since("1.0.0", "Sets a value if the key does not exist.")

@@ -21,6 +21,7 @@ import io.starling.node.command.set.SetCommands;
 import io.starling.node.command.sort.SortCommands;
 import io.starling.node.command.spec.Trait;
 import io.starling.node.command.stream.StreamCommands;
+import io.starling.node.command.string.MsetRest;
 import io.starling.node.command.string.StringCommands;
 import io.starling.node.command.transaction.CheckedReads;
 import io.starling.node.command.transaction.TransactionCommands;
@@ -68,6 +69,7 @@ public final class CommandTable {
       Stream.of(
               KeyspaceCommands.INTERNAL,
               SnapshotCommands.INTERNAL,
+              MsetRest.INTERNAL,
               CheckedReads.internal(FOR_CLIENTS),
               new BlockingAttempts(NestedCommands.EVALUATOR).internal(),
               new TransactionCommands(NestedCommands.EVALUATOR).internal())

@@ -60,6 +60,7 @@ public final class SortedSetCommands {
           row("zrem", -3, EDIT_FAST, key(TRIM), MemberCommands::zrem)
               .since("1.2.0", "Removes members.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <member> ..."),
           row("zcard", 2, READ_FAST, key(INSPECT), MemberCommands::zcard)
               .since("1.2.0", "Counts the members.")
@@ -137,40 +138,49 @@ public final class SortedSetCommands {
           row("zremrangebyrank", 4, EDIT_SLOW, key(TRIM), RangeKind.RANK::remove)
               .since("2.0.0", "Removes the members between two ranks.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <start:int> <stop:int>"),
           row("zremrangebyscore", 4, EDIT_SLOW, key(TRIM), RangeKind.SCORE::remove)
               .since("1.2.0", "Removes the members between two scores.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <min:float> <max:float>"),
           row("zremrangebylex", 4, EDIT_SLOW, key(TRIM), RangeKind.LEX::remove)
               .since("2.8.9", "Removes the members between two strings.")
               .reply(SMALL, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> <min> <max>"),
           row("zpopmin", -2, EDIT_FAST, key(TAKE), ScoreEnd.MIN::pop)
               .since("5.0.0", "Takes the members with the lowest scores.")
               .reply(COUNT_ARGUMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> [<count:int>]"),
           row("zpopmax", -2, EDIT_FAST, key(TAKE), ScoreEnd.MAX::pop)
               .since("5.0.0", "Takes the members with the highest scores.")
               .reply(COUNT_ARGUMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<key> [<count:int>]"),
           row("zmpop", -4, EDIT_SLOW, countedKeys(1, TAKE), ScoreEnd::zmpop)
               .since("7.0.0", "Takes members from the first sorted set that has any.")
               .reply(COUNT_OR_ONE, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .syntax("<numkeys:int> <key> ... (MIN|MAX) [COUNT <count:int>]"),
           row("bzpopmin", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ScoreEnd.MIN::blockingPop)
               .since("5.0.0", "Takes the member with the lowest score, or waits for one.")
               .reply(ONE_ELEMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .blocks(BlockingForm.POP)
               .syntax("<key> ... <timeout:float>"),
           row("bzpopmax", -3, BLOCKING_POP, keyRange(1, -2, 1, TAKE), ScoreEnd.MAX::blockingPop)
               .since("5.0.0", "Takes the member with the highest score, or waits for one.")
               .reply(ONE_ELEMENT, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .blocks(BlockingForm.POP)
               .syntax("<key> ... <timeout:float>"),
           row("bzmpop", -5, flags(WRITE, BLOCKING), countedKeys(2, TAKE), ScoreEnd::bzmpop)
               .since("7.0.0", "Takes members from the first sorted set that has any, or waits.")
               .reply(COUNT_OR_ONE, NO_TIPS)
+              .writeKind(WriteKind.RELEASE)
               .blocks(BlockingForm.COUNTED_POP)
               .syntax("<timeout:float> <numkeys:int> <key> ... (MIN|MAX) [COUNT <count:int>]"),
           row("zunion", -3, READ_SLOW, countedKeys(1, READ), SortedSetOperation.UNION::read)

@@ -1,10 +1,9 @@
 package io.starling.node.client.acl;
-import io.starling.node.client.io.TaskLoop;
 
-import io.netty.channel.EventLoop;
 import io.starling.node.acl.AclUser;
 import io.starling.node.acl.AclUsers;
 import io.starling.node.client.connection.Connection;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.pubsub.Subscriber;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.pubsub.SubscriptionKind;

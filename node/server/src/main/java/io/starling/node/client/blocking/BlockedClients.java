@@ -1,10 +1,5 @@
 package io.starling.node.client.blocking;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.TreeMap;
-import java.time.Duration;
-import io.starling.node.client.io.TaskLoop;
 
-import io.netty.channel.EventLoop;
 import io.starling.node.acl.AclUsers;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.Arguments;
@@ -13,6 +8,7 @@ import io.starling.node.client.connection.ConnectionCommand;
 import io.starling.node.client.connection.ConnectionExtension;
 import io.starling.node.client.connection.CrossSegment;
 import io.starling.node.client.connection.PortMode;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
@@ -29,17 +25,15 @@ import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.SegmentLayout;
+import java.time.Duration;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -115,8 +109,7 @@ public final class BlockedClients implements ConnectionExtension {
       reply.receive(refusal);
     } else {
       // The reply to an earlier push waits until older waiters have had their turn.
-      connection.holdUntilAnswered();
-      connection.whenAllBeforeAreAnswered(() -> start(connection, call, reply));
+      connection.runAfterAllBefore(call.command(), reply, () -> start(connection, call, reply));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.starling.node.client.blocking;
-import io.starling.node.client.io.TaskLoop;
 
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.CrossSegment;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.command.blocking.AttemptId;
 import io.starling.node.command.blocking.BlockedCommand;
 import io.starling.node.command.blocking.BlockingCall;
@@ -11,8 +11,6 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -139,10 +137,7 @@ final class ClientWait implements BlockedCommand.Driver {
   @Override
   public void setTimer(long elapsedNanos) {
     cancelTimer();
-    timer =
-        connection
-            .loop()
-            .schedule(command::advance, elapsedNanos - elapsedNanos());
+    timer = connection.loop().schedule(command::advance, elapsedNanos - elapsedNanos());
   }
 
   private void cancelTimer() {

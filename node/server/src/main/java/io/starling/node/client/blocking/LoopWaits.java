@@ -1,8 +1,7 @@
 package io.starling.node.client.blocking;
-import io.starling.node.client.io.TaskLoop;
 
-import io.netty.channel.EventLoop;
 import io.starling.node.client.cluster.ClusterView;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.command.ClientContext;
 import io.starling.node.command.blocking.LocalWaits;
 import io.starling.node.command.observe.WaiterId;
@@ -12,8 +11,6 @@ import io.starling.node.routing.Levels;
 import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** Drives the {@link LocalWaits} of one event loop. */
@@ -32,11 +29,7 @@ final class LoopWaits implements LocalWaits.Host {
   private volatile boolean active;
 
   LoopWaits(
-      TaskLoop loop,
-      long firstNumber,
-      SegmentRouter router,
-      ClusterView cluster,
-      NodeLevel level) {
+      TaskLoop loop, long firstNumber, SegmentRouter router, ClusterView cluster, NodeLevel level) {
     this.loop = loop;
     this.nextNumber = firstNumber;
     this.router = router;
@@ -45,10 +38,10 @@ final class LoopWaits implements LocalWaits.Host {
   }
 
   boolean runsIn(TaskLoop other) {
-return loop.equals(other);
-}
+    return loop.equals(other);
+  }
 
-LocalWaits waits() {
+  LocalWaits waits() {
     return waits;
   }
 

@@ -1,9 +1,8 @@
 package io.starling.node.client.connection;
-import io.starling.node.client.io.TaskLoop;
 
-import io.netty.channel.EventLoop;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.limits.ConnectionClock;
 import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.TurnBudget;
@@ -11,7 +10,9 @@ import io.starling.node.client.reply.ReplyMode;
 import io.starling.node.client.server.ClientStatistics;
 import io.starling.node.command.Access;
 import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.net.SocketAddress;
 import java.time.Duration;
@@ -46,6 +47,32 @@ public interface Connection {
 
   /** Runs this when all earlier requests are answered. Call {@link #holdUntilAnswered} first. */
   void whenAllBeforeAreAnswered(Runnable task);
+
+  /**
+   * Holds the request being dispatched, and starts its write when all earlier ones are answered.
+   * After a {@linkplain FailedWrites lost write} it is refused instead.
+   */
+  default void writeAfterAllBefore(ReplyReceiver reply, Runnable write) {
+    holdUntilAnswered();
+    whenAllBeforeAreAnswered(
+        () -> {
+          if (session().router().losses().any()) {
+            reply.receive(FailedWrites.REFUSAL);
+          } else {
+            write.run();
+          }
+        });
+  }
+
+  /** The same if the command may write; a read runs in any case. */
+  default void runAfterAllBefore(@Nullable Command command, ReplyReceiver reply, Runnable task) {
+    if (command != null && command.is(CommandFlag.READONLY)) {
+      holdUntilAnswered();
+      whenAllBeforeAreAnswered(task);
+    } else {
+      writeAfterAllBefore(reply, task);
+    }
+  }
 
   /** The CROSSSLOT or MOVED error for an undivided request on these keys; null if there is none. */
   @Nullable Reply misrouting(List<byte[]> keys, Access access);

@@ -1,8 +1,8 @@
 package io.starling.node.client.connection;
-import java.util.Collections;
 
 import io.starling.node.command.Command;
 import io.starling.node.command.reply.Reply;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -13,6 +13,7 @@ import io.starling.node.command.spec.Keys;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.level.NodeLevel;
 import io.starling.node.resp.RequestLimits;
+import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.transaction.Transaction;
 import io.starling.node.transaction.TransactionRunner;
@@ -80,13 +81,21 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
       SortedMap<Integer, String> watches,
       ReplyReceiver reply) {
     Session session = connection.session();
-    Transaction transaction =
-        new Transaction(arguments, session.context(), session.levels().write(), watches);
-    connection.holdUntilAnswered();
+    run(
+        connection,
+        new Transaction(arguments, session.context(), session.levels().write(), watches),
+        reply);
+  }
+
+  private void run(Connection connection, Transaction transaction, ReplyReceiver reply) {
+    Session session = connection.session();
+    List<byte[]> arguments = transaction.arguments();
     if (isLarge(connection, arguments)) {
       boolean unused = reply.stepAside();
     }
-    connection.whenAllBeforeAreAnswered(
+    connection.runAfterAllBefore(
+        CommandTable.forSegment(arguments),
+        reply,
         () ->
             runner.run(
                 transaction,
@@ -96,6 +105,26 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
                   session.router().catchUp();
                   reply.receive(answer);
                 }));
+  }
+
+  /** Whether a command is an MSET across segments that must lock its keys. */
+  public boolean isolates(Connection connection, Command command, List<byte[]> arguments) {
+    return command.scope() instanceof ExecutionScope.BySegment scope
+        && scope.split() == ExecutionScope.Split.ALL_OK
+        && connection.settings().isolatesMset()
+        && connection.session().ordering() == Ordering.DEFAULT
+        && arguments.size() % 2 == 1
+        && Limits.refusal(arguments) == null
+        && isNeeded(connection, command.keys().keysOf(arguments));
+  }
+
+  /** Runs such a command. */
+  public void runIsolated(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
+    Session session = connection.session();
+    run(
+        connection,
+        new Transaction(arguments, session.context(), session.levels().write()).isolatedOnly(),
+        reply);
   }
 
   /** Like {@link Connection#route}, for keys in any segments. */

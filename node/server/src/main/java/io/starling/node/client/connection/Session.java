@@ -77,8 +77,9 @@ public final class Session implements Caller {
       ConnectionSettings settings,
       ConnectionOrder router,
       ChainSampler sampler,
-      Executor later, long nowNanos) {
-this.scanState = new ScanState(nowNanos);
+      Executor later,
+      long nowNanos) {
+    this.scanState = new ScanState(nowNanos);
     this.later = later;
     this.connection = connection;
     this.chains = sampler.connect();
@@ -87,6 +88,7 @@ this.scanState = new ScanState(nowNanos);
     this.levels = levelsAtFirst;
     this.orderingAtFirst = settings.ordering();
     this.ordering = orderingAtFirst;
+    router.setOrdering(ordering);
     this.authenticated = !settings.credentials().required();
     this.layout = router.layout();
     setContext(context);
@@ -103,7 +105,7 @@ this.scanState = new ScanState(nowNanos);
     version = RespVersion.RESP2;
     multiRefused = false;
     levels = levelsAtFirst;
-    ordering = orderingAtFirst;
+    setOrdering(orderingAtFirst);
     setContext(ClientContext.DEFAULT);
     readsFromMembers = false;
     asking = false;
@@ -173,6 +175,7 @@ this.scanState = new ScanState(nowNanos);
 
   public void setOrdering(Ordering wanted) {
     ordering = wanted;
+    router.setOrdering(wanted);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package io.starling.node.client.export;
-import io.netty.util.concurrent.ImmediateEventExecutor;
 
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
 import io.starling.node.client.connection.Connection;
 import java.io.IOException;

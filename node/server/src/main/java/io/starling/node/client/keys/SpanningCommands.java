@@ -6,6 +6,7 @@ import io.starling.node.command.ExecutionScope.Split;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.reply.Reply;
 import io.starling.node.level.NodeLevel;
+import io.starling.node.routing.FailedWrites;
 import io.starling.node.routing.Levels.ReadLevel;
 import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRouter;
@@ -30,7 +31,7 @@ public record SpanningCommands(
     boolean reads = command.is(CommandFlag.READONLY);
     boolean mayBeStale = reads && caller.levels().read() == ReadLevel.ONE;
     if (caller.ordering() == Ordering.STRICT && level.hasDataTypes() && !mayBeStale) {
-      runAtomically(arguments, caller, reply);
+      runAtomically(arguments, reads, caller, reply);
     } else if (reads && level.current() >= FeatureLevel.ELASTIC) {
       new SpanningRead(this, command, split, arguments, caller, reply).start();
     } else {
@@ -53,10 +54,12 @@ public record SpanningCommands(
   }
 
   /** A strict connection has no other command running. */
-  private void runAtomically(List<byte[]> arguments, Caller caller, ReplyReceiver reply) {
-    Reply tooLarge = Limits.refusal(arguments);
-    if (tooLarge != null) {
-      reply.receive(tooLarge);
+  private void runAtomically(
+      List<byte[]> arguments, boolean reads, Caller caller, ReplyReceiver reply) {
+    Reply refusal =
+        !reads && caller.router().losses().any() ? FailedWrites.REFUSAL : Limits.refusal(arguments);
+    if (refusal != null) {
+      reply.receive(refusal);
       return;
     }
     transactions.run(
@@ -64,6 +67,9 @@ public record SpanningCommands(
         (answer, segments) -> {
           segments.forEach(caller::accesses);
           caller.router().catchUp();
+          if (!reads) {
+            caller.router().noteAwaitedWrite(answer);
+          }
           reply.receive(answer);
         });
   }

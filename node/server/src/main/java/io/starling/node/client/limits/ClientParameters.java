@@ -48,6 +48,13 @@ public final class ClientParameters {
             Ordering::named,
             "argument must be 'default' or 'strict'",
             chosen -> settings.updateAndGet(now -> now.withOrdering(chosen))));
+    rows.add(
+        Parameter.changeable(
+            Setting.ISOLATE_MSET.settingName(),
+            () -> settings.get().isolatesMset() ? "yes" : "no",
+            ClientParameters::yesOrNo,
+            NOT_YES_OR_NO,
+            on -> settings.updateAndGet(now -> now.withIsolatedMset(on))));
     return rows;
   }
 

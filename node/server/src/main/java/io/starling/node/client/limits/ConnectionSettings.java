@@ -15,6 +15,7 @@ import io.starling.storage.entry.Entry;
  * @param protectedMode without a password only clients of this machine are served
  * @param levels of connections that ask for nothing else
  * @param ordering likewise
+ * @param isolatesMset whether an MSET across segments locks its keys
  */
 public record ConnectionSettings(
     ClientLimits limits,
@@ -23,6 +24,7 @@ public record ConnectionSettings(
     boolean protectedMode,
     Levels levels,
     Ordering ordering,
+    boolean isolatesMset,
     LatencySettings latency) {
   /** Without large requests, and of a command that no segment evaluates. */
   public static final int ARGUMENT_COUNT_MAX = 1024 * 1024;
@@ -40,6 +42,7 @@ public record ConnectionSettings(
         protectedMode,
         levels,
         Ordering.DEFAULT,
+        /* isolatesMset= */ false,
         LatencySettings.DEFAULT);
   }
 
@@ -67,21 +70,26 @@ public record ConnectionSettings(
         countMax > ARGUMENT_COUNT_MAX ? LARGE_REQUEST_BYTES_MAX : changed.queryBufferBytes();
     RequestLimits requested = RequestLimits.authenticated(countMax, lengthMax, bytesMax);
     return new ConnectionSettings(
-        changed, requested, credentials, protectedMode, levels, ordering, latency);
+        changed, requested, credentials, protectedMode, levels, ordering, isolatesMset, latency);
   }
 
   ConnectionSettings withProtectedMode(boolean changed) {
     return new ConnectionSettings(
-        limits, requests, credentials, changed, levels, ordering, latency);
+        limits, requests, credentials, changed, levels, ordering, isolatesMset, latency);
   }
 
   public ConnectionSettings withLatency(LatencySettings changed) {
     return new ConnectionSettings(
-        limits, requests, credentials, protectedMode, levels, ordering, changed);
+        limits, requests, credentials, protectedMode, levels, ordering, isolatesMset, changed);
   }
 
   public ConnectionSettings withOrdering(Ordering changed) {
     return new ConnectionSettings(
-        limits, requests, credentials, protectedMode, levels, changed, latency);
+        limits, requests, credentials, protectedMode, levels, changed, isolatesMset, latency);
+  }
+
+  public ConnectionSettings withIsolatedMset(boolean changed) {
+    return new ConnectionSettings(
+        limits, requests, credentials, protectedMode, levels, ordering, changed, latency);
   }
 }

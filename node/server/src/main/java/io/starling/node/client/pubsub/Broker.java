@@ -1,15 +1,6 @@
 package io.starling.node.client.pubsub;
-import java.util.function.Supplier;
-import java.util.function.BiConsumer;
-import java.time.Duration;
-import io.starling.node.client.io.TaskLoop;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.starling.gossip.membership.Member;
-import io.starling.gossip.membership.Membership;
-import io.starling.gossip.transport.PeerListener;
-import io.starling.gossip.transport.PeerTransport;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.command.Effect;
 import io.starling.node.command.Effect.Publication;
 import io.starling.node.command.EventClass;
@@ -22,21 +13,18 @@ import io.starling.node.pubsub.PubSubMessage;
 import io.starling.node.pubsub.SubscriberCounts;
 import io.starling.node.pubsub.SubscriptionKind;
 import io.starling.node.pubsub.Subscriptions;
-import io.starling.node.wire.PeerKind;
-import io.starling.node.wire.PubSubCodec;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Drives the node's {@link PubSub}. Any thread: one lock orders publications and subscriptions.
@@ -58,7 +46,8 @@ public final class Broker implements EffectPublisher {
    * @param sender may lose a message
    * @param loop sends the batches and runs the timer
    */
-  public Broker(BiConsumer<NodeId, PubSubMessage> sender, long incarnation, NodeLevel level, TaskLoop loop) {
+  public Broker(
+      BiConsumer<NodeId, PubSubMessage> sender, long incarnation, NodeLevel level, TaskLoop loop) {
     this.level = level;
     this.loop = loop;
     this.core = new PubSub(incarnation, sender::accept, loop.nanoTime());

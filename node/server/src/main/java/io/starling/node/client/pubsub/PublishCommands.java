@@ -12,6 +12,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * PUBLISH and SPUBLISH. A publication waits for the earlier commands of its connection, unless
@@ -22,7 +23,10 @@ record PublishCommands(Broker broker) implements ConnectionExtension {
 
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
-    return Map.of("publish", command(false), "spublish", command(true));
+    Map<String, ConnectionCommand> all = new TreeMap<>();
+    all.put("publish", command(false));
+    all.put("spublish", command(true));
+    return all;
   }
 
   private ConnectionCommand command(boolean sharded) {
@@ -30,11 +34,11 @@ record PublishCommands(Broker broker) implements ConnectionExtension {
       Publication publication = new Publication(arguments.get(1), arguments.get(2), sharded);
       if (publication.channel().length > Publication.CHANNEL_BYTES_MAX) {
         reply.receive(Arguments.error(Publication.CHANNEL_TOO_LONG));
-      } else if (connection.waitingCount() == inFlight(connection)) {
+      } else if (connection.waitingCount() == inFlight(connection)
+          && !connection.session().router().losses().any()) {
         publish(connection, publication, reply);
       } else {
-        connection.holdUntilAnswered();
-        connection.whenAllBeforeAreAnswered(() -> publish(connection, publication, reply));
+        connection.writeAfterAllBefore(reply, () -> publish(connection, publication, reply));
       }
     };
   }

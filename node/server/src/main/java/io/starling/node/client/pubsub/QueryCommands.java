@@ -43,17 +43,13 @@ record QueryCommands(Broker broker) implements ConnectionExtension {
   }
 
   Map<String, NodeQueries.Query> queries(PortMode mode) {
-    return Map.of(
-        "pubsub|channels",
-        channels(mode, SubscriptionKind.CHANNEL),
-        "pubsub|shardchannels",
-        channels(mode, SubscriptionKind.SHARD),
-        "pubsub|numsub",
-        subscribers(mode, SubscriptionKind.CHANNEL),
-        "pubsub|shardnumsub",
-        subscribers(mode, SubscriptionKind.SHARD),
-        "pubsub|numpat",
-        (arguments, reply) -> patterns(mode, reply));
+    Map<String, NodeQueries.Query> all = new TreeMap<>();
+    all.put("pubsub|channels", channels(mode, SubscriptionKind.CHANNEL));
+    all.put("pubsub|shardchannels", channels(mode, SubscriptionKind.SHARD));
+    all.put("pubsub|numsub", subscribers(mode, SubscriptionKind.CHANNEL));
+    all.put("pubsub|shardnumsub", subscribers(mode, SubscriptionKind.SHARD));
+    all.put("pubsub|numpat", (arguments, reply) -> patterns(mode, reply));
+    return all;
   }
 
   private NodeQueries.Query channels(PortMode mode, SubscriptionKind kind) {

@@ -1,5 +1,4 @@
 package io.starling.node.client.pubsub;
-import java.util.TreeMap;
 
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
@@ -17,9 +16,9 @@ import io.starling.node.pubsub.SubscriptionKind;
 import io.starling.node.pubsub.Subscriptions;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.HashSlot;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,9 @@ import io.starling.node.client.limits.ArgumentMemory.Reservation;
 import io.starling.node.client.limits.TransferQuota.Permit;
 import io.starling.node.client.stats.CommandRecorder;
 import io.starling.node.command.Command;
+import io.starling.node.command.CommandFlag;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.command.spec.Trait;
 import io.starling.node.resp.RequestDecoder;
 import io.starling.node.resp.RespVersion;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
@@ -133,6 +135,11 @@ public final class PendingReply extends Place implements ReplyReceiver {
   /** Names the command for the statistics. It counts as rejected unless {@link #accept} follows. */
   public void identify(Command known) {
     command = known;
+  }
+
+  boolean mayWrite() {
+    return command != null
+        && (command.is(CommandFlag.WRITE) || command.isWritingScript() || command.has(Trait.EXEC));
   }
 
   /** The command has passed the connection's checks. */

@@ -1,19 +1,14 @@
 package io.starling.node.client.reply;
-import java.util.function.Consumer;
-import io.starling.node.client.io.TaskLoop;
-import io.starling.node.client.io.ClientSocket;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.ChannelPromise;
+import io.starling.node.client.io.ClientSocket;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.limits.TransferQuota.Permit;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.resp.ReplyEncoder;
 import io.starling.node.transaction.RequestMemory;
-import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +33,7 @@ final class ReplyOutput {
   private static final int FREE_REPLIES = 2;
 
   private final ClientSocket socket;
-private final TaskLoop loop;
+  private final TaskLoop loop;
   private final RequestMemory memory;
   private final Runnable beforeOutput;
   private final Runnable onProgress;
@@ -71,11 +66,13 @@ private final TaskLoop loop;
    * @param onProgress makes the connection call {@link #flush} again
    */
   ReplyOutput(
-      ClientSocket socket, TaskLoop loop, RequestMemory memory,
+      ClientSocket socket,
+      TaskLoop loop,
+      RequestMemory memory,
       Runnable beforeOutput,
       Runnable onProgress) {
     this.socket = socket;
-this.loop = loop;
+    this.loop = loop;
     this.memory = memory;
     this.beforeOutput = beforeOutput;
     this.onProgress = onProgress;

@@ -1,9 +1,8 @@
 package io.starling.node.client.reply;
-import java.util.LinkedHashMap;
 
 import io.starling.node.client.limits.TransferQuota;
 import io.starling.node.client.limits.TransferQuota.Permit;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;

@@ -1,9 +1,8 @@
 package io.starling.node.client.reply;
-import io.starling.node.client.io.TaskLoop;
-import io.starling.node.client.io.ClientSocket;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
+import io.starling.node.client.io.ClientSocket;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.client.limits.ArgumentMemory;
 import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.RequestWindows;
@@ -115,7 +114,11 @@ public final class ReplyStream {
     this.window = window;
     this.output =
         new ReplyOutput(
-            socket, loop.tasks(), memory.largeRequests(), loop.beforeOutput(), () -> listener.onProgress(null));
+            socket,
+            loop.tasks(),
+            memory.largeRequests(),
+            loop.beforeOutput(),
+            () -> listener.onProgress(null));
     this.reservations = new ReplyReservations(memory.replies(), output::isWritable);
     this.listener = listener;
     this.bytesMax = bytesMax;

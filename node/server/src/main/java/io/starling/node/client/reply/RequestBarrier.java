@@ -1,18 +1,25 @@
 package io.starling.node.client.reply;
 
+import io.starling.node.command.reply.Reply;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a command from overtaking the others of its connection, and from being overtaken. */
 public final class RequestBarrier {
   private final ReplyStream replies;
+  private final Consumer<Reply> awaitedWrites;
   private @Nullable PendingReply heldFor;
   private @Nullable Runnable postponed;
   private @Nullable PendingReply latest;
   private long dispatched;
   private boolean holdAsked;
 
-  public RequestBarrier(ReplyStream replies) {
+  /**
+   * @param awaitedWrites takes the reply to each write that has closed the barrier
+   */
+  public RequestBarrier(ReplyStream replies, Consumer<Reply> awaitedWrites) {
+    this.awaitedWrites = awaitedWrites;
     this.replies = replies;
   }
 
@@ -43,8 +50,16 @@ public final class RequestBarrier {
 
   public void afterDispatch(PendingReply reply) {
     latest = reply.reply() == null ? reply : null;
-    if (holdAsked && reply.reply() == null) {
-      heldFor = reply;
+    if (holdAsked) {
+      heldFor = latest;
+      report(reply);
+    }
+  }
+
+  private void report(PendingReply held) {
+    Reply reply = held.reply();
+    if (reply instanceof Reply.Failure && held.mayWrite()) {
+      awaitedWrites.accept(reply);
     }
   }
 
@@ -84,6 +99,7 @@ public final class RequestBarrier {
     if (heldFor == answered) {
       heldFor = null;
       postponed = null;
+      report(answered);
     }
   }
 

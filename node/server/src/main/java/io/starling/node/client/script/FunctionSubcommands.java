@@ -12,6 +12,7 @@ import io.starling.node.script.FunctionRegistry.Policy;
 import io.starling.node.script.Scripting;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -20,24 +21,19 @@ import java.util.function.BooleanSupplier;
 record FunctionSubcommands(Scripting scripting, BooleanSupplier outOfMemory) {
   Map<String, ConnectionCommand> all(Executor loader) {
     FunctionReports reports = new FunctionReports(scripting.functions());
-    return Map.of(
-        "function|load",
-        Subcommands.updating(loader, this::load),
-        "function|restore",
-        Subcommands.updating(loader, this::restore),
+    Map<String, ConnectionCommand> all = new TreeMap<>();
+    all.put("function|load", Subcommands.updating(loader, this::load));
+    all.put("function|restore", Subcommands.updating(loader, this::restore));
+    all.put(
         "function|delete",
         Subcommands.updating(
-            loader, arguments -> scripting.functions().delete(Arguments.text(arguments.get(2)))),
-        "function|flush",
-        Subcommands.updating(loader, this::flush),
-        "function|list",
-        Subcommands.reading(reports::list),
-        "function|dump",
-        Subcommands.reading(arguments -> reports.dump()),
-        "function|stats",
-        Subcommands.reading(arguments -> reports.statistics()),
-        "function|kill",
-        Subcommands.KILL);
+            loader, arguments -> scripting.functions().delete(Arguments.text(arguments.get(2)))));
+    all.put("function|flush", Subcommands.updating(loader, this::flush));
+    all.put("function|list", Subcommands.reading(reports::list));
+    all.put("function|dump", Subcommands.reading(arguments -> reports.dump()));
+    all.put("function|stats", Subcommands.reading(arguments -> reports.statistics()));
+    all.put("function|kill", Subcommands.KILL);
+    return all;
   }
 
   private CompletableFuture<Reply> load(List<byte[]> arguments) {

@@ -22,9 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Adds the scripting commands to the client ports, and sends scripts to their segments. */
@@ -38,12 +35,13 @@ public final class ScriptExtension implements ConnectionExtension {
 
   private final Executor loader;
 
-/**
+  /**
    * @param outOfMemory whether this node is over its limit and evicts nothing
    * @param loader compiles scripts; each connection has at most one task in its queue
    */
-  public ScriptExtension(Scripting scripting, CrossSegment across, BooleanSupplier outOfMemory, Executor loader) {
-this.loader = loader;
+  public ScriptExtension(
+      Scripting scripting, CrossSegment across, BooleanSupplier outOfMemory, Executor loader) {
+    this.loader = loader;
     this.scripting = scripting;
     this.routing = new ScriptRouting(across, new ScriptLocality(scripting.scripts()));
     this.outOfMemory = outOfMemory;

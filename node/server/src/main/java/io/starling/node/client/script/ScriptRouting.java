@@ -144,6 +144,7 @@ final class ScriptRouting {
           if (lateHold.getAsBoolean()) {
             across.run(connection, arguments, reply);
           } else {
+            connection.session().router().noteAwaitedWrite(OVERTAKEN);
             reply.receive(OVERTAKEN);
           }
         });

@@ -8,23 +8,20 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.script.Scripting;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** The subcommands of SCRIPT. */
 record ScriptSubcommands(Scripting scripting) {
   Map<String, ConnectionCommand> all(Executor loader) {
-    return Map.of(
-        "script|load",
-        Subcommands.updating(loader, arguments -> load(arguments.get(2))),
-        "script|flush",
-        Subcommands.updating(loader, this::flush),
-        "script|exists",
-        Subcommands.reading(this::exists),
-        "script|debug",
-        Subcommands.reading(ScriptSubcommands::debug),
-        "script|kill",
-        Subcommands.KILL);
+    Map<String, ConnectionCommand> all = new TreeMap<>();
+    all.put("script|load", Subcommands.updating(loader, arguments -> load(arguments.get(2))));
+    all.put("script|flush", Subcommands.updating(loader, this::flush));
+    all.put("script|exists", Subcommands.reading(this::exists));
+    all.put("script|debug", Subcommands.reading(ScriptSubcommands::debug));
+    all.put("script|kill", Subcommands.KILL);
+    return all;
   }
 
   private CompletableFuture<Reply> load(byte[] source) {

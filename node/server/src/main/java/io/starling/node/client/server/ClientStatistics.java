@@ -1,5 +1,4 @@
 package io.starling.node.client.server;
-import java.util.function.Supplier;
 
 import io.starling.node.client.server.ServerFacts.KeyEvents;
 import io.starling.node.client.stats.CommandStatistics;
@@ -7,6 +6,7 @@ import io.starling.node.metrics.LoopMetrics;
 import io.starling.node.metrics.NodeMetrics;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 
 /**
  * Counts clients, and tells what they did since the start or the last {@link #reset}. Any thread.
@@ -22,8 +22,11 @@ public final class ClientStatistics {
   private volatile Counts atReset = Counts.NONE;
   private volatile KeyEvents keyEventsAtReset = new KeyEvents(0, 0, 0, 0, 0);
 
-  /** @param segmentEvents see {@link ServerFacts#keyEvents} */
-public ClientStatistics(Supplier<KeyEvents> segmentEvents, NodeMetrics metrics, CommandStatistics commands) {
+  /**
+   * @param segmentEvents see {@link ServerFacts#keyEvents}
+   */
+  public ClientStatistics(
+      Supplier<KeyEvents> segmentEvents, NodeMetrics metrics, CommandStatistics commands) {
     this.commands = commands;
     this.segmentEvents = segmentEvents;
     this.metrics = metrics;

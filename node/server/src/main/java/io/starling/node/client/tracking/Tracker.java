@@ -1,11 +1,9 @@
 package io.starling.node.client.tracking;
-import java.util.LinkedHashSet;
-import io.starling.node.client.io.TaskLoop;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.netty.util.concurrent.EventExecutor;
 import io.starling.gossip.transport.PeerTransport;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.command.keyspace.KeyspaceCommands;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.reply.Reply;
@@ -23,12 +21,10 @@ import io.starling.storage.entry.Key;
 import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,8 +60,7 @@ public final class Tracker implements NoticeReceiver {
   /**
    * @param loop runs the timer and sends the renewals
    */
-  public Tracker(
-      NodeId self, KnownLayout layouts, Supplier<SegmentRouter> router, TaskLoop loop) {
+  public Tracker(NodeId self, KnownLayout layouts, Supplier<SegmentRouter> router, TaskLoop loop) {
     this.renewal =
         List.of(KeyspaceCommands.SEGMENT_TRACK.getBytes(US_ASCII), self.toHex().getBytes(US_ASCII));
     this.layouts = layouts;

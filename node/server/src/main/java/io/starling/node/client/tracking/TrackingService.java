@@ -1,5 +1,4 @@
 package io.starling.node.client.tracking;
-import java.util.random.RandomGenerator;
 
 import static io.starling.node.client.connection.ConnectionCommand.answering;
 
@@ -19,11 +18,12 @@ import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.node.tracking.TrackingTable;
 import io.starling.storage.id.FeatureLevel;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
+import java.util.random.RandomGenerator;
 
 /**
  * What client-side caching adds to a node: commands, a CONFIG parameter, INFO fields and metrics.
@@ -34,15 +34,15 @@ public record TrackingService(Tracker tracker, NodeLevel level, RandomGenerator 
     implements ConnectionExtension {
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
-    return Map.of(
-        "client|tracking",
-        ConnectionCommand.inOrder(this::tracking),
-        "client|caching",
-        answering(TrackingService::caching),
+    Map<String, ConnectionCommand> all = new TreeMap<>();
+    all.put("client|tracking", ConnectionCommand.inOrder(this::tracking));
+    all.put("client|caching", answering(TrackingService::caching));
+    all.put(
         "client|getredir",
-        answering((connection, arguments) -> Reply.number(connection.session().trackingRedirect())),
-        "client|trackinginfo",
-        answering((connection, arguments) -> describe(connection)));
+        answering(
+            (connection, arguments) -> Reply.number(connection.session().trackingRedirect())));
+    all.put("client|trackinginfo", answering((connection, arguments) -> describe(connection)));
+    return all;
   }
 
   private void tracking(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {

@@ -1,11 +1,10 @@
 package io.starling.node.client.transaction;
-import io.starling.node.client.io.TaskLoop;
-import java.util.LinkedHashSet;
 
 import io.netty.util.AttributeKey;
 import io.starling.node.client.connection.Arguments;
 import io.starling.node.client.connection.Connection;
 import io.starling.node.client.connection.Session;
+import io.starling.node.client.io.TaskLoop;
 import io.starling.node.command.Misrouted;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.command.observe.DatabaseKey;
@@ -17,14 +16,12 @@ import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import io.starling.storage.entry.Key;
 import io.starling.storage.id.SegmentLayout;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +55,7 @@ final class ClientWatch {
     if (watch == null) {
       watch = new ClientWatch(connection, router);
       watch.renewLater();
-connection.attribute(KEY).set(watch);
+      connection.attribute(KEY).set(watch);
     }
     return watch;
   }
@@ -182,11 +179,11 @@ connection.attribute(KEY).set(watch);
   }
 
   private void renewLater() {
-renewal = connection.loop().schedule(this::renew, RENEWAL_NANOS);
-}
+    renewal = connection.loop().schedule(this::renew, RENEWAL_NANOS);
+  }
 
-private void renew() {
-renewLater();
+  private void renew() {
+    renewLater();
     if (!broken) {
       tokens()
           .forEach(

@@ -25,6 +25,7 @@ import io.starling.node.routing.SegmentRouter;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -63,17 +64,15 @@ public final class Transactions implements ConnectionExtension {
 
   @Override
   public Map<String, ConnectionCommand> commands(PortMode mode) {
-    return Map.of(
+    Map<String, ConnectionCommand> all = new TreeMap<>();
+    all.put(
         "multi",
-        ConnectionCommand.answering((connection, arguments) -> multi(connection.session())),
-        "discard",
-        ConnectionCommand.answering((connection, arguments) -> discard(connection)),
-        "unwatch",
-        ConnectionCommand.answering((connection, arguments) -> unwatch(connection)),
-        "watch",
-        this::watch,
-        "exec",
-        this::exec);
+        ConnectionCommand.answering((connection, arguments) -> multi(connection.session())));
+    all.put("discard", ConnectionCommand.answering((connection, arguments) -> discard(connection)));
+    all.put("unwatch", ConnectionCommand.answering((connection, arguments) -> unwatch(connection)));
+    all.put("watch", this::watch);
+    all.put("exec", this::exec);
+    return all;
   }
 
   @Override
