@@ -91,8 +91,8 @@ public final class Repartitioning {
         new PartitionSettings(
             /* learnsGroups= */ random.nextInt(3) > 0,
             /* splits= */ true,
-            SPLIT_LOAD,
-            3_000L << random.nextInt(5),
+            random.nextBoolean() ? SPLIT_LOAD : Double.MAX_VALUE,
+            6_000L << random.nextInt(7),
             Duration.ofSeconds(random.nextInt(1, 30)));
     cluster.machines().forEach(machine -> runLater(machine, random.nextLong(ROUND.toNanos())));
     if (withOperator) {

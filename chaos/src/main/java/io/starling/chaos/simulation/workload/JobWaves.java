@@ -16,13 +16,19 @@ import org.jspecify.annotations.Nullable;
  * whose data exists (I22).
  */
 final class JobWaves extends ConnectionWorkload {
-  private static final Duration PAUSE = Duration.ofMillis(60);
-  private static final Duration FILLING = Duration.ofSeconds(12);
+  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration BUSY_PAUSE = Duration.ofMillis(20);
+  private static final Duration WAVE = Duration.ofSeconds(60);
+  private static final Duration FULL_UNTIL = Duration.ofSeconds(18);
+
+  private static final int FEW_JOBS = 3;
+  private static final int MANY_JOBS = 120;
   private static final int REMOVALS_AT_ONCE = 8;
-  private static final String DATA = "x".repeat(200);
+  private static final String DATA = "x".repeat(300);
 
   private final Deque<Long> jobs = new ArrayDeque<>();
   private @Nullable SimulatedConnection client;
+  private int jobsMax;
   private long nextJob;
   private boolean stopped;
 
@@ -35,6 +41,7 @@ final class JobWaves extends ConnectionWorkload {
   void step(SimulatedConnection connection, SplittableRandom random, Runnable done) {
     if (client == null) {
       client = connection;
+      jobsMax = random.nextBoolean() ? FEW_JOBS : MANY_JOBS;
       connection.stayWithNode();
       next(connection, done);
     } else {
@@ -52,11 +59,12 @@ final class JobWaves extends ConnectionWorkload {
       done.run();
       return;
     }
-    Runnable goOn = () -> cluster.queue().after(PAUSE.toNanos(), () -> next(connection, done));
-    if (nowNanos() / FILLING.toNanos() % 4 == 0) {
+    Duration phase = Duration.ofNanos(nowNanos() % WAVE.toNanos());
+    int wanted = phase.compareTo(FULL_UNTIL) < 0 ? jobsMax : 1;
+    Duration pause = Math.abs(wanted - jobs.size()) > REMOVALS_AT_ONCE ? BUSY_PAUSE : PAUSE;
+    Runnable goOn = () -> cluster.queue().after(pause.toNanos(), () -> next(connection, done));
+    if (jobs.size() <= wanted) {
       add(connection, goOn);
-    } else if (jobs.isEmpty()) {
-      goOn.run();
     } else {
       remove(connection, goOn);
     }

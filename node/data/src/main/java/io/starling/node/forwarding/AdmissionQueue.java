@@ -198,6 +198,16 @@ public final class AdmissionQueue {
     }
 
     @Override
+    public long position() {
+      return receiver.position();
+    }
+
+    @Override
+    public int lossesKnown() {
+      return receiver.lossesKnown();
+    }
+
+    @Override
     public void receive(Reply reply) {
       leave();
       if (!(reply instanceof Reply.Failure)) {

@@ -8,7 +8,9 @@ import io.starling.node.routing.SegmentRequest;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the writes that a client connection had sent to a segment behind a {@linkplain
@@ -16,11 +18,12 @@ import java.util.function.LongSupplier;
  * itself.
  */
 final class BrokenLines {
-  private record Line(long connection, int segment) {}
 
   private record Loss(int lossesKnown, long position, long atNanos) {}
 
-  private final Map<Line, Loss> losses = new LinkedHashMap<>();
+  /** By connection and segment. */
+  private final Map<Long, Map<Integer, Loss>> losses = new LinkedHashMap<>();
+
   private final LongSupplier nanos;
   private final long keptNanos;
 
@@ -38,36 +41,36 @@ final class BrokenLines {
     if (known == ReplyReceiver.UNTRACKED || !FailedWrites.isLoss(reply)) {
       return;
     }
-    losses.merge(
-        new Line(request.connection(), request.segment()),
-        new Loss(known, receiver.position(), nanos.getAsLong()),
-        (old, added) ->
-            new Loss(
-                Math.max(old.lossesKnown(), known),
-                Math.min(old.position(), added.position()),
-                added.atNanos()));
+    losses
+        .computeIfAbsent(request.connection(), unused -> new TreeMap<>())
+        .merge(
+            request.segment(),
+            new Loss(known, receiver.position(), nanos.getAsLong()),
+            (old, added) ->
+                new Loss(
+                    Math.max(old.lossesKnown(), known),
+                    Math.min(old.position(), added.position()),
+                    added.atNanos()));
   }
 
   boolean refuses(SegmentRequest request, ReplyReceiver receiver) {
-    return !losses.isEmpty()
-        && refuses(
-            new Line(request.connection(), request.segment()),
-            receiver.lossesKnown(),
-            receiver.position());
+    Map<Integer, Loss> own = losses.isEmpty() ? null : losses.get(request.connection());
+    return own != null
+        && follows(own.get(request.segment()), receiver.lossesKnown(), receiver.position());
   }
 
   boolean refusesAny(RequestRun run, RunReceiver replies) {
-    for (int i = 0; !losses.isEmpty() && i < run.size(); i++) {
-      Line line = new Line(run.origin().connection(), run.segment(i));
-      if (refuses(line, replies.lossesKnown(i), replies.position(i))) {
+    Map<Integer, Loss> own = losses.isEmpty() ? null : losses.get(run.origin().connection());
+    for (int i = 0; own != null && i < run.size(); i++) {
+      Loss loss = own.get(run.segment(i));
+      if (loss != null && follows(loss, replies.lossesKnown(i), replies.position(i))) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean refuses(Line line, int lossesKnown, long position) {
-    Loss loss = losses.get(line);
+  private static boolean follows(@Nullable Loss loss, int lossesKnown, long position) {
     return loss != null
         && lossesKnown != ReplyReceiver.UNTRACKED
         && lossesKnown <= loss.lossesKnown()
@@ -76,7 +79,10 @@ final class BrokenLines {
 
   void expire(long nowNanos) {
     if (!losses.isEmpty()) {
-      losses.values().removeIf(loss -> nowNanos - loss.atNanos() >= keptNanos);
+      losses
+          .values()
+          .forEach(own -> own.values().removeIf(loss -> nowNanos - loss.atNanos() >= keptNanos));
+      losses.values().removeIf(Map::isEmpty);
     }
   }
 }

@@ -141,6 +141,12 @@ public final class RunDispatcher {
         ShortcutOutcome outcome = clear ? tryShortcut(index, shortcut) : ShortcutOutcome.DECLINED;
         if (outcome == ShortcutOutcome.ANSWERED) {
           answered |= 1L << index;
+          if (run.reply(index) instanceof Reply.Failure) {
+            // The writes behind it may have to be refused.
+            answered(answered);
+            answered = 0;
+            clear = isClear();
+          }
         } else if (outcome == ShortcutOutcome.DECLINED
             || (outcome == ShortcutOutcome.ELSEWHERE && !forwardsLater(index))) {
           forwardAll();

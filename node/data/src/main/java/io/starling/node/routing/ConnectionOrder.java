@@ -289,9 +289,12 @@ public final class ConnectionOrder implements SegmentRouter {
 
   /** Those that are under way are marked too, since a segment may return them as stale. */
   private void noteLoss(Unfinished lost, int segment, Reply reply) {
-    losses.add(segment, lost.kind, reply);
+    boolean widened = losses.add(segment, lost.kind, reply);
     if (strict || irregular) {
       losses.stopAll(reply);
+    }
+    if (lost.followsLoss && !widened) {
+      return; // An earlier loss has marked all that this one would.
     }
     for (Unfinished later = lost; later != null; later = later.next) {
       later.followsLoss |= losses.stops(later, irregular);

@@ -1,11 +1,13 @@
 package io.starling.node.routing;
 
+import io.starling.node.command.Command;
 import io.starling.node.command.Misrouted;
 import io.starling.node.command.Outgrown;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,11 +69,13 @@ public final class FailedWrites {
     stopsAll = false;
   }
 
-  void add(int segment, int kind, Reply reply) {
+  /** Returns whether it stops more than before. */
+  boolean add(int segment, int kind, Reply reply) {
     fresh |= !any || !reply.equals(REFUSAL);
     any = true;
+    boolean newSegment = !segments.get(segment);
     segments.set(segment);
-    kinds.add(kind);
+    return (kinds.add(kind) || newSegment) && !stopsAll;
   }
 
   /** Every later write has waited for the lost one. */
@@ -85,11 +89,17 @@ public final class FailedWrites {
   boolean stops(Unfinished later, boolean irregular) {
     return any
         && later.isClientWrite
-        && (stopsAll
-            || irregular
-            || later.isInAny(segments)
-            || (RequestKinds.handsOverWork(later.kind)
-                && (kinds.size() > 1 || !kinds.contains(later.kind))));
+        && (irregular || later.isInAny(segments) || stopsAnywhere(later.kind));
+  }
+
+  /** The same for a new write. */
+  public boolean stops(Command command, int segment) {
+    return any && (segments.get(segment) || stopsAnywhere(RequestKinds.of(command, List.of())));
+  }
+
+  private boolean stopsAnywhere(int kind) {
+    return stopsAll
+        || (RequestKinds.handsOverWork(kind) && (kinds.size() > 1 || !kinds.contains(kind)));
   }
 
   /** See {@link SegmentRouter.ReplyReceiver#lossesKnown}. */

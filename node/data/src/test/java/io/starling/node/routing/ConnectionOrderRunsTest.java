@@ -156,7 +156,7 @@ class ConnectionOrderRunsTest {
   }
 
   private void play(Random random) {
-    List<String> commands = List.of("GET", "DEL", "LPUSH", "ZADD");
+    List<String> commands = List.of("GET", "INCR", "DEL", "LPUSH", "ZADD");
     for (int step = 0; step < 60 || !order.isIdle(); step++) {
       List<Call> inFlight =
           calls.stream().filter(call -> call.sent != null && call.reply == null).toList();
@@ -194,6 +194,6 @@ class ConnectionOrderRunsTest {
     String name = later.command().name();
     return first.mayWrite()
         && !first.command().name().equals(name)
-        && List.of("lpush", "zadd").contains(name);
+        && List.of("lpush", "zadd", "del").contains(name);
   }
 }

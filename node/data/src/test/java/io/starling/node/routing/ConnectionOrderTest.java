@@ -173,7 +173,7 @@ class ConnectionOrderTest {
     read.answer(DOWN);
     held.forEach(call -> assertEquals(DOWN, call.reply));
     assertTrue(held.stream().noneMatch(Call::isSent));
-    assertTrue(elsewhere.isSent());
+    assertRefused(elsewhere);
   }
 
   @ParameterizedTest

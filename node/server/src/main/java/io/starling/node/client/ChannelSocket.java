@@ -61,9 +61,7 @@ final class ChannelSocket implements ClientSocket {
 
   @Override
   public void setReading(boolean wanted) {
-    if (channel.config().isAutoRead() != wanted) {
-      channel.config().setAutoRead(wanted);
-    }
+    channel.config().setAutoRead(wanted);
   }
 
   /**

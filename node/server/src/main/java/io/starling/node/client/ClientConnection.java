@@ -73,6 +73,7 @@ public final class ClientConnection implements ReplyStream.Listener {
   private boolean sendScheduled;
   private boolean inputEnded;
   private boolean ending;
+  private boolean reading = true;
   private boolean closing;
   private boolean aborted;
 
@@ -317,8 +318,8 @@ public final class ClientConnection implements ReplyStream.Listener {
     if (activity.pushMonitorOutput(replies)) {
       sendSoon();
     }
-    if (losses.any()) {
-      pipelineEnd.beforeOutput(input.size() == 0 && decoder.isBetweenRequests());
+    if (losses.any() && !mayReportLoss()) {
+      return;
     }
     replies.flush();
     long now = port.nanoTime().getAsLong();
@@ -331,6 +332,19 @@ public final class ClientConnection implements ReplyStream.Listener {
     }
     endIfDue();
     regulateReading();
+  }
+
+  /** If reading was off, only another turn shows whether the socket holds more of the pipeline. */
+  private boolean mayReportLoss() {
+    boolean tookEverything = input.size() == 0 && decoder.isBetweenRequests();
+    if (tookEverything && !reading && !inputEnded && mayKeepForLater()) {
+      regulateReading();
+      schedule(this::sendSoon, Duration.ZERO);
+      return false;
+    }
+    long taken = replies.requestCount();
+    pipelineEnd.beforeOutput(taken, taken - replies.waitingCount(), tookEverything);
+    return true;
   }
 
   private boolean holdMemory() {
@@ -359,7 +373,11 @@ public final class ClientConnection implements ReplyStream.Listener {
   private void regulateReading() {
     // After the end of input, Netty has let go of the socket: it would fail to wait for it.
     if (!inputEnded) {
-      socket.setReading(closing || mayTakeRequest() || mayKeepForLater());
+      boolean wanted = closing || mayTakeRequest() || mayKeepForLater();
+      if (wanted != reading) {
+        reading = wanted;
+        socket.setReading(wanted);
+      }
     }
   }
 

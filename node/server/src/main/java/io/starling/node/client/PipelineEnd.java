@@ -13,9 +13,12 @@ import java.time.Duration;
 final class PipelineEnd {
   private static final Duration EXTENSION = Duration.ofSeconds(1);
 
+  private static final long OPEN = Long.MAX_VALUE;
+
   private final FailedWrites losses;
   private long receivedBytes;
-  private long endBytes = Long.MAX_VALUE;
+  private long errorWrittenBy;
+  private long endBytes = OPEN;
   private boolean ranOut;
   private boolean extending;
   private long extendedNanos;
@@ -31,15 +34,21 @@ final class PipelineEnd {
   /**
    * Replies are about to leave.
    *
+   * @param taken requests so far
+   * @param answered those of them whose replies are written
    * @param tookAll whether no request, or part of one, is left
    */
-  void beforeOutput(boolean tookAll) {
+  void beforeOutput(long taken, long answered, boolean tookAll) {
     if (losses.takeFresh()) {
-      endBytes = receivedBytes;
+      errorWrittenBy = taken;
+      endBytes = OPEN;
       ranOut = false;
       extending = false;
     }
-    ranOut |= tookAll;
+    if (answered >= errorWrittenBy) {
+      endBytes = Math.min(endBytes, receivedBytes);
+      ranOut |= tookAll;
+    }
   }
 
   /** A request is about to be taken from the start of so many bytes. */

@@ -29,7 +29,7 @@ class PipelineEndTest {
   void aRetryAfterTheErrorIsAccepted() {
     end.received(100);
     failWrite();
-    end.beforeOutput(/* tookAll= */ true);
+    end.beforeOutput(1, 1, /* tookAll= */ true);
     end.received(100);
 
     assertFalse(refusesRequest(100, 0));
@@ -42,15 +42,25 @@ class PipelineEndTest {
     end.received(100);
     assertTrue(refusesRequest(100, 0));
 
-    end.beforeOutput(/* tookAll= */ false);
+    end.beforeOutput(1, 1, /* tookAll= */ false);
     assertTrue(refusesRequest(50, 60 * SECOND));
+  }
+
+  @Test
+  void itGoesOnWhileTheErrorWaitsBehindAnEarlierReply() {
+    end.received(100);
+    failWrite();
+    end.beforeOutput(2, 0, /* tookAll= */ true);
+    end.received(100);
+
+    assertTrue(refusesRequest(100, 60 * SECOND));
   }
 
   @Test
   void inputWithoutAPauseIsRefusedForOneMoreSecond() {
     end.received(100);
     failWrite();
-    end.beforeOutput(/* tookAll= */ false);
+    end.beforeOutput(1, 1, /* tookAll= */ false);
     end.received(100);
 
     assertTrue(refusesRequest(100, 5 * SECOND));
@@ -62,10 +72,10 @@ class PipelineEndTest {
   void refusalsDoNotProlongIt() {
     end.received(100);
     failWrite();
-    end.beforeOutput(/* tookAll= */ true);
+    end.beforeOutput(1, 1, /* tookAll= */ true);
     order.noteAwaitedWrite(FailedWrites.REFUSAL);
     end.received(100);
-    end.beforeOutput(/* tookAll= */ false);
+    end.beforeOutput(1, 1, /* tookAll= */ false);
 
     assertFalse(refusesRequest(100, 0));
   }

@@ -50,7 +50,7 @@ class AnswerSenderTest {
     assertEquals(4, sent.size());
     List<Reply> told = new ArrayList<>();
     SegmentRequest request = new SegmentRequest(7, List.of(), Levels.DEFAULT);
-    Attempt attempt = new Attempt(request, told::add, 0, 0);
+    Attempt attempt = new Attempt(request, told::add, 0, 0, new BrokenLines(() -> 0, 0));
     sent.forEach(part -> attempt.gather(((AnswerPart) part).items()));
     assertTrue(((AnswerPart) sent.get(3)).last());
     attempt.receiveGathered(false);
@@ -108,7 +108,12 @@ class AnswerSenderTest {
     answers.answer(ASKER, 8, reply, false);
     List<Reply> told = new ArrayList<>();
     Attempt attempt =
-        new Attempt(new SegmentRequest(7, List.of(), Levels.DEFAULT), told::add, 0, 0);
+        new Attempt(
+            new SegmentRequest(7, List.of(), Levels.DEFAULT),
+            told::add,
+            0,
+            0,
+            new BrokenLines(() -> 0, 0));
     for (ForwardMessage message : sent) {
       byte[] bytes = ForwardCodec.toProto(message).toByteArray();
       assertTrue(bytes.length < 13 << 20);

@@ -114,12 +114,16 @@ public record CrossSegment(TransactionRunner runner, NodeLevel level)
         && connection.settings().isolatesMset()
         && connection.session().ordering() == Ordering.DEFAULT
         && arguments.size() % 2 == 1
-        && Limits.refusal(arguments) == null
         && isNeeded(connection, command.keys().keysOf(arguments));
   }
 
   /** Runs such a command. */
   public void runIsolated(Connection connection, List<byte[]> arguments, ReplyReceiver reply) {
+    Reply tooLarge = Limits.refusal(arguments);
+    if (tooLarge != null) {
+      reply.receive(tooLarge);
+      return;
+    }
     Session session = connection.session();
     run(
         connection,

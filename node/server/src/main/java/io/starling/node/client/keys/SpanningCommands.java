@@ -37,7 +37,13 @@ public record SpanningCommands(
     } else {
       SplitReply merged = new SplitReply(command, split, reply);
       Collection<SplitReply.Part> parts = merged.plan(arguments, caller.layout(), caller::accesses);
-      if (merged.accepts(parts)) {
+      FailedWrites losses = caller.router().losses();
+      if (!reads
+          && losses.any()
+          && parts.stream().anyMatch(part -> losses.stops(command, part.segment()))) {
+        caller.router().noteAwaitedWrite(FailedWrites.REFUSAL);
+        reply.receive(FailedWrites.REFUSAL);
+      } else if (merged.accepts(parts)) {
         for (SplitReply.Part part : parts) {
           caller
               .router()

@@ -9,6 +9,7 @@ import io.starling.node.client.connection.PortMode;
 import io.starling.node.command.Effect.Publication;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.reply.Reply;
+import io.starling.node.routing.Ordering;
 import io.starling.node.routing.SegmentRouter.ReplyReceiver;
 import java.util.Map;
 import java.util.Objects;
@@ -49,8 +50,12 @@ record PublishCommands(Broker broker) implements ConnectionExtension {
         receivers -> connection.loop().execute(() -> answer(connection, receivers, reply)))) {
       connection.attribute(IN_FLIGHT).set(inFlight(connection) + 1);
     } else {
-      reply.receive(
-          Reply.failure(ErrorCode.BUSY, "too many publications are waiting for other nodes"));
+      Reply busy =
+          Reply.failure(ErrorCode.BUSY, "too many publications are waiting for other nodes");
+      if (connection.session().ordering() == Ordering.STRICT) {
+        connection.session().router().noteAwaitedWrite(busy);
+      }
+      reply.receive(busy);
     }
   }
 
