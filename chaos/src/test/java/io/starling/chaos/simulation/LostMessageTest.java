@@ -178,6 +178,8 @@ class LostMessageTest {
         case PeerMessage.Status status -> false;
         case PeerMessage.Membership membership -> false;
         case PeerMessage.WakeUp wakeUp -> false;
+        case PeerMessage.Notice notice -> false;
+        case PeerMessage.PubSub pubSub -> false;
         case PeerMessage.Probe probe -> false;
       };
     }

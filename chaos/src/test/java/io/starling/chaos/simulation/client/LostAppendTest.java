@@ -70,6 +70,7 @@ class LostAppendTest {
       stage
           .primary(0)
           .process()
+          .evaluation()
           .submit(
               question.request(),
               reply ->

@@ -25,7 +25,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Serves an event loop's requests locally, forwards them to the primary, or queues them until their
@@ -475,12 +474,8 @@ public final class RequestDispatcher {
    * @param segments how many of them, from 0
    */
   public int[] outstandingBySegment(int segments) {
-    int[] counts = new int[segments];
     underWay.expand(any -> true, timeoutNanos);
-    Stream.concat(order.waiting().stream(), underWay.all().stream())
-        .filter(attempt -> attempt.request().segment() < segments && !attempt.isAnswered())
-        .forEach(attempt -> counts[attempt.request().segment()]++);
-    return counts;
+    return underWay.countWith(order.waiting(), segments);
   }
 
   public OverloadTimeouts timeouts() {

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The requests that a primary here has evaluated, and whose replies wait for a majority. */
 final class TakenRequests {
@@ -82,5 +83,16 @@ final class TakenRequests {
                 ErrorCode.UNKNOWN,
                 "the write may or may not be applied: timed out waiting for a majority")
             : Reply.failure(ErrorCode.TRYAGAIN, "timed out waiting for the read to be confirmed"));
+  }
+
+  /**
+   * The unanswered ones among its single requests and some others, for each of the first segments.
+   */
+  int[] countWith(Collection<Attempt> others, int segments) {
+    int[] counts = new int[segments];
+    Stream.concat(others.stream(), all().stream())
+        .filter(attempt -> attempt.request().segment() < segments && !attempt.isAnswered())
+        .forEach(attempt -> counts[attempt.request().segment()]++);
+    return counts;
   }
 }

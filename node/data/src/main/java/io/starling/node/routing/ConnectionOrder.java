@@ -338,6 +338,7 @@ public final class ConnectionOrder implements SegmentRouter {
     }
     Map<Integer, Reply> outages = failedSegments;
     failedSegments = Collections.emptyMap();
+    List<OrderedRequest> released = new ArrayList<>();
     for (int i = 0; i < held.size(); i++) {
       OrderedRequest entry = held.get(i);
       Unfinished blocker = entry.blocker;
@@ -355,9 +356,15 @@ public final class ConnectionOrder implements SegmentRouter {
       entry.blocker = nextBlocker(entry, blocker);
       if (entry.blocker == null) {
         entry.lossesKnown = losses.counts();
-        router.submit(entry.request, entry);
+        released.add(entry);
+      }
+      // A read goes at once: its evaluation may release the next write in this pass.
+      if (entry.blocker == null && !ReleasedWrites.fits(entry)) {
+        ReleasedWrites.submit(released, router);
+        released.clear();
       }
     }
+    ReleasedWrites.submit(released, router);
     held.removeIf(entry -> entry.blocker == null);
   }
 

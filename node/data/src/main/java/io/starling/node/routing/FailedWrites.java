@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * The writes of a connection's current pipeline that the cluster has failed, and which later ones
- * must therefore not be applied (docs/design/request-path.md#lost-writes). Belongs to the
+ * must therefore not be applied (docs/design/request-path.md#failed-writes). Belongs to the
  * connection's event loop.
  */
 public final class FailedWrites {

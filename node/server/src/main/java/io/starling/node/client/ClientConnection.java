@@ -242,18 +242,12 @@ public final class ClientConnection implements ReplyStream.Listener {
         && (!replies.isFull() || intake.queuesUnread());
   }
 
-  /**
-   * Whether to read input that cannot be processed yet. Much is read only from a client that leaves
-   * replies unread: Jedis, redis-py and go-redis write a whole pipeline before they read, and both
-   * sides would wait for each other. A blocked client is read to notice when it leaves. Any other
-   * is held back by its socket.
-   */
+  /** Whether to read input that cannot be processed yet. */
   private boolean mayKeepForLater() {
-    boolean readsAhead =
-        (!socket.isWritable() || session.isBlocked()) && port.memory().hasRoomToReadAhead();
-    long bytesMax =
-        readsAhead ? port.settings().get().limits().queryBufferBytes() : ClientInput.SMALL_BYTES;
-    return !ending && !errors.isPaused() && session.authenticated() && input.size() < bytesMax;
+    return !ending
+        && !errors.isPaused()
+        && session.authenticated()
+        && input.size() < inputMemory.readAheadBytes(socket.isWritable());
   }
 
   private RequestLimits requestLimits() {

@@ -2,12 +2,14 @@ package io.starling.node.client;
 
 import io.starling.node.client.connection.Session;
 import io.starling.node.client.limits.ArgumentMemory.Reservation;
+import io.starling.node.client.limits.ConnectionSettings;
 import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.client.limits.TransferQuota.Permit;
 import io.starling.node.client.reply.PendingReply;
 import io.starling.node.command.argument.Limits;
 import io.starling.node.resp.RequestDecoder;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ final class InputMemory implements RequestDecoder.Memory {
   /** Clearing a longer array would hold up the event loop. */
   private static final int LOOP_ALLOCATION_BYTES_MAX = 8 << 20;
 
+  private final Supplier<ConnectionSettings> settings;
   private final MemoryBudget budget;
   private final MemoryBudget.Share buffers;
   private final Session session;
@@ -37,6 +40,7 @@ final class InputMemory implements RequestDecoder.Memory {
    * @param onReady runs in the event loop when a wait has ended
    */
   InputMemory(ClientPort port, Session session, Executor loop, Runnable onReady) {
+    this.settings = port.settings();
     this.budget = port.memory();
     this.allocator = port.background();
     this.buffers = budget.new Share();
@@ -111,6 +115,18 @@ final class InputMemory implements RequestDecoder.Memory {
     allocating = false;
     allocated = reservation == null ? null : array;
     onReady.run();
+  }
+
+  /**
+   * How much input may wait. Much is read only from a client that leaves replies unread: Jedis,
+   * redis-py and go-redis write a whole pipeline before they read, and both sides would wait for
+   * each other. A blocked client is read to notice when it leaves. Any other is held back by its
+   * socket.
+   */
+  long readAheadBytes(boolean clientReads) {
+    return (!clientReads || session.isBlocked()) && budget.hasRoomToReadAhead()
+        ? settings.get().limits().queryBufferBytes()
+        : ClientInput.SMALL_BYTES;
   }
 
   /** Whether nothing can be decoded until {@code onReady} runs. */
