@@ -73,7 +73,7 @@ public final class ClientPorts implements AutoCloseable {
   private final Map<PortMode, ClientPort> ports = new EnumMap<>(PortMode.class);
   private final ClientDirectory directory = new ClientDirectory();
   private final MemoryBudget memory;
-  private final Map<Executor, ClientLoop> shared = new IdentityHashMap<>();
+  private final IdentityHashMap<Executor, ClientLoop> shared = new IdentityHashMap<>();
   private final ClientStatistics statistics;
   private final InfoReport info;
   private final Map<PortMode, ServerCommands> serverCommands = new EnumMap<>(PortMode.class);
@@ -184,7 +184,9 @@ public final class ClientPorts implements AutoCloseable {
         .childOption(ChannelOption.SO_KEEPALIVE, true)
         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
         .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, UNSENT_BYTES)
-        .childHandler(new ConnectionInitializer(port(listener.mode()), listener, shared::get));
+        .childHandler(
+            new ConnectionInitializer(
+                port(listener.mode()), listener, loop -> Objects.requireNonNull(shared.get(loop))));
   }
 
   private ClientPort port(PortMode mode) {

@@ -50,7 +50,7 @@ public final class Broker implements EffectPublisher {
       BiConsumer<NodeId, PubSubMessage> sender, long incarnation, NodeLevel level, TaskLoop loop) {
     this.level = level;
     this.loop = loop;
-    this.core = new PubSub(incarnation, sender::accept, loop.nanoTime());
+    this.core = new PubSub(incarnation, sender, loop.nanoTime());
   }
 
   /** Starts the timer, which ends with the loop. */
