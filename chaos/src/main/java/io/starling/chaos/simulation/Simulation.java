@@ -54,7 +54,7 @@ public final class Simulation {
   private static final Duration RUN_MAX = Duration.ofMinutes(10);
 
   /** For the rules to form a group, or to split a segment and merge it again. */
-  private static final Duration WAVE_RUN_MIN = Duration.ofSeconds(35);
+  private static final Duration RULES_RUN_MIN = Duration.ofSeconds(30);
 
   private static final Duration FOUNDING_MAX = Duration.ofSeconds(60);
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
@@ -193,7 +193,7 @@ public final class Simulation {
     upgrade.start();
     if (setup.changesLayout()) {
       applications.expectTransfers();
-      repartitioning.start(/* withOperator= */ setup.transfers() || setup.seed() % 2 == 0);
+      repartitioning.start(operatorTime());
     }
     clients.start();
     applications.draw();
@@ -240,6 +240,14 @@ public final class Simulation {
     runUntil(health::auditPages, RECOVERY_MAX, () -> everywhere("garbage is not freed"));
   }
 
+  /** An operator who leaves early gives the rules time to merge what it has split. */
+  private Duration operatorTime() {
+    if (setup.transfers()) {
+      return RUN_MAX;
+    }
+    return setup.seed() % 2 == 0 ? RULES_RUN_MIN.dividedBy(2) : Duration.ZERO;
+  }
+
   private void awaitEndOf(Supplier<@Nullable String> left, Invariant invariant, Duration limit) {
     runUntil(
         () -> left.get() == null,
@@ -257,7 +265,7 @@ public final class Simulation {
   private boolean hasSeenEnough() {
     return (isUsedEnough() || isFoundingOverdue())
         && faults.count() >= FAULTS_MIN
-        && (!connections.haveWaves() || queue.nowNanos() >= WAVE_RUN_MIN.toNanos());
+        && (!setup.changesLayout() || queue.nowNanos() >= RULES_RUN_MIN.toNanos());
   }
 
   private boolean isUsedEnough() {
@@ -274,7 +282,10 @@ public final class Simulation {
 
   /** Waits until the cluster is whole, and a moment later still is. */
   private void recover() {
-    runUntil(() -> isIdle() && health.whyNotWhole() == null, RECOVERY_MAX, health::whyNotWhole);
+    runUntil(
+        () -> isIdle() && health.whyNotWhole() == null,
+        RECOVERY_MAX.plus(health.timeToCopy()),
+        health::whyNotWhole);
   }
 
   /** Waits until no epoch has ended for a while (I7): the load is constant now. */

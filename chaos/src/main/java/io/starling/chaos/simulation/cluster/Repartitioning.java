@@ -51,6 +51,9 @@ public final class Repartitioning {
   private static final Duration ROUND = Duration.ofSeconds(1);
   private static final String BY_OPERATOR = "simulated";
   private static final double SPLIT_LOAD = 0.5;
+  private static final double UNREACHED_LOAD = 50;
+  private static final long SMALL_SPLIT_BYTES = 2 << 10;
+  private static final long LARGE_SPLIT_BYTES = 256 << 10;
   private static final PartitionSettings NO_RULES =
       new PartitionSettings(
           /* learnsGroups= */ false,
@@ -84,25 +87,24 @@ public final class Repartitioning {
   /**
    * Lets the nodes decide, with a {@code split-size} that fits a run's few keys.
    *
-   * @param withOperator whether random orders come too
+   * @param operatorTime for so long, random orders come too
    */
-  public void start(boolean withOperator) {
+  public void start(Duration operatorTime) {
+    boolean splitsBySize = random.nextInt(4) < (operatorTime.isZero() ? 3 : 1);
     rules =
         new PartitionSettings(
-            /* learnsGroups= */ random.nextInt(3) > 0,
+            /* learnsGroups= */ random.nextInt(6) > 0,
             /* splits= */ true,
-            random.nextBoolean() ? SPLIT_LOAD : Double.MAX_VALUE,
-            6_000L << random.nextInt(7),
+            random.nextInt(4) == 0 ? SPLIT_LOAD : UNREACHED_LOAD,
+            (splitsBySize ? SMALL_SPLIT_BYTES : LARGE_SPLIT_BYTES) << random.nextInt(3),
             Duration.ofSeconds(random.nextInt(1, 30)));
     cluster.machines().forEach(machine -> runLater(machine, random.nextLong(ROUND.toNanos())));
-    if (withOperator) {
-      orderLater(this::draw);
-    }
+    orderLater(this::draw, operatorTime.toNanos());
   }
 
   /** Gives scripted orders instead of random ones. */
   public void start(BiFunction<SegmentLayout, SplittableRandom, LayoutChange> orders) {
-    orderLater((service, layout, once) -> orders.apply(layout, once));
+    orderLater((service, layout, once) -> orders.apply(layout, once), Long.MAX_VALUE);
     cluster.machines().forEach(machine -> runLater(machine, random.nextLong(ROUND.toNanos())));
   }
 
@@ -169,14 +171,14 @@ public final class Repartitioning {
     LayoutChange next(LayoutService at, SegmentLayout layout, SplittableRandom once);
   }
 
-  private void orderLater(Orders orders) {
+  private void orderLater(Orders orders, long untilNanos) {
     SplittableRandom once = random.split();
     cluster
         .queue()
         .after(
             once.nextLong(pauseNanosMax),
             () -> {
-              if (stopped) {
+              if (stopped || cluster.queue().nowNanos() >= untilNanos) {
                 return;
               }
               NodeProcess process =
@@ -186,7 +188,7 @@ public final class Repartitioning {
                 var unused =
                     at.order(BY_OPERATOR, latest -> orders.next(at, latest.layout(), once));
               }
-              orderLater(orders);
+              orderLater(orders, untilNanos);
             });
   }
 

@@ -20,7 +20,7 @@ public final class ConnectionWorkloads {
   private static final int ONE_RUN_IN = 12;
   private static final int ONE_LARGE_RUN_IN = 6;
   private static final int ONE_TRANSFERRING_RUN_IN = 8;
-  private static final int ONE_WAVE_RUN_IN = 3;
+  private static final int ONE_WAVE_RUN_IN = 2;
   private static final int CONNECTIONS = 3;
 
   /** Above the numbers of all other clients. */
@@ -104,10 +104,6 @@ public final class ConnectionWorkloads {
             active--;
           });
     }
-  }
-
-  public boolean haveWaves() {
-    return drawn.containsKey(WorkloadKind.JOB_WAVES);
   }
 
   public boolean spanSegments() {

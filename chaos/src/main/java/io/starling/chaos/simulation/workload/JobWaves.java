@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * whose data exists (I22).
  */
 final class JobWaves extends ConnectionWorkload {
-  private static final Duration PAUSE = Duration.ofMillis(100);
-  private static final Duration BUSY_PAUSE = Duration.ofMillis(20);
+  private static final Duration PAUSE = Duration.ofMillis(400);
+  private static final Duration BUSY_PAUSE = Duration.ofMillis(30);
   private static final Duration WAVE = Duration.ofSeconds(60);
   private static final Duration FULL_UNTIL = Duration.ofSeconds(18);
 
   private static final int FEW_JOBS = 3;
-  private static final int MANY_JOBS = 120;
+  private static final int MANY_JOBS = 60;
   private static final int REMOVALS_AT_ONCE = 8;
   private static final String DATA = "x".repeat(300);
 
@@ -61,7 +61,7 @@ final class JobWaves extends ConnectionWorkload {
     }
     Duration phase = Duration.ofNanos(nowNanos() % WAVE.toNanos());
     int wanted = phase.compareTo(FULL_UNTIL) < 0 ? jobsMax : 1;
-    Duration pause = Math.abs(wanted - jobs.size()) > REMOVALS_AT_ONCE ? BUSY_PAUSE : PAUSE;
+    Duration pause = wanted > 1 || jobs.size() > REMOVALS_AT_ONCE ? BUSY_PAUSE : PAUSE;
     Runnable goOn = () -> cluster.queue().after(pause.toNanos(), () -> next(connection, done));
     if (jobs.size() <= wanted) {
       add(connection, goOn);
