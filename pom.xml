@@ -555,21 +555,29 @@
               <exclude>io/starling/node/admin/**</exclude>
               <exclude>io/starling/node/bench/**</exclude>
               <exclude>io/starling/node/cli/**</exclude>
-              <exclude>io/starling/node/client/ClientCommands*</exclude>
               <exclude>io/starling/node/client/ClientPorts*</exclude>
               <exclude>io/starling/node/client/ClusterCommands*</exclude>
               <exclude>io/starling/node/client/DiagnosticCommands*</exclude>
               <exclude>io/starling/node/client/DurabilityCommands*</exclude>
-              <exclude>io/starling/node/client/GreetingCommands*</exclude>
               <exclude>io/starling/node/client/ServerCommands*</exclude>
               <exclude>io/starling/node/client/acl/**</exclude>
               <exclude>io/starling/node/client/export/**</exclude>
               <exclude>io/starling/node/client/io/IdleThread*</exclude>
               <exclude>io/starling/node/client/io/NettyLoop*</exclude>
-              <exclude>io/starling/node/client/script/ScriptLocality*</exclude>
-              <exclude>io/starling/node/client/server/**</exclude>
-              <exclude>io/starling/node/client/stats/**</exclude>
-              <exclude>io/starling/node/controlloop/**</exclude>
+              <exclude>io/starling/node/client/server/InfoReport*</exclude>
+              <exclude>io/starling/node/client/server/KeyspaceCensus*</exclude>
+              <exclude>io/starling/node/client/server/Saves*</exclude>
+              <exclude>io/starling/node/controlloop/ClusterGossip*</exclude>
+              <exclude>io/starling/node/controlloop/CoAccessService*</exclude>
+              <exclude>io/starling/node/controlloop/ControlLoop*</exclude>
+              <exclude>io/starling/node/controlloop/DecisionFile*</exclude>
+              <exclude>io/starling/node/controlloop/DimensionService*</exclude>
+              <exclude>io/starling/node/controlloop/EventService*</exclude>
+              <exclude>io/starling/node/controlloop/History*</exclude>
+              <exclude>io/starling/node/controlloop/LearnedFile*</exclude>
+              <exclude>io/starling/node/controlloop/Live*</exclude>
+              <exclude>io/starling/node/controlloop/MigrationThrottle*</exclude>
+              <exclude>io/starling/node/controlloop/NodeSensors*</exclude>
               <exclude>io/starling/node/disk/**</exclude>
               <exclude>io/starling/node/importing/**</exclude>
               <exclude>io/starling/node/input/**</exclude>
@@ -577,13 +585,16 @@
               <exclude>io/starling/node/loop/**</exclude>
               <exclude>io/starling/node/platform/**</exclude>
               <exclude>io/starling/node/server/**</exclude>
-              <exclude>io/starling/node/settings/**</exclude>
+              <exclude>io/starling/node/settings/RedisConf*</exclude>
+              <exclude>io/starling/node/settings/Secret*</exclude>
+              <exclude>io/starling/node/settings/SecurityReader*</exclude>
+              <exclude>io/starling/node/settings/SettingSources*</exclude>
+              <exclude>io/starling/node/settings/SettingsFile*</exclude>
               <exclude>io/starling/node/snapshot/**</exclude>
               <exclude>io/starling/node/status/**</exclude>
               <exclude>io/starling/node/table/**</exclude>
               <exclude>io/starling/node/tls/**</exclude>
               <exclude>io/starling/node/cluster/LostSegments*</exclude>
-              <exclude>io/starling/node/metrics/NodeMetrics*</exclude>
               <!-- Test tools around the simulator. -->
               <exclude>io/starling/chaos/benchmark/**</exclude>
               <exclude>io/starling/chaos/evaluation/anomalies/**</exclude>

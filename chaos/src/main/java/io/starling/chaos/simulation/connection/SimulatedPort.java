@@ -49,6 +49,7 @@ import io.starling.node.transaction.RequestMemory;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,10 @@ final class SimulatedPort implements PortInputs {
                 new WholeKeyspace(spanning, node.layouts(), keys, random, memory.largeRequests())),
             () -> level.current() >= FeatureLevel.ELASTIC ? LARGE_REQUESTS : SMALL_REQUESTS,
             new ClientStatistics(
-                () -> new ServerFacts.KeyEvents(0, 0, 0, 0, 0), metrics, new CommandStatistics()),
+                () -> new ServerFacts.KeyEvents(0, 0, 0, 0, 0),
+                metrics,
+                new CommandStatistics(
+                    () -> Instant.ofEpochMilli(node.process().now().wallMillis()), node::nanoTime)),
             new ClientDirectory(),
             memory,
             node,

@@ -1,8 +1,9 @@
 package io.starling.node.metrics;
 
 import com.codahale.metrics.MetricRegistry;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
  */
 public final class NodeMetrics {
   private final MetricRegistry registry = new MetricRegistry();
-  private final IdentityHashMap<Executor, LoopMetrics> byLoop = new IdentityHashMap<>();
+  private final Map<Executor, LoopMetrics> byLoop = new LinkedHashMap<>();
   private final List<LoopMetrics> loops;
   private final SegmentMetrics segments = new SegmentMetrics();
 

@@ -86,8 +86,7 @@ final class RequestKinds {
       case SORTED_SET_ADD -> SORTED_SET_ADD;
       case PUBLICATION -> PUBLICATION;
       case SET_ADD -> SET_ADD;
-      case RELEASE ->
-          RELEASE | (command.name().hashCode() * GOLDEN_RATIO) >>> HASH_SHIFT << HASH_SHIFT;
+      case RELEASE -> RELEASE | (command.id() * GOLDEN_RATIO) >>> HASH_SHIFT << HASH_SHIFT;
       case PLAIN -> command.is(CommandFlag.READONLY) ? READ : OTHER_WRITE;
     };
   }

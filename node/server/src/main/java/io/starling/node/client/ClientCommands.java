@@ -29,33 +29,33 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** CLIENT and its subcommands. */
 final class ClientCommands {
   private static final int FIRST = 2;
-  static final Set<String> TYPES = Set.of("normal", "master", "replica", "slave", "pubsub");
+  static final List<String> TYPES = List.of("normal", "master", "replica", "slave", "pubsub");
 
   private ClientCommands() {}
 
   static Map<String, ConnectionCommand> all(NodeLevel level) {
-    return Map.ofEntries(
-        Map.entry("client|id", answering((connection, arguments) -> Reply.number(connection.id()))),
-        Map.entry("client|getname", answering(ClientCommands::getName)),
-        Map.entry("client|setname", answering(ClientCommands::setName)),
-        Map.entry("client|setinfo", answering(ClientCommands::setInfo)),
-        Map.entry(
-            "client|info", answering((connection, arguments) -> Reply.Bulk.of(line(connection)))),
-        Map.entry("client|list", answering(ClientCommands::list)),
-        Map.entry("client|kill", answering(ClientCommands::kill)),
-        Map.entry("client|no-evict", answering(ClientCommands::accept)),
-        Map.entry(
-            "client|no-touch",
-            answering((connection, arguments) -> noTouch(level, connection, arguments))),
-        Map.entry("client|reply", answering(ClientCommands::replyMode)),
-        Map.entry("client|levels", answering(ClientCommands::levels)),
-        Map.entry("client|ordering", answering(ClientCommands::ordering)));
+    Map<String, ConnectionCommand> all = new TreeMap<>();
+    all.put("client|id", answering((connection, arguments) -> Reply.number(connection.id())));
+    all.put("client|getname", answering(ClientCommands::getName));
+    all.put("client|setname", answering(ClientCommands::setName));
+    all.put("client|setinfo", answering(ClientCommands::setInfo));
+    all.put("client|info", answering((connection, arguments) -> Reply.Bulk.of(line(connection))));
+    all.put("client|list", answering(ClientCommands::list));
+    all.put("client|kill", answering(ClientCommands::kill));
+    all.put("client|no-evict", answering(ClientCommands::accept));
+    all.put(
+        "client|no-touch",
+        answering((connection, arguments) -> noTouch(level, connection, arguments)));
+    all.put("client|reply", answering(ClientCommands::replyMode));
+    all.put("client|levels", answering(ClientCommands::levels));
+    all.put("client|ordering", answering(ClientCommands::ordering));
+    return all;
   }
 
   private static Reply getName(Connection connection, List<byte[]> arguments) {

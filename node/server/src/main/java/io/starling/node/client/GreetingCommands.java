@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What a client says when it comes and goes: AUTH, HELLO, SELECT, PING, ECHO, RESET, QUIT. */
 final class GreetingCommands {
@@ -54,14 +55,15 @@ final class GreetingCommands {
   }
 
   Map<String, ConnectionCommand> all() {
-    return Map.of(
-        "ping", answering(GreetingCommands::ping),
-        "echo", answering((connection, arguments) -> new Reply.Bulk(arguments.get(1))),
-        "auth", GreetingCommands::auth,
-        "hello", this::hello,
-        "select", answering(this::select),
-        "quit", answering(GreetingCommands::quit),
-        "reset", answering(GreetingCommands::reset));
+    Map<String, ConnectionCommand> all = new TreeMap<>();
+    all.put("ping", answering(GreetingCommands::ping));
+    all.put("echo", answering((connection, arguments) -> new Reply.Bulk(arguments.get(1))));
+    all.put("auth", GreetingCommands::auth);
+    all.put("hello", this::hello);
+    all.put("select", answering(this::select));
+    all.put("quit", answering(GreetingCommands::quit));
+    all.put("reset", answering(GreetingCommands::reset));
+    return all;
   }
 
   private static Reply ping(Connection connection, List<byte[]> arguments) {

@@ -46,7 +46,8 @@ final class DataPlane {
   private static final long STOP_MILLIS_MAX = 5_000;
 
   private final NodeClock clock = NodeClock.system();
-  private final CommandStatistics commands = new CommandStatistics();
+  private final CommandStatistics commands =
+      new CommandStatistics(InstantSource.system(), System::nanoTime);
   private final DataDisk disk;
   private final NettyPeerTransport transport;
   private final KnownConfigurations configurations;

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -228,7 +229,7 @@ class JournalBeforeOutputTest {
           }
         };
     return new ClientPorts(
-        new CommandStatistics(),
+        new CommandStatistics(InstantSource.system(), System::nanoTime),
         new ServedNode(
             node.level,
             node.loops.router(),

@@ -21,6 +21,7 @@ import io.starling.storage.id.FeatureLevel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
@@ -80,7 +81,7 @@ final class TestPort implements AutoCloseable {
     ParameterTable parameters = new ParameterTable(ClientParameters.of(settings));
     ports =
         new ClientPorts(
-            new CommandStatistics(),
+            new CommandStatistics(InstantSource.system(), System::nanoTime),
             new ServedNode(
                 node.level,
                 node,

@@ -25,6 +25,7 @@ import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.routing.Levels;
 import io.starling.node.transaction.RequestMemory;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,10 @@ class ThrottledConnectionTest {
                 new WholeKeyspace(
                     node.spanning(), node.layouts(), keys, new Random(7), memory.largeRequests())),
             () -> settings,
-            new ClientStatistics(node::keyEvents, metrics, new CommandStatistics()),
+            new ClientStatistics(
+                node::keyEvents,
+                metrics,
+                new CommandStatistics(InstantSource.system(), System::nanoTime)),
             directory,
             memory,
             Runnable::run,

@@ -3,7 +3,7 @@ package io.starling.node.client.script;
 import io.starling.node.script.ScriptRegistry;
 import io.starling.storage.id.HashSlot;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Knows which scripts and functions stay within the segment of their keys. Any thread.
@@ -18,7 +18,7 @@ final class ScriptLocality {
   private static final int DECLARED_KEYS_ONLY = Integer.MAX_VALUE;
 
   private final ScriptRegistry scripts;
-  private final Map<String, Integer> localRuns = new ConcurrentHashMap<>();
+  private final Map<String, Integer> localRuns = new ConcurrentSkipListMap<>();
 
   ScriptLocality(ScriptRegistry scripts) {
     this.scripts = scripts;

@@ -10,7 +10,6 @@ import io.starling.node.command.table.CommandTable;
 import io.starling.node.metrics.LoopMetrics;
 import io.starling.node.routing.RequestRun;
 import io.starling.node.settings.LatencySettings;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -210,10 +209,7 @@ public final class CommandRecorder {
     if (settings.spikeMillis() > 0 && micros / MICROS_PER_MILLI >= settings.spikeMillis()) {
       boolean fast = CommandTable.byId().get(batch.commandId).is(CommandFlag.FAST);
       node.spikes()
-          .add(
-              fast ? "fast-command" : "command",
-              Instant.now().getEpochSecond(),
-              micros / MICROS_PER_MILLI);
+          .add(fast ? "fast-command" : "command", node.epochSecond(), micros / MICROS_PER_MILLI);
     }
   }
 }

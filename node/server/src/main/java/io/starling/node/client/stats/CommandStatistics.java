@@ -5,13 +5,15 @@ import io.starling.node.command.ScriptStatistics;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.metrics.LoopCounter;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,20 +25,44 @@ public final class CommandStatistics {
   private static final int SCRIPT_ERRORS_MAX = 128;
   private static final Pattern ERROR_WORD = Pattern.compile("[\\w-]{1,64}(?= |$)");
 
-  private final Map<String, Long> scriptErrors = new ConcurrentHashMap<>();
-  private final Map<Executor, LoopStatistics> loops = new ConcurrentHashMap<>();
+  private final Map<String, Long> scriptErrors = new ConcurrentSkipListMap<>();
+
   private final LoopStatistics baseline = new LoopStatistics();
-  private final SlowLog slowLog = new SlowLog();
   private final LatencySpikes spikes = new LatencySpikes();
-  private final MonitorFeed monitors = new MonitorFeed();
+  private final InstantSource wallClock;
+  private final LongSupplier nanoTime;
+  private final SlowLog slowLog;
+  private final MonitorFeed monitors;
+
+  /** Replaced, never changed. */
+  private volatile Map<Executor, LoopStatistics> loops = new LinkedHashMap<>();
+
+  public CommandStatistics(InstantSource wallClock, LongSupplier nanoTime) {
+    this.wallClock = wallClock;
+    this.nanoTime = nanoTime;
+    this.slowLog = new SlowLog(wallClock);
+    this.monitors = new MonitorFeed(wallClock);
+  }
 
   LoopStatistics of(Executor loop) {
-    return loops.computeIfAbsent(loop, unused -> new LoopStatistics());
+    LoopStatistics known = loops.get(loop);
+    return known != null ? known : register(loop);
+  }
+
+  private synchronized LoopStatistics register(Executor loop) {
+    Map<Executor, LoopStatistics> next = new LinkedHashMap<>(loops);
+    LoopStatistics statistics = next.computeIfAbsent(loop, unused -> new LoopStatistics());
+    loops = next;
+    return statistics;
+  }
+
+  long epochSecond() {
+    return wallClock.instant().getEpochSecond();
   }
 
   /** For the scripts that run in this loop. */
   public ScriptStatistics ofScripts(Executor loop) {
-    return new ScriptRecorder(of(loop));
+    return new ScriptRecorder(of(loop), nanoTime);
   }
 
   /** The commands used since the last reset, in the order of the command table. */

@@ -4,6 +4,7 @@ import io.starling.node.command.Command;
 import io.starling.node.command.CommandFlag;
 import io.starling.node.resp.RequestLimits;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -13,12 +14,15 @@ public final class MonitorFeed {
   private static final int ARGUMENT_OVERHEAD_BYTES = 24;
 
   private final List<MonitorQueue> queues = new CopyOnWriteArrayList<>();
+  private final InstantSource wallClock;
   private volatile boolean active;
 
   /** A command, shared by all queues; {@code bytes} estimates the memory that it retains. */
   record Event(Instant time, int database, String address, List<byte[]> arguments, long bytes) {}
 
-  MonitorFeed() {}
+  MonitorFeed(InstantSource wallClock) {
+    this.wallClock = wallClock;
+  }
 
   public boolean isActive() {
     return active;
@@ -40,7 +44,7 @@ public final class MonitorFeed {
     for (byte[] argument : shown) {
       bytes += argument.length + ARGUMENT_OVERHEAD_BYTES;
     }
-    Event event = new Event(Instant.now(), database, address, shown, bytes);
+    Event event = new Event(wallClock.instant(), database, address, shown, bytes);
     for (MonitorQueue queue : queues) {
       queue.offer(event);
     }

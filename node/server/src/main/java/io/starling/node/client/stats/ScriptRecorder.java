@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,7 @@ final class ScriptRecorder implements ScriptStatistics {
   }
 
   private final LoopStatistics loop;
+  private final LongSupplier nanoTime;
   private final @Nullable Calls[] byCommand = new Calls[CommandTable.byId().size()];
   private final List<Calls> held = new ArrayList<>();
   private final Map<ErrorCode, Long> handled = new EnumMap<>(ErrorCode.class);
@@ -48,7 +50,8 @@ final class ScriptRecorder implements ScriptStatistics {
   private boolean empty = true;
   private long startedMicros;
 
-  ScriptRecorder(LoopStatistics loop) {
+  ScriptRecorder(LoopStatistics loop, LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.loop = loop;
   }
 
@@ -159,7 +162,7 @@ final class ScriptRecorder implements ScriptStatistics {
   }
 
   /** Rounding the instants, not the duration, keeps the sum right for calls under a microsecond. */
-  private static long nowMicros() {
-    return System.nanoTime() / NANOS_PER_MICRO;
+  private long nowMicros() {
+    return nanoTime.getAsLong() / NANOS_PER_MICRO;
   }
 }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.starling.node.command.reply.Reply;
 import io.starling.node.resp.ReplyWriter;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,17 +19,20 @@ public final class SlowLog {
   private static final long BYTES_MAX = 8L << 20;
 
   private final Deque<Reply> entries = new ArrayDeque<>();
+  private final InstantSource wallClock;
   private long bytes;
   private long nextId;
 
-  SlowLog() {}
+  SlowLog(InstantSource wallClock) {
+    this.wallClock = wallClock;
+  }
 
   synchronized void add(List<byte[]> arguments, long micros, CommandRecorder.Client client) {
     Reply entry =
         new Reply.Array(
             List.of(
                 Reply.number(nextId++),
-                Reply.number(Instant.now().getEpochSecond()),
+                Reply.number(wallClock.instant().getEpochSecond()),
                 Reply.number(micros),
                 new Reply.Array(
                     abbreviate(arguments).stream().<Reply>map(Reply.Bulk::new).toList()),

@@ -9,6 +9,7 @@ import io.starling.node.command.reply.Reply;
 import io.starling.node.command.table.CommandTable;
 import io.starling.node.metrics.NodeMetrics;
 import io.starling.node.settings.LatencySettings;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -19,7 +20,8 @@ class CommandRecorderTest implements CommandRecorder.Client {
   private static final Command GET = CommandTable.find(REQUEST.getFirst());
 
   private final Executor loop = Runnable::run;
-  private final CommandStatistics statistics = new CommandStatistics();
+  private final CommandStatistics statistics =
+      new CommandStatistics(InstantSource.system(), System::nanoTime);
   private final CommandRecorder recorder =
       new CommandRecorder(statistics, loop, new NodeMetrics(List.of(loop)).of(loop), this);
   private LatencySettings settings = LatencySettings.DEFAULT;

@@ -14,7 +14,7 @@ class ScriptRecorderTest {
   private static final Command GET = CommandTable.find("get".getBytes(US_ASCII));
 
   private final LoopStatistics loop = new LoopStatistics();
-  private final ScriptRecorder recorder = new ScriptRecorder(loop);
+  private final ScriptRecorder recorder = new ScriptRecorder(loop, System::nanoTime);
 
   private void call(int times) {
     for (int i = 0; i < times; i++) {
