@@ -282,10 +282,7 @@ public final class Simulation {
 
   /** Waits until the cluster is whole, and a moment later still is. */
   private void recover() {
-    runUntil(
-        () -> isIdle() && health.whyNotWhole() == null,
-        RECOVERY_MAX.plus(health.timeToCopy()),
-        health::whyNotWhole);
+    runUntil(() -> isIdle() && health.whyNotWhole() == null, RECOVERY_MAX, health::whyNotWhole);
   }
 
   /** Waits until no epoch has ended for a while (I7): the load is constant now. */

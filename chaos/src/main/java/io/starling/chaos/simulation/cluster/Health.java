@@ -8,7 +8,6 @@ import io.starling.gossip.agreement.Configuration;
 import io.starling.node.replication.Replica;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.keyspace.DatabaseMap;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -79,20 +78,6 @@ public final class Health {
       }
     }
     return null;
-  }
-
-  /** What the copies that are still missing take at the lowest {@code move-bandwidth} of a run. */
-  public Duration timeToCopy() {
-    int replicas = cluster.character().replicas();
-    long bytes = 0;
-    for (Configuration latest : latest()) {
-      Replica primary = cluster.replica(latest.primary(), latest.segment());
-      SegmentCopy copy = primary == null ? null : primary.copy();
-      if (copy != null) {
-        bytes += Math.max(0, replicas - latest.members().size()) * copy.usedBytes();
-      }
-    }
-    return Duration.ofSeconds(bytes / NodeProcess.SHIPPED_MIN / replicas);
   }
 
   /** Whether all garbage is freed, so that every primary's pages could be checked. */

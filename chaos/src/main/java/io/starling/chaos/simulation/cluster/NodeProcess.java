@@ -40,7 +40,7 @@ public final class NodeProcess {
   private static final int GOSSIP_BYTES_MAX = 200;
 
   /** Bytes a second for each copy that a segment has: with fewer no move would end in its time. */
-  static final int SHIPPED_MIN = 1000;
+  private static final int SHIPPED_MIN = 1000;
 
   private static final int SHIPPED_MAX = 10_000;
 

@@ -262,7 +262,7 @@ final class LeaderSync {
     if (follower.isLearner()) {
       boolean small = isSmall();
       if (small || shipping.add(follower.node())) {
-        context.moveBudget().begun(follower.node(), small);
+        context.moveBudget().begun(follower.node(), small, shipment(follower.node()).isStartPaid());
       }
     }
     follower.follow(context.nanos());
@@ -423,6 +423,7 @@ final class LeaderSync {
     if (outcome.equals(new SyncOutcome.Failed(SyncFailure.TARGET_BUSY))) {
       long until = context.nanos() + context.settings().resendAfter().toNanos();
       context.moveBudget().busy(follower.node(), until);
+      shipment(follower.node()).turnedAway();
     } else if (outcome instanceof SyncOutcome.Failed failed) {
       shipment(follower.node()).failed(failed.reason());
     }

@@ -109,12 +109,19 @@ public final class MoveBudget {
     busyUntilNanos.put(node, untilNanos);
   }
 
-  /** Another stream to a node has begun. */
-  public void begun(NodeId to, boolean small) {
+  /**
+   * Another stream to a node has begun.
+   *
+   * @param paid by an attempt that the node turned away. Charging each attempt would starve the
+   *     streams that keep the node busy.
+   */
+  public void begun(NodeId to, boolean small, boolean paid) {
     if (!small) {
       shipping.merge(to, 1, Integer::sum);
     }
-    bucket.begin(small);
+    if (!paid) {
+      bucket.begin(small);
+    }
   }
 
   /**

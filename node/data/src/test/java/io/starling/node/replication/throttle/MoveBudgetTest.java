@@ -40,6 +40,16 @@ class MoveBudgetTest {
   }
 
   @Test
+  void anAttemptThatIsAlreadyPaidHoldsNoStreamBack() {
+    budget.limit(1_000_000, 0);
+    budget.begun(NODE, false, true);
+    goOn("a", 0);
+    budget.begun(OTHER, false, false);
+    goOn("b", 0);
+    assertEquals(List.of("a"), done);
+  }
+
+  @Test
   void lateTicksDoNotLowerTheRate() {
     budget.limit(1_000_000, 0);
     for (int i = 0; i < 200; i++) {
@@ -116,7 +126,7 @@ class MoveBudgetTest {
   @Test
   void aStreamThatBeginsIsPaidForBeforeTheNextBegins() {
     budget.limit(1_000_000, 0);
-    budget.begun(NODE, false);
+    budget.begun(NODE, false, false);
     budget.shipped(NODE);
     budget.tick(249 * MILLI);
     assertFalse(budget.mayBegin(NODE, false));
@@ -139,7 +149,7 @@ class MoveBudgetTest {
   void aStreamBeginsWhenOneOfThoseToItsNodeHasCome() {
     for (int i = 0; i < 2; i++) {
       assertTrue(budget.mayBegin(NODE, false));
-      budget.begun(NODE, false);
+      budget.begun(NODE, false, false);
     }
     budget.tick(0);
     assertFalse(budget.mayBegin(NODE, false));
@@ -150,10 +160,10 @@ class MoveBudgetTest {
 
   @Test
   void aSmallCopyWaitsForNoStream() {
-    budget.begun(NODE, false);
-    budget.begun(NODE, false);
+    budget.begun(NODE, false, false);
+    budget.begun(NODE, false, false);
     assertTrue(budget.mayBegin(NODE, true));
-    budget.begun(NODE, true);
+    budget.begun(NODE, true, false);
     budget.shipped(NODE);
     assertTrue(budget.mayBegin(NODE, false), "it took no turn");
   }
@@ -193,7 +203,7 @@ class MoveBudgetTest {
     MoveBudget slow = new MoveBudget(1, 0);
     slow.limit(30_000, 0);
     for (int i = 0; i < 1_000; i++) {
-      slow.begun(target, false);
+      slow.begun(target, false, false);
       slow.shipped(target);
     }
 
