@@ -289,14 +289,16 @@ public final class ConnectionOrder implements SegmentRouter {
 
   /** Those that are under way are marked too, since a segment may return them as stale. */
   private void noteLoss(Unfinished lost, int segment, Reply reply) {
-    boolean widened = losses.add(segment, lost.kind, reply);
+    losses.add(segment, lost.kind, reply);
     if (strict || irregular) {
       losses.stopAll(reply);
     }
-    if (lost.followsLoss && !widened) {
-      return; // An earlier loss has marked all that this one would.
+    int widenings = losses.widenings();
+    if (lost.judgedAtWidenings == widenings) {
+      return; // An earlier pass has marked all that this one would.
     }
     for (Unfinished later = lost; later != null; later = later.next) {
+      later.judgedAtWidenings = widenings;
       later.followsLoss |= losses.stops(later, irregular);
       if (later.followsLoss && later instanceof OrderedRequest entry && entry.blocker != null) {
         losses.add(entry.segment, entry.kind, FailedWrites.REFUSAL);

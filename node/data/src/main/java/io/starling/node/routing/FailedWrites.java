@@ -28,6 +28,7 @@ public final class FailedWrites {
   private boolean any;
   private boolean stopsAll;
   private boolean fresh;
+  private int widenings;
 
   /**
    * For the whole life of the connection. It is replaced on a change, so that requests share it.
@@ -69,19 +70,32 @@ public final class FailedWrites {
     stopsAll = false;
   }
 
-  /** Returns whether it stops more than before. */
-  boolean add(int segment, int kind, Reply reply) {
+  /** Grows whenever more is stopped than before. */
+  int widenings() {
+    return widenings;
+  }
+
+  void add(int segment, int kind, Reply reply) {
     fresh |= !any || !reply.equals(REFUSAL);
     any = true;
-    boolean newSegment = !segments.get(segment);
+    if ((kinds.add(kind) || !segments.get(segment)) && !stopsAll) {
+      widenings++;
+    }
     segments.set(segment);
-    return (kinds.add(kind) || newSegment) && !stopsAll;
+  }
+
+  /** A new write is refused because it {@linkplain #stops(Command, int) is stopped}. */
+  public void addRefused(Command command, int segment) {
+    add(segment, RequestKinds.of(command, List.of()), REFUSAL);
   }
 
   /** Every later write has waited for the lost one. */
   void stopAll(Reply reply) {
     fresh |= !any || !reply.equals(REFUSAL);
     any = true;
+    if (!stopsAll) {
+      widenings++;
+    }
     stopsAll = true;
   }
 

@@ -19,6 +19,9 @@ abstract class Unfinished {
   /** Whether it must not be submitted, or not again. */
   boolean followsLoss;
 
+  /** The {@link FailedWrites#widenings} with which it and all later ones were last judged. */
+  int judgedAtWidenings = -1;
+
   /** The counts of {@link FailedWrites} when it was last submitted. Read in the segment's loop. */
   Map<Integer, Integer> lossesKnown;
 

@@ -145,6 +145,21 @@ class ConnectionOrderRunsTest {
   }
 
   @Test
+  void aRunThatFailsInTwoSegmentsStopsTheHeldWritesOfBoth() {
+    List<Call> lost = submitRun("INCR", 0, 1);
+    Call read = submit("GET", 1);
+    Call write = submit("INCR", 1);
+    Call release = submit("DEL", 1);
+
+    lost.forEach(call -> call.sent.receive(Reply.failure(ErrorCode.UNKNOWN, "no reply")));
+    read.answer(Reply.NIL);
+
+    assertNull(write.sent);
+    assertEquals(FailedWrites.REFUSAL, write.reply);
+    assertEquals(FailedWrites.REFUSAL, release.reply);
+  }
+
+  @Test
   void aRequestIsSentExactlyWhenNoRuleHoldsItBack() {
     for (long seed = 1; seed <= 200; seed++) {
       try {

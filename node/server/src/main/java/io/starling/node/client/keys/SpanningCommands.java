@@ -41,7 +41,7 @@ public record SpanningCommands(
       if (!reads
           && losses.any()
           && parts.stream().anyMatch(part -> losses.stops(command, part.segment()))) {
-        caller.router().noteAwaitedWrite(FailedWrites.REFUSAL);
+        parts.forEach(part -> losses.addRefused(command, part.segment()));
         reply.receive(FailedWrites.REFUSAL);
       } else if (merged.accepts(parts)) {
         for (SplitReply.Part part : parts) {
