@@ -21,13 +21,22 @@ public final class ConfigurationLedger {
 
   /** Checks I25 for a write that a client was told has succeeded. */
   public void acknowledged(int segment) {
-    if (Objects.requireNonNull(decided.get(segment)).values().stream()
-        .noneMatch(each -> each.members().size() >= foundingCopies)) {
+    TreeMap<Long, Configuration> own = Objects.requireNonNull(decided.get(segment));
+    if (own.values().stream().noneMatch(each -> each.members().size() >= foundingCopies)
+        && !isSplitOfShrunkenSegment(own.firstEntry().getValue())) {
       throw new InvariantViolatedException(
           Invariant.I25,
           segment,
           "a write is acknowledged before there are " + foundingCopies + " copies");
     }
+  }
+
+  /** A split takes the members of its source, which may have lost some since its founding. */
+  private boolean isSplitOfShrunkenSegment(Configuration first) {
+    return !first.isFounding()
+        && decided.headMap(first.segment()).values().stream()
+            .flatMap(epochs -> epochs.values().stream())
+            .anyMatch(source -> !source.isFounding() && source.members().equals(first.members()));
   }
 
   /**

@@ -97,6 +97,16 @@ public final class LoadTracker {
     bookCoordination();
     takeSegments();
     noteLag(loops);
+    forgetDeparted();
+  }
+
+  /** {@link #load} may not be projected for a while, and must name no segment without a price. */
+  private void forgetDeparted() {
+    List<SegmentLoad> staying =
+        load.segments().stream().filter(each -> series.containsKey(each.segment())).toList();
+    if (staying.size() < load.segments().size()) {
+      publish(staying, load.ahead());
+    }
   }
 
   /** Notes that a copy is arriving, whose disk writes are not the load of any segment. */

@@ -38,11 +38,16 @@ class LoadTrackerTest {
 
   /** A second passes in which the one loop works for so long. */
   private void second(long workedNanos, SegmentMeasure... measures) {
+    unprojectedSecond(workedNanos, measures);
+    book.project();
+  }
+
+  private void unprojectedSecond(long workedNanos, SegmentMeasure... measures) {
     atNanos += SECOND;
     processorNanos += workedNanos;
     segments.clear();
     segments.addAll(List.of(measures));
-    book.take(
+    book.measure(
         CAPACITY,
         new MachineReading(atNanos, processorNanos, 250, 5_000, atNanos / 1_000_000),
         List.of(
@@ -69,6 +74,16 @@ class LoadTrackerTest {
   @Test
   void knowsNothingAtFirst() {
     assertEquals(NodeLoad.UNKNOWN, book.load());
+  }
+
+  @Test
+  void forgetsASegmentThatLeavesAnIdleNode() {
+    second(0, measure(1, true, 0, 0), measure(2, true, 0, 0));
+    second(0, measure(1, true, 0, 0), measure(2, true, 0, 0));
+
+    unprojectedSecond(0, measure(1, true, 0, 0));
+
+    assertEquals(List.of(1), book.load().segments().stream().map(SegmentLoad::segment).toList());
   }
 
   @Test
