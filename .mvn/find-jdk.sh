@@ -89,14 +89,47 @@ require_jdk() {
   fi
 }
 
+# Lowers `memory_mb` to the limits in file $3 of cgroup $2 and its ancestors, in the hierarchy mounted at $1. A container
+# sees its own cgroup as the root.
+apply_memory_limits() {
+  group=${2%/}
+  while :; do
+    if [ -r "$1$group/$3" ] && read -r limit <"$1$group/$3"; then
+      case $limit in
+        '' | *[!0-9]*) ;;
+        *) [ ${#limit} -gt 15 ] || [ $((limit >> 20)) -ge "$memory_mb" ] || memory_mb=$((limit >> 20)) ;;
+      esac
+    fi
+    case $group in */*) group=${group%/*} ;; *) break ;; esac
+  done
+}
+
+# Sets `heap_mb`: 2 GiB, or what fits into the memory limit beside the rest of the process.
+# $1 is the root of the file system.
+choose_heap() {
+  memory_mb=4096
+  if [ -r "$1/proc/self/cgroup" ]; then
+    while IFS=: read -r _ controllers path; do
+      case ,$controllers, in
+        ,,) apply_memory_limits "$1/sys/fs/cgroup" "$path" memory.max ;;
+        *,memory,*) apply_memory_limits "$1/sys/fs/cgroup/memory" "$path" memory.limit_in_bytes ;;
+      esac
+    done <"$1/proc/self/cgroup"
+  fi
+  heap_mb=$(((memory_mb - 288) * 3 / 5))
+  [ "$heap_mb" -le $((memory_mb / 2)) ] || heap_mb=$((memory_mb / 2))
+  [ "$heap_mb" -ge 64 ] || heap_mb=64
+}
+
 # shellcheck disable=SC2034 # the caller reads runs_nodes
 choose_jvm_options() {
+  choose_heap ''
   # Data lives outside of the heap: a small heap with a small young generation keeps what is resident small. So does
   # giving memory back that the compiler of the virtual machine took for a moment. Classes have room from the start: it
   # would be made by full collections, of up to a quarter of a second, while a node begins to serve. The young generation
   # grows only at a full collection, which a node asks for when large values have piled up in the old one (OldGarbage).
   options="-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow \
-    -Xms64m -XX:NewSize=32m -Xmx2g -Xss512k -XX:TrimNativeHeapInterval=2000 -XX:MetaspaceSize=128m -XX:+ExitOnOutOfMemoryError"
+    -Xms64m -XX:NewSize=32m -Xmx${heap_mb}m -Xss512k -XX:TrimNativeHeapInterval=2000 -XX:MetaspaceSize=128m -XX:+ExitOnOutOfMemoryError"
   if [ "$jdk_feature" -ge 25 ]; then options="$options -XX:+UseCompactObjectHeaders"; fi
   case ${STARLING_JAVA_OPTS:-} in
     *-XX:+Use*GC*) ;;
@@ -133,7 +166,7 @@ choose_jvm_options() {
       # No full collection, which can outlast a lease, to free compiled code, unless the code cache is nearly full.
       options="$options -XX:SweeperThreshold=100"
       # Large requests enlarge the heap. A young generation that grew with it would take a good part of a lease to copy.
-      case $options in *UseSerialGC*) options="$options -XX:MaxNewSize=96m" ;; esac
+      case $options in *UseSerialGC*) options="$options -XX:MaxNewSize=$((heap_mb < 384 ? 32 : 96))m" ;; esac
       runs_nodes=true
       ;;
   esac

@@ -181,6 +181,8 @@ class LostMessageTest {
         case PeerMessage.Notice notice -> false;
         case PeerMessage.PubSub pubSub -> false;
         case PeerMessage.Probe probe -> false;
+        case PeerMessage.Ping ping -> false;
+        case PeerMessage.LineageTable table -> false;
       };
     }
 

@@ -37,6 +37,13 @@ public final class Severities {
     return new Severities(bySign);
   }
 
+  /** The same for a node that its peers find much slower than the others. */
+  public Severities slowerThanPeers() {
+    double[] with = new double[bySign.length];
+    Arrays.setAll(with, i -> Sign.ALL.get(i).name().equals(Sign.SLOWER_THAN_PEERS) ? 1 : bySign[i]);
+    return new Severities(with);
+  }
+
   /** All of them, in an order that does not change; none if nothing speaks against the node. */
   public List<Float> values() {
     return equals(NONE)

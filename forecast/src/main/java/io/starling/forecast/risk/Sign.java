@@ -21,6 +21,8 @@ record Sign(
     double worst,
     double weight,
     ToDoubleBiFunction<NodeHealth, PastFailures> value) {
+  static final String SLOWER_THAN_PEERS = "slower than its peers";
+
   /** At its worst, such a sign alone outweighs what speaks for a node. */
   private static final double DECISIVE = 6;
 
@@ -46,7 +48,9 @@ record Sign(
           new Sign("failed this month", 0, 8, 4, (health, past) -> past.ofMonth()),
           // At 0.6 for half a minute systemd-oomd kills by default (oomd.conf(5)): be gone by then.
           ofHealth("memory wait", 0.1, 0.4, DECISIVE, health -> health.waits().memory()),
-          ofHealth("disk wait", 0.5, 0.95, SUPPORTING, health -> health.waits().disk()));
+          ofHealth("disk wait", 0.5, 0.95, SUPPORTING, health -> health.waits().disk()),
+          // No measurement of the node itself shows it: see Severities.slowerThanPeers.
+          ofHealth(SLOWER_THAN_PEERS, 0, 1, DECISIVE, health -> Double.NaN));
 
   private static Sign ofHealth(
       String name,

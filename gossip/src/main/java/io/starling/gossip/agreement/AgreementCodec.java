@@ -7,6 +7,8 @@ import io.starling.gossip.agreement.AgreementMessage.Prepare;
 import io.starling.gossip.agreement.AgreementMessage.Promise;
 import io.starling.gossip.agreement.AgreementMessage.Propose;
 import io.starling.gossip.agreement.AgreementMessage.Reject;
+import io.starling.gossip.agreement.AgreementMessage.Votes;
+import io.starling.gossip.agreement.AgreementMessage.VotesWanted;
 import io.starling.gossip.agreement.wire.AcceptProto;
 import io.starling.gossip.agreement.wire.AcceptedProto;
 import io.starling.gossip.agreement.wire.AgreementMessageProto;
@@ -18,6 +20,8 @@ import io.starling.gossip.agreement.wire.PrepareProto;
 import io.starling.gossip.agreement.wire.PromiseProto;
 import io.starling.gossip.agreement.wire.ProposeProto;
 import io.starling.gossip.agreement.wire.RejectProto;
+import io.starling.gossip.agreement.wire.VotesProto;
+import io.starling.gossip.agreement.wire.VotesWantedProto;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
 import java.nio.ByteBuffer;
@@ -59,6 +63,11 @@ public final class AgreementCodec {
                   .setSegment(m.segment())
                   .setEpoch(m.epoch())
                   .setPromised(toProto(m.promised())));
+      case VotesWanted m ->
+          proto.setVotesWanted(
+              VotesWantedProto.newBuilder().setKnown(toProto(m.known())).setNonce(m.nonce()));
+      case Votes m ->
+          proto.setVotes(VotesProto.newBuilder().setState(toProto(m.state())).setNonce(m.nonce()));
       case Decided m -> proto.setDecided(toProto(m.configuration()));
     }
     return proto.build().toByteArray();
@@ -118,6 +127,10 @@ public final class AgreementCodec {
         RejectProto m = proto.getReject();
         yield new Reject(m.getSegment(), m.getEpoch(), fromProto(m.getPromised()));
       }
+      case VOTES_WANTED ->
+          new VotesWanted(
+              fromProto(proto.getVotesWanted().getKnown()), proto.getVotesWanted().getNonce());
+      case VOTES -> new Votes(fromProto(proto.getVotes().getState()), proto.getVotes().getNonce());
       case DECIDED -> new Decided(fromProto(proto.getDecided()));
       case BODY_NOT_SET -> throw new IllegalArgumentException("empty agreement message");
     };
@@ -125,7 +138,10 @@ public final class AgreementCodec {
 
   /** A chain's state, for the disk. */
   public static ChainStateProto toProto(ChainState state) {
-    ChainStateProto.Builder proto = ChainStateProto.newBuilder().setKnown(toProto(state.known()));
+    ChainStateProto.Builder proto =
+        ChainStateProto.newBuilder()
+            .setKnown(toProto(state.known()))
+            .setForgetful(state.forgetful());
     Ballot promised = state.promised();
     if (promised != null) {
       proto.setPromised(toProto(promised));
@@ -142,7 +158,8 @@ public final class AgreementCodec {
     return new ChainState(
         fromProto(proto.getKnown()),
         proto.hasPromised() ? fromProto(proto.getPromised()) : null,
-        proto.hasAccepted() ? fromProto(proto.getAccepted()) : null);
+        proto.hasAccepted() ? fromProto(proto.getAccepted()) : null,
+        proto.getForgetful());
   }
 
   /** A configuration. */

@@ -37,6 +37,22 @@ public sealed interface AgreementMessage {
   /** A higher ballot was promised for the same instance. */
   record Reject(int segment, long epoch, Ballot promised) implements AgreementMessage {}
 
+  /** A node that may have forgotten its votes asks a member for that member's. */
+  record VotesWanted(Configuration known, long nonce) implements AgreementMessage {
+    @Override
+    public int segment() {
+      return known.segment();
+    }
+  }
+
+  /** The answer to {@link VotesWanted}. */
+  record Votes(ChainState state, long nonce) implements AgreementMessage {
+    @Override
+    public int segment() {
+      return state.known().segment();
+    }
+  }
+
   /** This configuration was decided. */
   record Decided(Configuration configuration) implements AgreementMessage {
     @Override

@@ -27,4 +27,14 @@ public interface ChainOutput {
 
   /** Whether this node's copy may become the primary: it is present and not suspect. */
   boolean isFitToLead();
+
+  /** Whether gossip may not yet have told this node of epochs that it has forgotten. */
+  default boolean mayBeOutdated() {
+    return false;
+  }
+
+  /** Whether an operator has accepted that a member never returns. */
+  default boolean isGivenUp(NodeId member) {
+    return false;
+  }
 }

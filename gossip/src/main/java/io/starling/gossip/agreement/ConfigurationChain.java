@@ -6,6 +6,8 @@ import io.starling.gossip.agreement.AgreementMessage.Prepare;
 import io.starling.gossip.agreement.AgreementMessage.Promise;
 import io.starling.gossip.agreement.AgreementMessage.Propose;
 import io.starling.gossip.agreement.AgreementMessage.Reject;
+import io.starling.gossip.agreement.AgreementMessage.Votes;
+import io.starling.gossip.agreement.AgreementMessage.VotesWanted;
 import io.starling.storage.id.NodeId;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ public final class ConfigurationChain {
   private boolean member;
   private Configuration known;
   private @Nullable Proposal proposal;
+  private @Nullable VoteRecall recall;
   private int attempts;
 
   /** How often this node has given up in this instance: it tries for longer each time. */
@@ -98,7 +101,7 @@ public final class ConfigurationChain {
    * (docs/design/replication.md#configuration-changes).
    */
   public void propose(Configuration next, long nowNanos) {
-    if (proposal == null && member) {
+    if (proposal == null && member && !state.forgetful()) {
       attempts = 0;
       startAttempt(next, nowNanos);
     }
@@ -111,7 +114,7 @@ public final class ConfigurationChain {
    * has no vote, so that it can get ready.
    */
   public void proposeAsPrimary(Configuration next, long nowNanos) {
-    boolean first = proposal == null && state.promised() == null;
+    boolean first = proposal == null && !state.isWedged();
     if (first
         && state.known().primary().equals(self)
         && output.leaseAllowsPromise(self, nowNanos)) {
@@ -135,6 +138,7 @@ public final class ConfigurationChain {
   public boolean isSuccessor(NodeId node) {
     Accepted accepted = state.accepted();
     return accepted != null
+        && !state.forgetful()
         && accepted.ballot().round() == 0
         && accepted.ballot().equals(state.promised())
         && accepted.value().primary().equals(node)
@@ -165,7 +169,9 @@ public final class ConfigurationChain {
     }
     Configuration previous = state.known();
     handedOver = isProposalOfPrimary(decided);
-    state = ChainState.of(decided);
+    boolean forgetful = state.forgetful() && (recall == null || !recall.endsWithNextEpoch());
+    state = new ChainState(decided, null, null, forgetful);
+    recall = null;
     known = decided;
     member = decided.hasMember(self);
     proposal = null;
@@ -186,11 +192,54 @@ public final class ConfigurationChain {
       case Accept accept -> accepted(from, accept);
       case Reject reject -> rejected(reject, nowNanos);
       case Decided decided -> learn(decided.configuration());
+      case VotesWanted wanted -> {
+        learn(wanted.known());
+        output.send(from, new Votes(state, wanted.nonce()));
+      }
+      case Votes votes -> {
+        learn(votes.state().known());
+        if (recall != null) {
+          recall.answered(from, votes);
+        }
+      }
+    }
+  }
+
+  /** This node's disk went back in time: it casts no vote until {@link VoteRecall} allows it. */
+  public void forget(Runnable whenDurable) {
+    state = state.asForgetful();
+    proposal = null;
+    recall = null;
+    output.persist(state, whenDurable);
+  }
+
+  public ChainState state() {
+    return state;
+  }
+
+  private void recallVotes(long nowNanos) {
+    boolean due = recall == null || nowNanos - deadlineNanos >= 0;
+    if (recall == null) {
+      recall = new VoteRecall(self, known, output, random.nextLong());
+    }
+    ChainState recalled = recall.recalled(state);
+    if (recalled != null) {
+      state = recalled;
+      recall = null;
+      output.persist(state, () -> {});
+      resume(nowNanos);
+    } else if (due) {
+      recall.ask();
+      setDeadline(nowNanos, settings.phaseTimeout().toNanos());
     }
   }
 
   /** Lets time pass: retries an attempt, or finishes an instance that nobody else has finished. */
   public void tick(long nowNanos) {
+    if (state.forgetful()) {
+      recallVotes(nowNanos);
+      return;
+    }
     if (!deadlineSet || nowNanos - deadlineNanos < 0) {
       return;
     }
@@ -396,6 +445,7 @@ public final class ConfigurationChain {
       return false;
     }
     return member
+        && !state.forgetful()
         && state.known().hasMember(from)
         && ballot.proposer().equals(from)
         && (ballot.round() > 0 || (ballot.round() == 0 && from.equals(state.known().primary())))

@@ -1,5 +1,6 @@
 package io.starling.gossip.status;
 
+import io.starling.storage.id.NodeId;
 import java.util.List;
 
 /**
@@ -8,8 +9,14 @@ import java.util.List;
  * @param risk that it fails within a day, 0 to 1
  * @param signs how bad each sign of a coming failure is, 0 to 1, at most {@link #SIGNS_MAX}; what a
  *     place means is agreed upon by those who judge them
+ * @param silent members that do not answer its pings, at most {@link #SILENT_MAX}
+ * @param clockOffsetMillis by how much its clock is ahead while it is outvoted; otherwise 0
  */
-public record HealthReport(float risk, List<Float> signs) {
+public record HealthReport(
+    float risk, List<Float> signs, Ailment ailment, List<NodeId> silent, long clockOffsetMillis) {
+
+  public static final int SILENT_MAX = 16;
+
   /** Signs that a node tells of. */
   public static final int SIGNS_MAX = 32;
 
@@ -23,5 +30,11 @@ public record HealthReport(float risk, List<Float> signs) {
     }
     signs.forEach(sign -> Amount.require("sign", sign));
     signs = List.copyOf(signs);
+    silent = List.copyOf(silent.subList(0, Math.min(silent.size(), SILENT_MAX)));
+  }
+
+  /** Of a node in which its peers see nothing wrong. */
+  public HealthReport(float risk, List<Float> signs) {
+    this(risk, signs, Ailment.NONE, List.of(), 0);
   }
 }

@@ -17,7 +17,14 @@ public enum NodeLifecycle {
    */
   AILS,
   /** Forced drain: like {@link #DRAINS}, but a replica that fits nowhere else is dropped. */
-  EVACUATES;
+  EVACUATES,
+  /** Has an {@link Ailment}: hands over its primary roles at once, and keeps its replicas. */
+  YIELDS;
+
+  /** Whether the node has chosen it by its health, and no operator. */
+  public boolean isForHealth() {
+    return this == AILS || this == YIELDS;
+  }
 
   /** Whether nothing new is placed on it. */
   public boolean isLeaving() {

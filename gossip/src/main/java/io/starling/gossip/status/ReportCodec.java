@@ -11,7 +11,10 @@ import io.starling.gossip.status.wire.LoopWire;
 import io.starling.gossip.status.wire.Move;
 import io.starling.gossip.status.wire.Report;
 import io.starling.storage.id.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A node's report as Protobuf. */
 final class ReportCodec {
@@ -75,6 +78,13 @@ final class ReportCodec {
         .setWarming(report.warming())
         .setRisk(report.health().risk())
         .addAllSigns(report.health().signs())
+        .setYields(report.leave() == NodeLifecycle.YIELDS)
+        .setAilment(number(report.health().ailment()))
+        .addAllSilent(
+            report.health().silent().stream()
+                .flatMap(node -> Stream.of(node.high(), node.low()))
+                .toList())
+        .setClockOffsetMillis(report.health().clockOffsetMillis())
         .addAllHeaviest(report.heaviest().stream().map(ReportCodec::encode).toList())
         .build();
   }
@@ -97,7 +107,7 @@ final class ReportCodec {
             wire.getCopies(),
             wire.getUnverifiedCopies(),
             wire.getUnservedPrimaries()),
-        decode(wire.getLeave()),
+        wire.getYields() ? NodeLifecycle.YIELDS : decode(wire.getLeave()),
         new LoadReport(
             decode(wire.getCapacity()),
             decode(wire.getUsed()),
@@ -116,7 +126,7 @@ final class ReportCodec {
             wire.getLoopsList().stream().map(ReportCodec::decodeLoop).toList()),
         new Reserve(wire.getReserveBytes(), wire.getReserveUsedBytes()),
         moves(wire),
-        new HealthReport(wire.getRisk(), wire.getSignsList()),
+        health(wire),
         wire.getHeaviestList().stream().map(ReportCodec::decode).toList(),
         scaling(wire),
         new MaintenancePlan(wire.getMaintenanceActive(), wire.getMaintenanceLeadSeconds()),
@@ -169,10 +179,34 @@ final class ReportCodec {
         PaceCodec.decode(wire.getPace()));
   }
 
+  private static HealthReport health(Report wire) {
+    List<NodeId> silent = new ArrayList<>();
+    for (int i = 0; i + 1 < wire.getSilentCount(); i += 2) {
+      silent.add(new NodeId(wire.getSilent(i), wire.getSilent(i + 1)));
+    }
+    Ailment ailment =
+        Arrays.stream(Ailment.values())
+            .filter(each -> number(each) == wire.getAilment())
+            .findAny()
+            .orElse(Ailment.NONE);
+    return new HealthReport(
+        wire.getRisk(), wire.getSignsList(), ailment, silent, wire.getClockOffsetMillis());
+  }
+
+  private static int number(Ailment ailment) {
+    return switch (ailment) {
+      case NONE -> 0;
+      case DISK -> 1;
+      case PROCESSOR -> 2;
+      case NETWORK -> 3;
+      case LINK -> 4;
+    };
+  }
+
   private static LeaveWire encode(NodeLifecycle leave) {
     return switch (leave) {
       case STAYS -> LeaveWire.LEAVE_WIRE_STAYS;
-      case STOPS -> LeaveWire.LEAVE_WIRE_STOPS;
+      case STOPS, YIELDS -> LeaveWire.LEAVE_WIRE_STOPS;
       case DRAINS -> LeaveWire.LEAVE_WIRE_DRAINS;
       case AILS -> LeaveWire.LEAVE_WIRE_AILS;
       case EVACUATES -> LeaveWire.LEAVE_WIRE_EVACUATES;

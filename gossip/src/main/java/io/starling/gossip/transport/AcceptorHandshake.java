@@ -19,7 +19,15 @@ final class AcceptorHandshake extends HandshakeHandler {
     void proved(ChannelHandlerContext ctx, Greeting dialer, FrameAuthenticator seal)
         throws JoinRefused;
 
-    /** It did not. */
+    /** The dialer proved itself, and wants no connection. */
+    default void declinedBy(Greeting dialer) {}
+
+    /** For how long another connected process of the dialer's node has been silent, if any is. */
+    default @Nullable Duration twinSilence(ChannelHandlerContext ctx, Greeting dialer) {
+      return null;
+    }
+
+    /** There is no connection. */
     void refused(ChannelHandlerContext ctx, IOException cause);
 
     /** The connection is no stranger's any more, or no connection. Called once. */
@@ -27,7 +35,11 @@ final class AcceptorHandshake extends HandshakeHandler {
   }
 
   /** The state between the dialer's Hello and its proof. */
-  private record Challenge(Greeting dialer, Hello hello, boolean joined, SessionKeys keys) {}
+  private record Challenge(Greeting dialer, Hello hello, Greeting acceptor, SessionKeys keys) {
+    boolean joined() {
+      return acceptor.clusterId() != null;
+    }
+  }
 
   private final LocalPeer local;
   private final Outcome outcome;
@@ -50,12 +62,15 @@ final class AcceptorHandshake extends HandshakeHandler {
 
   private Challenge challenge(ChannelHandlerContext ctx, Greeting dialer, Hello hello)
       throws JoinRefused {
-    local.refuseSelf(dialer);
+    if (dialer.provenance().lineage() == null || hello.hasProbe()) {
+      local.refuseSelf(dialer);
+    }
+    local.refuseSameProcess(dialer);
     local.refuseUnlessJoined();
     local.refuseStranger(dialer);
-    Greeting acceptor = local.greet();
+    Greeting acceptor = local.answer(dialer, outcome.twinSilence(ctx, dialer));
     send(ctx, acceptor.asSent());
-    return new Challenge(dialer, hello, acceptor.clusterId() != null, local.keys(dialer, acceptor));
+    return new Challenge(dialer, hello, acceptor, local.keys(dialer, acceptor));
   }
 
   private void verify(ChannelHandlerContext ctx, Challenge asked, Handshake step)
@@ -80,6 +95,17 @@ final class AcceptorHandshake extends HandshakeHandler {
       return;
     }
     local.admitLevels(asked.dialer());
+    boolean declines = asked.acceptor().provenance().declines();
+    if (declines || step.getProof().getDeclines() || !local.gate().admit()) {
+      succeeded();
+      send(ctx, proof(keys.acceptorProof())).addListener(ChannelFutureListener.CLOSE);
+      if (declines) {
+        outcome.refused(ctx, local.declined(asked.dialer(), asked.acceptor()));
+      } else {
+        outcome.declinedBy(asked.dialer());
+      }
+      return;
+    }
     outcome.proved(ctx, asked.dialer(), keys.frameSeal());
     succeeded();
     send(ctx, proof(keys.acceptorProof()));

@@ -28,7 +28,7 @@ final class DialerHandshake extends HandshakeHandler {
   }
 
   /** The state between the acceptor's Hello and its proof. */
-  private record Challenge(Greeting acceptor, SessionKeys keys) {}
+  private record Challenge(Greeting acceptor, SessionKeys keys, boolean declines) {}
 
   private final LocalPeer local;
   private final Expectation expected;
@@ -61,7 +61,7 @@ final class DialerHandshake extends HandshakeHandler {
   }
 
   private Challenge answer(ChannelHandlerContext ctx, Greeting acceptor) throws JoinRefused {
-    local.refuseSelf(acceptor);
+    local.refuseSameProcess(acceptor);
     local.refuseStranger(acceptor);
     if (local.removed().contains(acceptor.nodeId())) {
       throw new JoinRefused(
@@ -69,8 +69,9 @@ final class DialerHandshake extends HandshakeHandler {
     }
     expected.check(acceptor);
     SessionKeys keys = local.keys(dialer, acceptor);
-    send(ctx, keys.dialerProofStep());
-    return new Challenge(acceptor, keys);
+    boolean declines = local.declines(acceptor);
+    send(ctx, keys.dialerProofStep(declines));
+    return new Challenge(acceptor, keys, declines);
   }
 
   private void verify(ChannelHandlerContext ctx, Challenge asked, Handshake step)
@@ -85,6 +86,12 @@ final class DialerHandshake extends HandshakeHandler {
     local.adoptCluster(asked.acceptor());
     local.admitLevels(asked.acceptor());
     succeeded();
+    local.hear(asked.acceptor());
+    if (asked.declines() || asked.acceptor().provenance().declines() || !local.gate().admit()) {
+      ctx.close();
+      outcome.completeExceptionally(local.declined(asked.acceptor(), asked.acceptor()));
+      return;
+    }
     ctx.pipeline().replace(this, "silent", new SilentAcceptor());
     outcome.complete(new Session(ctx.channel(), asked.acceptor(), keys.frameSeal()));
   }

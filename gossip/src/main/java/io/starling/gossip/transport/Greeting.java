@@ -1,6 +1,7 @@
 package io.starling.gossip.transport;
 
 import com.google.protobuf.ByteString;
+import io.starling.gossip.lineage.Lineage;
 import io.starling.gossip.transport.wire.Handshake;
 import io.starling.gossip.transport.wire.Hello;
 import io.starling.storage.id.ClusterId;
@@ -29,13 +30,15 @@ record Greeting(
     boolean checksLengths,
     boolean takesChecksums,
     PeerLevels levels,
+    Provenance provenance,
     byte[] asSent) {
   static final int PROTOCOL = 1;
 
   private static final int ID_BYTES = 16;
 
   static Greeting of(PeerIdentity identity, PeerAddress address, byte[] nonce) {
-    return of(identity, address, nonce, PeerLevels.INITIAL, null);
+    return of(
+        identity, address, nonce, PeerLevels.INITIAL, Provenance.ofDialer(Lineage.NONE), null);
   }
 
   /**
@@ -46,6 +49,7 @@ record Greeting(
       PeerAddress address,
       byte[] nonce,
       PeerLevels levels,
+      Provenance provenance,
       byte @Nullable [] probe) {
     Hello.Builder hello =
         Hello.newBuilder()
@@ -60,6 +64,7 @@ record Greeting(
             .setJoinsParts(true)
             .setChecksLengths(true)
             .setTakesChecksums(true);
+    provenance.addTo(hello);
     if (probe != null) {
       hello.setProbe(ByteString.copyFrom(probe));
     }
@@ -78,6 +83,7 @@ record Greeting(
         true,
         true,
         levels,
+        provenance,
         asSent);
   }
 
@@ -113,6 +119,7 @@ record Greeting(
         hello.getChecksLengths(),
         hello.getTakesChecksums(),
         PeerLevels.of(hello),
+        Provenance.of(hello),
         asSent);
   }
 

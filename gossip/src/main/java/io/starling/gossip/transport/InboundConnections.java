@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The accepted connections, one a peer. A newer connection of the same process takes the place of
@@ -23,11 +24,8 @@ final class InboundConnections {
   Optional<JoinRefused> admit(Inbound inbound, long nowNanos) {
     Inbound replaced;
     synchronized (this) {
-      Inbound present = byPeer.get(inbound.peer());
-      if (present != null
-          && present.incarnation() != inbound.incarnation()
-          && present.channel().isActive()
-          && present.silentNanos(nowNanos) < SILENCE.toNanos()) {
+      Inbound present = twin(inbound.peer(), inbound.incarnation(), nowNanos);
+      if (present != null) {
         return Optional.of(duplicate(present, inbound));
       }
       replaced = byPeer.put(inbound.peer(), inbound);
@@ -37,6 +35,17 @@ final class InboundConnections {
     }
     inbound.channel().closeFuture().addListener(closed -> forget(inbound));
     return Optional.empty();
+  }
+
+  /** The connection of another process of a node, unless that has fallen silent. */
+  synchronized @Nullable Inbound twin(NodeId node, long incarnation, long nowNanos) {
+    Inbound present = byPeer.get(node);
+    boolean talks =
+        present != null
+            && present.incarnation() != incarnation
+            && present.channel().isActive()
+            && present.silentNanos(nowNanos) < SILENCE.toNanos();
+    return talks ? present : null;
   }
 
   synchronized List<Inbound> all() {

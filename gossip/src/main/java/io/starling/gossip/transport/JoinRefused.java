@@ -27,7 +27,11 @@ public final class JoinRefused extends IOException {
     /** The node that was asked has not joined a cluster itself yet: worth another try. */
     NOT_JOINED,
     /** An operator has removed the dialer from the cluster permanently. */
-    REMOVED
+    REMOVED,
+    /** One node's data directory lacks a state in which the other has seen it. */
+    OTHER_HISTORY,
+    /** One node is still checking its data directory against its peers. */
+    NOT_YET
   }
 
   private final Reason reason;
@@ -60,6 +64,11 @@ public final class JoinRefused extends IOException {
   /** Why, in words for an operator. */
   public String text() {
     return text;
+  }
+
+  /** Whether it is part of normal operation, and not worth a log line. */
+  boolean isRoutine() {
+    return reason == Reason.SAME_NODE || reason == Reason.NOT_YET;
   }
 
   Refusal toRefusal() {

@@ -1,14 +1,22 @@
 package io.starling.gossip.transport;
 
+import io.starling.gossip.lineage.Lineage;
+import io.starling.gossip.lineage.LineageGate;
 import io.starling.storage.id.ClusterId;
 import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.NodeId;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** This node's side of every handshake. Safe in any thread. */
 final class LocalPeer {
+  /** What a process sent before it ended arrives within this time. */
+  private static final Duration DELIVERY = Duration.ofSeconds(2);
+
   private final PeerIdentity identity;
   private final SharedSecret secret;
   private final SecureRandom random;
@@ -18,6 +26,8 @@ final class LocalPeer {
   private volatile PeerLevels levels = PeerLevels.INITIAL;
   private volatile PeerAddress address;
   private volatile @Nullable ProbeHandler probeHandler;
+  private volatile LineageGate gate = LineageGate.OPEN;
+  private volatile LongSupplier uptimeNanos = () -> 0;
 
   /**
    * @param address where this node says it is reached
@@ -69,10 +79,93 @@ final class LocalPeer {
 
   /** A Hello that may carry a probe. */
   Greeting greet(byte @Nullable [] probe) {
+    return greet(Provenance.ofDialer(gate.own()), probe);
+  }
+
+  private Greeting greet(Provenance provenance, byte @Nullable [] probe) {
     byte[] nonce = new byte[SessionKeys.NONCE_BYTES];
     random.nextBytes(nonce);
     PeerIdentity now = new PeerIdentity(identity.nodeId(), identity.incarnation(), cluster.get());
-    return Greeting.of(now, address, nonce, levels, probe);
+    return Greeting.of(now, address, nonce, levels, provenance, probe);
+  }
+
+  /**
+   * The acceptor's Hello.
+   *
+   * @param twinSilence of another connected process with the dialer's id; null if there is none
+   */
+  Greeting answer(Greeting dialer, @Nullable Duration twinSilence) {
+    Duration silence = isTwin(dialer) && gate.hasJoined() ? Duration.ZERO : twinSilence;
+    boolean declines = silence != null || declines(dialer);
+    return greet(
+        new Provenance(gate.own(), gate.witnessed(dialer.nodeId()), silence, declines), null);
+  }
+
+  /**
+   * @param uptime the nanoseconds since this call
+   */
+  void checkLineages(LineageGate lineages, LongSupplier uptime) {
+    gate = lineages;
+    uptimeNanos = uptime;
+  }
+
+  LineageGate gate() {
+    return gate;
+  }
+
+  /** Whether this node wants no connection with a peer, by their data directories. */
+  boolean declines(Greeting peer) {
+    return !gate.isOpen() || isTwin(peer) || !isCurrent(peer);
+  }
+
+  private boolean isTwin(Greeting peer) {
+    return peer.nodeId().equals(identity.nodeId());
+  }
+
+  private boolean isCurrent(Greeting peer) {
+    return peer.provenance().lineageOrNone().relativeTo(gate.witnessed(peer.nodeId())).isCurrent();
+  }
+
+  /** Takes what an acceptor that has proved itself knows about this node. */
+  void hear(Greeting acceptor) {
+    Provenance said = acceptor.provenance();
+    Duration silence = said.twinSilence();
+    LineageGate.Twin twin = LineageGate.Twin.NONE;
+    if (silence != null) {
+      boolean runs = isTwin(acceptor) || silence.plus(DELIVERY).toNanos() < uptimeNanos.getAsLong();
+      twin = runs ? LineageGate.Twin.RUNNING : LineageGate.Twin.UNCERTAIN;
+    }
+    gate.testified(
+        new LineageGate.Testimony(acceptor.nodeId(), said.lineageOrNone(), said.witnessed(), twin));
+  }
+
+  /** Why a handshake ended without a connection, although both nodes have proved themselves. */
+  JoinRefused declined(Greeting peer, Greeting acceptor) {
+    if (isTwin(peer) || acceptor.provenance().twinSilence() != null) {
+      return duplicate(peer.equals(acceptor) ? identity.nodeId() : peer.nodeId(), peer.address());
+    }
+    Lineage theirs = peer.provenance().lineageOrNone();
+    if (theirs.relativeTo(gate.witnessed(peer.nodeId())) == Lineage.Order.DIVERGED
+        || gate.own().relativeTo(peer.provenance().witnessed()) == Lineage.Order.DIVERGED) {
+      return new JoinRefused(
+          JoinRefused.Reason.OTHER_HISTORY,
+          "the histories of this node and of node "
+              + peer.nodeId()
+              + " have diverged: one runs on a copied or restored data directory, and has served"
+              + " without the other. Give that node an empty directory, or see `starling fork --help`");
+    }
+    return new JoinRefused(
+        JoinRefused.Reason.NOT_YET, "a node is still checking its data directory with its peers");
+  }
+
+  private static JoinRefused duplicate(NodeId node, PeerAddress reporter) {
+    return new JoinRefused(
+        JoinRefused.Reason.DUPLICATE_NODE,
+        "two processes use the id of node "
+            + node
+            + ", as seen at "
+            + reporter
+            + ": a data directory must not be copied");
   }
 
   SessionKeys keys(Greeting dialer, Greeting acceptor) {
@@ -81,19 +174,17 @@ final class LocalPeer {
 
   /** Refuses a node that is this one, or claims to be. */
   void refuseSelf(Greeting other) throws JoinRefused {
-    if (!other.nodeId().equals(identity.nodeId())) {
-      return;
+    refuseSameProcess(other);
+    if (isTwin(other)) {
+      throw duplicate(other.nodeId(), other.address());
     }
-    if (other.incarnation() == identity.incarnation()) {
+  }
+
+  /** Twins go on to prove themselves, so that the copy can believe its original. */
+  void refuseSameProcess(Greeting other) throws JoinRefused {
+    if (isTwin(other) && other.incarnation() == identity.incarnation()) {
       throw new JoinRefused(JoinRefused.Reason.SAME_NODE, "the address belongs to this node");
     }
-    throw new JoinRefused(
-        JoinRefused.Reason.DUPLICATE_NODE,
-        "two processes use the id of node "
-            + identity.nodeId()
-            + ", one of them at "
-            + other.address()
-            + ": a data directory must not be copied");
   }
 
   /** Refuses a node of another cluster, if both know theirs, or of an incompatible level. */

@@ -20,6 +20,12 @@ public final class MessageKind {
   /** The sender expects a long garbage collection. There is no payload. */
   public static final int PAUSE_WARNING = 6;
 
+  /** The lineages of data directories. */
+  public static final int LINEAGE = 7;
+
+  /** Pings, by which nodes compare their clocks and their speed. */
+  public static final int PING = 8;
+
   /** The first number for kinds that are defined outside of this module. */
   public static final int FIRST_FREE = 16;
 
@@ -31,6 +37,10 @@ public final class MessageKind {
    * among themselves.
    */
   static boolean isUrgent(int kind) {
-    return kind == MEMBERSHIP || kind == AGREEMENT || kind == LEASE || kind == PAUSE_WARNING;
+    return kind == MEMBERSHIP
+        || kind == AGREEMENT
+        || kind == LEASE
+        || kind == PAUSE_WARNING
+        || kind == PING;
   }
 }

@@ -4,6 +4,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoEventLoopGroup;
+import io.netty.util.concurrent.Ticker;
+import io.starling.gossip.lineage.LineageGate;
 import io.starling.storage.id.ClusterId;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
@@ -78,7 +80,8 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
             counters,
             refusals,
             listeners,
-            this::arrived);
+            this::arrived,
+            this::connectToSeed);
     this.server = acceptor.bind(loops, loopbackUnlessSecret(settings));
     if (settings.advertised().port() == 0) {
       local.boundTo(((InetSocketAddress) server.localAddress()).getPort());
@@ -136,6 +139,18 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   /** Sets the cluster id of a node that had none and has founded a cluster. */
   public void founded(ClusterId cluster) {
     local.founded(cluster);
+  }
+
+  /** Has every handshake compare lineages. Call it before the first connection. */
+  public void checkLineages(LineageGate lineages) {
+    Ticker ticker = loops.ticker();
+    long sinceNanos = ticker.nanoTime();
+    local.checkLineages(lineages, () -> ticker.nanoTime() - sinceNanos);
+  }
+
+  /** The peers that can be sent to now. */
+  public List<NodeId> connectedPeers() {
+    return links.keySet().stream().filter(this::isConnected).toList();
   }
 
   /** Answers probes for as long as this node has no cluster. */

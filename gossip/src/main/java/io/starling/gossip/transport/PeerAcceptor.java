@@ -33,6 +33,7 @@ final class PeerAcceptor {
   private final RefusalLog refusals;
   private final PeerListener listeners;
   private final Consumer<Greeting> arrived;
+  private final Consumer<PeerAddress> dialBack;
   private final InboundConnections connections = new InboundConnections();
 
   /** Connections that have proved nothing yet, the oldest first. */
@@ -46,7 +47,8 @@ final class PeerAcceptor {
       TransportCounters counters,
       RefusalLog refusals,
       PeerListener listeners,
-      Consumer<Greeting> arrived) {
+      Consumer<Greeting> arrived,
+      Consumer<PeerAddress> dialBack) {
     this.local = local;
     this.settings = settings;
     this.tls = tls;
@@ -55,6 +57,7 @@ final class PeerAcceptor {
     this.refusals = refusals;
     this.listeners = listeners;
     this.arrived = arrived;
+    this.dialBack = dialBack;
   }
 
   /**
@@ -161,10 +164,24 @@ final class PeerAcceptor {
       arrived.accept(dialer);
     }
 
+    /** Only a dialer learns what its peer knows of it. */
+    @Override
+    public void declinedBy(Greeting dialer) {
+      if (!local.gate().hasJoined()) {
+        dialBack.accept(dialer.address());
+      }
+    }
+
+    @Override
+    public @Nullable Duration twinSilence(ChannelHandlerContext ctx, Greeting dialer) {
+      long now = ctx.executor().ticker().nanoTime();
+      Inbound twin = connections.twin(dialer.nodeId(), dialer.incarnation(), now);
+      return twin == null ? null : Duration.ofNanos(Math.max(0, twin.silentNanos(now)));
+    }
+
     @Override
     public void refused(ChannelHandlerContext ctx, IOException cause) {
-      if (cause instanceof JoinRefused refused
-          && refused.reason() == JoinRefused.Reason.SAME_NODE) {
+      if (cause instanceof JoinRefused refused && refused.isRoutine()) {
         return;
       }
       refusals.warn(

@@ -129,8 +129,7 @@ final class PeerDialer {
   }
 
   private void warnIfRefused(PeerAddress address, EventLoop loop, @Nullable Throwable failure) {
-    if (failure instanceof JoinRefused refused
-        && refused.reason() != JoinRefused.Reason.SAME_NODE) {
+    if (failure instanceof JoinRefused refused && !refused.isRoutine()) {
       refusals.warn(loop.ticker().nanoTime(), "Could not connect to", address, refused.text());
     }
   }

@@ -56,7 +56,12 @@ final class SessionKeys {
 
   /** The dialer's handshake step: a proof for each reading of the secret. */
   byte[] dialerProofStep() {
-    Proof.Builder proof = Proof.newBuilder().setMac(ByteString.copyFrom(dialerProof()));
+    return dialerProofStep(/* declines= */ false);
+  }
+
+  byte[] dialerProofStep(boolean declines) {
+    Proof.Builder proof =
+        Proof.newBuilder().setMac(ByteString.copyFrom(dialerProof())).setDeclines(declines);
     if (alternative != null) {
       proof.setAlternativeMac(ByteString.copyFrom(alternative.dialerProof()));
     }

@@ -66,6 +66,8 @@ final class Cast {
       case Propose m -> "Propose " + text(m.ballot()) + " " + text(m.value());
       case Accept m -> "Accept " + text(m.ballot());
       case Reject m -> "Reject, promised " + text(m.promised());
+      case AgreementMessage.VotesWanted m -> "VotesWanted";
+      case AgreementMessage.Votes m -> "Votes";
       case Decided m -> "Decided " + text(m.configuration());
     };
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.starling.gossip.lineage.Lineage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +81,7 @@ class FrameAuthenticatorTest {
         /* checksLengths= */ true,
         takesChecksums,
         PeerLevels.INITIAL,
+        Provenance.ofDialer(Lineage.NONE),
         new byte[] {(byte) id});
   }
 }

@@ -87,6 +87,7 @@ class FrameReaderTest {
             /* checksLengths= */ false,
             /* takesChecksums= */ false,
             DIALER.levels(),
+            DIALER.provenance(),
             DIALER.asSent());
     EmbeddedChannel sender = new EmbeddedChannel();
     Batch batch = new Batch(ByteBufAllocator.DEFAULT);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.starling.gossip.lineage.Lineage;
 import io.starling.gossip.transport.wire.Hello;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,7 @@ class PeerLevelsTest {
         ADDRESS,
         new byte[SessionKeys.NONCE_BYTES],
         levels,
+        Provenance.ofDialer(Lineage.NONE),
         null);
   }
 }

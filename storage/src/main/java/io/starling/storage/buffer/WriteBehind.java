@@ -58,8 +58,9 @@ public final class WriteBehind {
    */
   public record Limits(long syncAt, long journalSyncAt, long delayAt, long refuseAt) {
     /** One loop's share of the heap. */
-    public static Limits forOneOf(int loopCount) {
-      long delayAt = Math.clamp((64L << 20) / loopCount, 4L << 20, 32L << 20);
+    public static Limits forOneOf(int loopCount, long heapBytes) {
+      long delayAt =
+          Math.clamp(Math.min(64L << 20, heapBytes / 16) / loopCount, 4L << 20, 32L << 20);
       return new Limits(2L << 20, 16L << 20, delayAt, 3 * delayAt);
     }
   }

@@ -204,10 +204,10 @@ final class ChronicleTable {
       advance(resize, MAINTENANCE_WORK);
       return true;
     }
-    if (shrinking.isWindowOver(nowNanos)) {
+    if (shrinking.isWindowOver(nowNanos, space.isShort())) {
       growsGradually = isLarge(table);
       shrinking
-          .endWindow(table, nowNanos)
+          .endWindow(table, nowNanos, space.isShort())
           .ifPresent(shape -> startResize(shape, this::hasRoomToShrink));
     }
     return resize != null;
@@ -224,7 +224,8 @@ final class ChronicleTable {
 
   private boolean hasRoomToShrink(long bytes) {
     return space.hasRoomFor(bytes)
-        || DiskSpace.of(files.directory(), SHRINK_RESERVE_BYTES).hasRoomFor(bytes);
+        || DiskSpace.of(files.directory(), SHRINK_RESERVE_BYTES).hasRoomFor(bytes)
+        || space.hasRoomToShrink(bytes);
   }
 
   private void putInLarger(byte[] key, long keyHash, HeapBytes value) {

@@ -12,6 +12,16 @@ public interface DiskSpace {
    */
   boolean hasRoomFor(long bytes);
 
+  /** Whether a smaller file may be made for a table, also where {@link #hasRoomFor} refuses it. */
+  default boolean hasRoomToShrink(long bytes) {
+    return false;
+  }
+
+  /** Whether writes are refused for lack of space, so that every saving is worth a copy. */
+  default boolean isShort() {
+    return false;
+  }
+
   /**
    * The file system that holds {@code directory}.
    *

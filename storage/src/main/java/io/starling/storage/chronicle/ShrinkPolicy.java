@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides when a table moves into a smaller file: when its peak content during a whole window would
  * fit a file of half the size. Using the peak keeps a table that is emptied and refilled all the
- * time from being copied back and forth.
+ * time from being copied back and forth. On a full disk, a tenth of the file is worth saving, and
+ * windows are short.
  */
 final class ShrinkPolicy {
   static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -33,19 +34,22 @@ final class ShrinkPolicy {
     peakEntries = Math.max(peakEntries, table.entryCount());
   }
 
-  boolean isWindowOver(long nowNanos) {
-    return !started || nowNanos - windowStartNanos >= WINDOW_NANOS;
+  boolean isWindowOver(long nowNanos, boolean diskShort) {
+    return !started || nowNanos - windowStartNanos >= WINDOW_NANOS / (diskShort ? 5 : 1);
   }
 
   /** Starts the next window, and returns the shape to move into, if any. */
-  Optional<TableShape> endWindow(FixedTable table, long nowNanos) {
+  Optional<TableShape> endWindow(FixedTable table, long nowNanos, boolean diskShort) {
     lifetimePeakChunks = Math.max(lifetimePeakChunks, peakChunks);
     TableShape smaller = table.spread().fit(table.shape().shrunkFor(peakEntries, peakChunks), 0);
     long savedBytes = table.shape().fileBytes() - smaller.fileBytes();
     boolean shrinks =
         started
             && peakChunks < lifetimePeakChunks / 2
-            && savedBytes >= Math.max(SAVED_BYTES_MIN, smaller.fileBytes());
+            && savedBytes
+                >= (diskShort
+                    ? smaller.fileBytes() / 9
+                    : Math.max(SAVED_BYTES_MIN, smaller.fileBytes()));
     started = true;
     windowStartNanos = nowNanos;
     peakChunks = table.chunkCount();

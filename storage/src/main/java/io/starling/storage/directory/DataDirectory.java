@@ -17,6 +17,7 @@ import java.util.Optional;
  * boot        the boot id of the machine when the directory was last used
  * shm         the id of /dev/shm at that time; optional
  * clean-stop  there between a clean stop and the next start
+ * ballast     space that is given up when the disk is full; expendable
  * history     what load was; nothing is lost with it but forecasts
  * dimensions  load history by key dimension; expendable
  * decisions   what was decided to move lately, for people

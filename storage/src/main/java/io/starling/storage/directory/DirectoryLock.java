@@ -28,8 +28,9 @@ final class DirectoryLock {
       throw new DirectoryInUseException(directory, Files.readString(file).strip());
     }
     byte[] pid = (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII);
-    channel.truncate(0);
+    // Overwrites first, so that a full disk need not find a new block.
     channel.write(ByteBuffer.wrap(pid), 0);
+    channel.truncate(pid.length);
     return new DirectoryLock(channel);
   }
 

@@ -108,18 +108,25 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
       Path directory, JournalSettings settings, DiskSpace space, IntSupplier featureLevel) {
     try {
       Files.createDirectories(directory);
+      deleteSpares(directory);
       List<JournalFile> inherited = new ArrayList<>();
       for (Path path : sorted(directory)) {
-        String name = path.getFileName().toString();
-        if (JournalFile.isName(name)) {
+        if (JournalFile.isName(path.getFileName().toString())) {
           inherited.add(JournalFile.open(path));
-        } else if (JournalFile.isSpareName(name)) {
-          Files.delete(path);
         }
       }
       return new FileJournal(directory, settings, space, featureLevel, inherited);
     } catch (IOException e) {
       throw new UncheckedIOException("could not open the journal in " + directory, e);
+    }
+  }
+
+  /** Deletes the files that a closed journal has kept for later use. */
+  public static void deleteSpares(Path directory) throws IOException {
+    for (Path path : Files.isDirectory(directory) ? sorted(directory) : List.<Path>of()) {
+      if (JournalFile.isSpareName(path.getFileName().toString())) {
+        Files.delete(path);
+      }
     }
   }
 

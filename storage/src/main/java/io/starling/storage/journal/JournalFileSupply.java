@@ -2,6 +2,7 @@ package io.starling.storage.journal;
 
 import io.starling.storage.chronicle.CreateFailures;
 import io.starling.storage.chronicle.DiskSpace;
+import io.starling.storage.directory.FileErrors;
 import io.starling.storage.segment.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,15 +27,17 @@ final class JournalFileSupply {
   }
 
   /**
-   * A file with room for so many bytes of frames, at its place in the journal.
+   * A file with room for so many bytes of frames, at its place in the journal. It is short if the
+   * disk is nearly full.
    *
    * @param first whether it is the first of this process, which may take of the reserve: not even
    *     removals go without one
    * @throws StoreFullException if it cannot be made
    */
   synchronized JournalFile begin(int frameBytes, long base, long previousEnd, boolean first) {
-    int length =
-        Math.max(fileLength, Math.ceilDiv(JournalFile.HEAD_LENGTH + frameBytes, PAGE) * PAGE);
+    int needed = Math.ceilDiv(JournalFile.HEAD_LENGTH + frameBytes, PAGE) * PAGE;
+    boolean fits = spare != null || space.hasRoomFor(fileLength);
+    int length = Math.max(fits ? fileLength : JournalSettings.shortLength(fileLength), needed);
     JournalFile taken = length == fileLength ? spare : null;
     JournalFile next = null;
     try {
@@ -51,7 +54,7 @@ final class JournalFileSupply {
   }
 
   private JournalFile make(int length, boolean first) throws IOException {
-    if (!first && !space.hasRoomFor(length)) {
+    if (!space.hasRoomFor(length) && (!first || FileErrors.usableBytes(directory) < length)) {
       throw new StoreFullException(
           "not enough disk space for a journal file of " + length + " bytes");
     }

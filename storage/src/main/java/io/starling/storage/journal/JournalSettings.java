@@ -19,4 +19,9 @@ public record JournalSettings(int fileLength) {
           "journal file size must be a multiple of 4 KiB from 64 KiB to 1 GiB, not " + fileLength);
     }
   }
+
+  /** The length of a file for which a nearly full disk still has room. */
+  public static int shortLength(int fileLength) {
+    return Math.max(LENGTH_MIN, fileLength / 16 / 4096 * 4096);
+  }
 }

@@ -47,7 +47,7 @@ final class RememberedPlacesTest implements WriteBehind.Disk {
     catalogue =
         StoreCatalogue.open(directory, PreviousStop.NONE, bytes -> true, (segment, key) -> {});
     map = catalogue.create(0);
-    buffer = new WriteBehind(this, WriteBehind.Limits.forOneOf(1), 0);
+    buffer = new WriteBehind(this, WriteBehind.Limits.forOneOf(1, Long.MAX_VALUE), 0);
     store = buffer.open(0, map);
     IntStream.range(0, 30).forEach(number -> put(number, SHORT));
     drain();

@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.check;
 import io.starling.antientropy.sync.SyncFailure;
 import io.starling.antientropy.sync.SyncMessage;
 import io.starling.gossip.agreement.AgreementMessage;
+import io.starling.gossip.status.Ailment;
 import io.starling.node.command.reply.ErrorCode;
 import io.starling.node.control.migration.DeclineReason;
 import io.starling.node.control.migration.MigrationMessage;
@@ -39,6 +40,7 @@ public final class Coverage {
           MigrationMessage.class,
           DeclineReason.class,
           MoveEvent.class,
+          Ailment.class,
           ReplicaEvent.class,
           Evaluation.Reason.class,
           ShortcutOutcome.class,

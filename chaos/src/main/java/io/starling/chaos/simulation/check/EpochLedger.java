@@ -21,6 +21,11 @@ public final class EpochLedger {
     spoken.computeIfAbsent(node, unused -> new TreeMap<>()).merge(segment, epoch, Math::max);
   }
 
+  /** A node's disk went back in time, so it has forgotten what it said. */
+  public void rolledBack(NodeId node) {
+    spoken.remove(node);
+  }
+
   /** A node starts again with what is on its disk. */
   public void restarted(NodeId node, SortedMap<Integer, SegmentRecord> records) {
     spoken

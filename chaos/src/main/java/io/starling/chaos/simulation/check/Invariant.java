@@ -47,6 +47,7 @@ public enum Invariant {
   I42("a subscriber gets each message once and in order, or is closed"),
   I43("a field of a hash lasts until its deadline, and never returns"),
   I44("with isolate-mset, two MSETs whose outcomes are known leave no mix"),
+  I45("a node disowns its copies only if its disk was rolled back"),
   CODE("no node throws an unexpected exception");
 
   private final String statement;

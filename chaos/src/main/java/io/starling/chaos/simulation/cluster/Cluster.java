@@ -158,6 +158,8 @@ public final class Cluster implements Post {
       case PeerMessage.Status status -> {}
       case PeerMessage.Membership membership -> {}
       case PeerMessage.Probe probe -> {}
+      case PeerMessage.Ping ping -> {}
+      case PeerMessage.LineageTable table -> {}
     }
   }
 
@@ -203,6 +205,7 @@ public final class Cluster implements Post {
     return character.zones() == 0 ? "" : "zone " + indexOf(node) % character.zones();
   }
 
+  @Override
   public List<Machine> machines() {
     return machines;
   }

@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.cluster;
 
+import io.starling.chaos.simulation.world.DiskImage;
 import io.starling.chaos.simulation.world.EventQueue;
 import io.starling.chaos.simulation.world.SimulatedDisk;
 import io.starling.chaos.simulation.world.SkewedClock;
@@ -7,6 +8,7 @@ import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.events.MaintenanceWindow;
+import io.starling.node.ping.ClusterTime;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.CopyMarks;
 import io.starling.node.replication.protocol.Now;
@@ -31,6 +33,9 @@ public final class Machine implements SimulatedDisk.Observer {
   private final TreeMap<Integer, List<Write>> writesOfCommand = new TreeMap<>();
   private final TreeMap<Integer, Journalled> newestWrites = new TreeMap<>();
   private SkewedClock clock;
+  private ClusterTime clusterTime = new ClusterTime(0);
+  private long wrongMillis;
+  private boolean rolledBack;
   private SimulatedDisk disk;
   private PrefixWatch prefixes;
   private NodeId id;
@@ -201,8 +206,53 @@ public final class Machine implements SimulatedDisk.Observer {
         : Long.MAX_VALUE;
   }
 
+  /** The times that its process goes by. */
   Now now() {
-    return clock.at(queue().nowNanos());
+    Now own = ownNow();
+    long millis = clusterTime.wallMillis(own.monotonicNanos(), own.wallMillis());
+    // What a majority corrects is no part of the precision that clients may expect.
+    boolean excused = wrongMillis != 0 && clusterTime.hasMajority() && millis == own.wallMillis();
+    if (!excused) {
+      long trueMillis = SkewedClock.WALL_ORIGIN_MILLIS + queue().nowNanos() / 1_000_000;
+      context.witness().wallClocks().isOff(millis - trueMillis);
+    }
+    return millis == own.wallMillis() || !context.sabotage().followsMajorityTime()
+        ? own
+        : new Now(own.monotonicNanos(), millis);
+  }
+
+  Now ownNow() {
+    Now read = clock.at(queue().nowNanos());
+    return wrongMillis == 0
+        ? read
+        : new Now(read.monotonicNanos(), read.wallMillis() + wrongMillis);
+  }
+
+  public ClusterTime clusterTime() {
+    return clusterTime;
+  }
+
+  /** Its wall clock is off by so much more, until its process ends; 0 corrects it. */
+  public void setWrongClock(long millis) {
+    wrongMillis = millis;
+  }
+
+  public boolean hasWrongClock() {
+    return wrongMillis != 0;
+  }
+
+  /** The process dies, and the disk returns to a snapshot that was taken while one ran. */
+  public void rollBack(DiskImage image) {
+    crash();
+    disk.restore(image);
+    rolledBack = true;
+    suspect = false;
+    torn.clear();
+    context.witness().epochs().rolledBack(id);
+  }
+
+  boolean wasRolledBack() {
+    return rolledBack;
   }
 
   /** Makes this node the founder of the cluster: the one member of every segment. */
@@ -228,6 +278,7 @@ public final class Machine implements SimulatedDisk.Observer {
     suspect = false;
     torn.clear();
     disk.startProcess();
+    clusterTime = new ClusterTime(ownNow().monotonicNanos());
     prefixes = new PrefixWatch(this, context.witness().prefixes());
     NodeProcess started = new NodeProcess(this, context, incarnations++, everRan, random);
     process = started;
@@ -302,6 +353,8 @@ public final class Machine implements SimulatedDisk.Observer {
       context.witness().ups().down(id, queue().nowNanos());
     }
     stopping = false;
+    wrongMillis = 0;
+    clusterTime = new ClusterTime(0);
     newestWrites.clear();
     resume();
   }

@@ -7,6 +7,7 @@ import io.starling.forecast.risk.PastFailures;
 import io.starling.forecast.risk.Waits;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.Endpoints;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
@@ -19,6 +20,7 @@ import io.starling.node.control.ControllerOutput;
 import io.starling.node.control.ControllerSettings;
 import io.starling.node.control.LoadMonitor;
 import io.starling.node.control.LoadSample;
+import io.starling.node.control.OwnMachine;
 import io.starling.node.control.balance.DecisionLog;
 import io.starling.node.control.balance.SpreadSettings;
 import io.starling.node.control.forecast.Announcements;
@@ -29,7 +31,11 @@ import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.control.migration.MoveKind;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.load.HotSegments.Hot;
+import io.starling.node.ping.PeerExperience;
+import io.starling.node.ping.Pings;
+import io.starling.node.ping.Vitals;
 import io.starling.node.quota.MemoryLimit;
+import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.shard.SegmentSnapshot;
@@ -59,6 +65,7 @@ final class NodeControl implements ControllerInput, ControllerOutput {
   private final SimulationContext context;
   private final PeerView peers;
   private final Shard shard;
+  private final Pings pings;
   private final KnownConfigurations configurations;
   private final StatusExchange exchange;
   private final SimulatedLoad load;
@@ -75,12 +82,14 @@ final class NodeControl implements ControllerInput, ControllerOutput {
       long incarnation,
       PeerView peers,
       Shard shard,
+      Pings pings,
       RandomGenerator random) {
     RunCharacter character = context.character();
     this.machine = machine;
     this.context = context;
     this.peers = peers;
     this.shard = shard;
+    this.pings = pings;
     this.configurations =
         new KnownConfigurations(character.layout().segmentCount(), context.queue()::nowNanos);
     this.exchange =
@@ -220,6 +229,28 @@ final class NodeControl implements ControllerInput, ControllerOutput {
     boolean settled = healthy && controller.health().risk() < EvacuationRule.USUAL.end();
     return Collections.nCopies(
         settled ? 1 : HEALTH_SPEEDUP, healthy ? NodeHealth.UNKNOWN : OUT_OF_MEMORY);
+  }
+
+  @Override
+  public OwnMachine sampleMachine() {
+    return new OwnMachine(machine.disk().takeLongestSyncNanos() / 1_000_000, false, false);
+  }
+
+  @Override
+  public PeerExperience compareWithPeers(Vitals own) {
+    pings.setVitals(own);
+    return pings.experience(machine.ownNow());
+  }
+
+  @Override
+  public void ails(Ailment ailment) {
+    context.witness().coverage().happened(ailment);
+    trace(-1, "ailment: " + ailment);
+  }
+
+  @Override
+  public void setAiling(AilingNodes nodes) {
+    shard.setAiling(nodes);
   }
 
   @Override

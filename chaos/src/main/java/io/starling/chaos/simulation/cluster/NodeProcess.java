@@ -7,11 +7,14 @@ import io.starling.gossip.assignment.AssignmentExchange;
 import io.starling.gossip.assignment.AssignmentMap;
 import io.starling.gossip.assignment.AssignmentMessage;
 import io.starling.gossip.assignment.AssignmentOutput;
+import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.HealthReport;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.command.observe.WaiterId;
 import io.starling.node.control.maintenance.MaintenanceStatus;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.lease.LeaseMessage.LeaseAnswer;
+import io.starling.node.ping.Pings;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.replication.Replica;
 import io.starling.node.replication.protocol.Now;
@@ -55,6 +58,8 @@ public final class NodeProcess {
   private final NodeEvaluation evaluation;
   private final NodeControl control;
   private final NodeTransactions transactions;
+  private final Pings pings;
+  private final NodeLineage lineage;
   private final AssignmentMap map;
   private final AssignmentExchange exchange;
   private final Deque<Runnable> backlog = new ArrayDeque<>();
@@ -100,7 +105,13 @@ public final class NodeProcess {
             quota.ofLoop(0),
             now());
     this.evaluation = new NodeEvaluation(machine, context, shard, incarnation);
-    this.control = new NodeControl(machine, context, incarnation, peers, shard, random);
+    this.pings =
+        new Pings(
+            machine.id(),
+            machine.clusterTime(),
+            (to, message) -> send(to, new PeerMessage.Ping(message)));
+    this.lineage = new NodeLineage(machine, context, this, random.nextLong());
+    this.control = new NodeControl(machine, context, incarnation, peers, shard, pings, random);
     shard.limitMoves(
         random.nextBoolean()
             ? Double.POSITIVE_INFINITY
@@ -120,19 +131,28 @@ public final class NodeProcess {
       shard.add(record, machine.disk().hasCopy(record.chain().known().segment()));
     }
     shard.start(now());
+    lineage.start();
     peers.start();
     RunCharacter character = context.character();
     every(character.tick(), this::tick);
     every(character.gossip(), () -> exchange.tick(context.post().addresses()));
     every(PROBE, this::probe);
+    every(Pings.INTERVAL, this::ping);
+    every(JOURNAL_SYNC, lineage::tick);
     every(character.control(), control::tick);
     every(JOURNAL_SYNC, () -> machine.disk().syncJournal(() -> {}));
   }
 
+  private void ping() {
+    Now own = machine.ownNow();
+    pings.tick(peers.members(own.monotonicNanos()).stream().map(Member::nodeId).toList(), own);
+  }
+
   private void probe() {
+    PeerMessage probe = new PeerMessage.Probe(peers.justHeard(now().monotonicNanos()));
     for (NodeId peer : context.post().addresses()) {
       if (!peer.equals(machine.id())) {
-        context.post().send(machine, peer, new PeerMessage.Probe());
+        context.post().send(machine, peer, probe);
       }
     }
   }
@@ -226,7 +246,9 @@ public final class NodeProcess {
       case PeerMessage.WakeUp wakeUp -> port.wake(wakeUp.number());
       case PeerMessage.Notice notice -> port.receive(notice.notice());
       case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
-      case PeerMessage.Probe probe -> {}
+      case PeerMessage.Probe probe -> peers.heardOf(probe.heard(), now.monotonicNanos());
+      case PeerMessage.Ping ping -> pings.receive(from, ping.message(), machine.ownNow());
+      case PeerMessage.LineageTable table -> lineage.receive(table.table());
       case PeerMessage.Assignment assignment -> exchange.onMessage(from, assignment.message());
     }
   }
@@ -368,6 +390,15 @@ public final class NodeProcess {
     public void learned(Configuration decided) {
       shard.learn(decided, now());
     }
+  }
+
+  NodeLineage lineage() {
+    return lineage;
+  }
+
+  /** What this node says of its own health. */
+  public HealthReport health() {
+    return control.controller().health();
   }
 
   LeaseWatch leases() {

@@ -3,17 +3,22 @@ package io.starling.chaos.simulation.cluster;
 import io.starling.antientropy.sync.SyncMessage.SyncAbort;
 import io.starling.gossip.agreement.AgreementMessage;
 import io.starling.gossip.assignment.AssignmentMessage;
+import io.starling.gossip.lineage.Lineage;
 import io.starling.gossip.status.StatusMessage;
 import io.starling.node.command.observe.ChangeNotice;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MigrationMessage.Declined;
 import io.starling.node.lease.LeaseMessage;
+import io.starling.node.ping.PingMessage;
 import io.starling.node.pubsub.PubSubMessage;
 import io.starling.node.replication.protocol.ReplicaMessage;
 import io.starling.node.replication.protocol.ReplicaMessage.AppendRefused;
 import io.starling.node.replication.protocol.ReplicaMessage.LearnerReport;
 import io.starling.node.replication.protocol.ReplicaMessage.Sync;
 import io.starling.node.routing.ForwardMessage;
+import io.starling.storage.id.NodeId;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** What goes from one node to another. */
@@ -38,6 +43,8 @@ public sealed interface PeerMessage {
       case Notice notice -> {}
       case PubSub pubSub -> {}
       case Probe probe -> {}
+      case Ping ping -> {}
+      case LineageTable table -> {}
     }
   }
 
@@ -80,6 +87,10 @@ public sealed interface PeerMessage {
 
   record PubSub(PubSubMessage message) implements PeerMessage {}
 
-  /** I am there: stands for what membership sends. */
-  record Probe() implements PeerMessage {}
+  /** Stands for what membership sends: the sender is there, and has just heard these nodes. */
+  record Probe(List<NodeId> heard) implements PeerMessage {}
+
+  record Ping(PingMessage message) implements PeerMessage {}
+
+  record LineageTable(Map<NodeId, Lineage> table) implements PeerMessage {}
 }

@@ -17,4 +17,12 @@ interface PeerView {
 
   /** The live nodes, including this one. */
   List<Member> members(long nowNanos);
+
+  /** The nodes that were heard within the last probe interval. */
+  default List<NodeId> justHeard(long nowNanos) {
+    return List.of();
+  }
+
+  /** Another node has just heard these. */
+  default void heardOf(List<NodeId> nodes, long nowNanos) {}
 }

@@ -23,6 +23,8 @@ interface Post {
   /** The nodes that one may talk to: those that run on the machines now. */
   List<NodeId> addresses();
 
+  List<Machine> machines();
+
   /** The place of a node in the network; -1 if it is on no machine any more. */
   int indexOf(NodeId node);
 

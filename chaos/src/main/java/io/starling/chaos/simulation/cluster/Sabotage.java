@@ -62,6 +62,16 @@ public interface Sabotage {
     return true;
   }
 
+  /** Whether a node that learns of its disk's rollback disowns its copies and votes. */
+  default boolean disownsRollback() {
+    return true;
+  }
+
+  /** Whether a node whose wall clock is outvoted uses the majority's time. */
+  default boolean followsMajorityTime() {
+    return true;
+  }
+
   /** Whether a change reaches its map only after its journal record is synced. */
   default boolean awaitsJournalSync() {
     return true;

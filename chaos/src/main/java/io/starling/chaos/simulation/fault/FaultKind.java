@@ -41,5 +41,13 @@ public enum FaultKind {
   /** A monotonic clock changes its rate. */
   CLOCK_DRIFT,
   /** Somebody sets a wall clock. */
-  WALL_CLOCK_JUMP
+  WALL_CLOCK_JUMP,
+  /** One wall clock is far off for a while, and the others are a majority. */
+  WRONG_CLOCK,
+  /** A machine restarts from a snapshot of its disk that is some seconds old. */
+  ROLLBACK,
+  /** One machine's disk, processor or network is slow for many seconds. */
+  SLOW_NODE,
+  /** Two machines do not reach each other for many seconds. */
+  CUT_LINK
 }

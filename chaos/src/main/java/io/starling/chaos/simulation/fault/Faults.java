@@ -35,7 +35,11 @@ public final class Faults {
               FaultKind.WIPE,
               FaultKind.FAILING_DISK,
               FaultKind.FULL_DISK,
-              FaultKind.DAMAGED_DISK));
+              FaultKind.DAMAGED_DISK,
+              FaultKind.WRONG_CLOCK,
+              FaultKind.ROLLBACK,
+              FaultKind.SLOW_NODE,
+              FaultKind.CUT_LINK));
 
   private final Cluster cluster;
   private final EventQueue queue;
@@ -122,6 +126,7 @@ public final class Faults {
   /** Ends all that is wrong; nothing goes wrong any more. */
   public void stop() {
     stopped = true;
+    budget.close();
     InjectedFault.heal(cluster);
     cluster.machines().forEach(machine -> machine.disk().stopWorkerFailures());
   }

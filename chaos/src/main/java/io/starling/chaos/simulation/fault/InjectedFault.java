@@ -59,7 +59,15 @@ final class InjectedFault {
                   random.nextInt(5, 100), random.nextLong(1 + 500 * MILLI)));
       case CLOCK_DRIFT -> drift();
       case WALL_CLOCK_JUMP -> jump();
+      case WRONG_CLOCK -> sick().wrongClock();
+      case ROLLBACK -> sick().rollBackLater();
+      case SLOW_NODE -> sick().slowDown();
+      case CUT_LINK -> sick().cutFrom(cluster.machines().get(another()));
     };
+  }
+
+  private SickMachine sick() {
+    return new SickMachine(cluster, machine, budget, random);
   }
 
   private boolean mayLosePower() {
@@ -220,6 +228,7 @@ final class InjectedFault {
       machine.disk().setLatency(healthyLatencyNanos(cluster));
       machine.disk().setFull(false);
       machine.setShortOfMemory(false);
+      machine.setWrongClock(0);
       machine.resume();
       machine.start();
     }

@@ -22,6 +22,8 @@ public final class LossBudget {
   private final Cluster cluster;
   private final Health health;
   private boolean wasInSync;
+  private boolean closed;
+  private long ailsUntilNanos;
   private final TreeSet<NodeId> lossy = new TreeSet<>();
   private final int minority;
 
@@ -29,6 +31,24 @@ public final class LossBudget {
     this.cluster = cluster;
     this.health = new Health(cluster);
     this.minority = cluster.character().replicas() / 2;
+  }
+
+  /** No more is lost from now on, and faults that were begun do not go on. */
+  void close() {
+    closed = true;
+  }
+
+  /** Whether a machine may be slow or cut off for so long. Only one stands out from the others. */
+  boolean mayAil(long nanos) {
+    boolean allowed = cluster.queue().nowNanos() >= ailsUntilNanos;
+    if (allowed) {
+      ailsUntilNanos = cluster.queue().nowNanos() + nanos;
+    }
+    return allowed;
+  }
+
+  boolean isActive() {
+    return !closed;
   }
 
   /** Begins to look for moments at which all is in sync. */

@@ -14,6 +14,14 @@ final class BrokenMachines {
     }
   }
 
+  /** A disk that went back in time counts like any other. */
+  static final class TrustsRollback implements Sabotage {
+    @Override
+    public boolean disownsRollback() {
+      return false;
+    }
+  }
+
   /** A new boot id means nothing. */
   static final class TrustsItself implements Sabotage {
     @Override

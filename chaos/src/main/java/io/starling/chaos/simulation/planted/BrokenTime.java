@@ -30,6 +30,14 @@ final class BrokenTime {
     return new SegmentRequest(asked.segment(), words, asked.levels()).in(asked.context());
   }
 
+  /** A node goes by its own clock, whatever the others' show. */
+  static final class KeepsOwnTime implements Sabotage {
+    @Override
+    public boolean followsMajorityTime() {
+      return false;
+    }
+  }
+
   /** What has a deadline stays all the same. */
   static final class IgnoresDeadlines implements Sabotage {
     @Override

@@ -29,6 +29,7 @@ import static io.starling.chaos.simulation.check.Invariant.I34;
 import static io.starling.chaos.simulation.check.Invariant.I35;
 import static io.starling.chaos.simulation.check.Invariant.I36;
 import static io.starling.chaos.simulation.check.Invariant.I4;
+import static io.starling.chaos.simulation.check.Invariant.I43;
 import static io.starling.chaos.simulation.check.Invariant.I6;
 import static io.starling.chaos.simulation.check.Invariant.I7;
 import static io.starling.chaos.simulation.check.Invariant.I9;
@@ -124,6 +125,14 @@ public enum PlantedBug {
       List.of(I3, I4),
       "conflicting writes are ordered by wall-clock time",
       BrokenTime.OrdersByWallClock::new),
+  OWN_CLOCK(
+      List.of(I4, I43),
+      "an outvoted clock sets and expires deadlines",
+      BrokenTime.KeepsOwnTime::new),
+  TRUSTED_ROLLBACK(
+      List.of(I3, I4, I6, I11, I15),
+      "a copy that went back in time votes and counts",
+      BrokenMachines.TrustsRollback::new),
   UNNOTICED_DAMAGE(
       List.of(I4, I15),
       "a corrupt entry is treated as never written",

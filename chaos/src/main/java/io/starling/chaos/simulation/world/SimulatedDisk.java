@@ -3,6 +3,7 @@ package io.starling.chaos.simulation.world;
 import io.starling.antientropy.copy.DetachedCopy;
 import io.starling.antientropy.copy.SegmentCopy;
 import io.starling.antientropy.sync.CopyWorker;
+import io.starling.gossip.lineage.LineageRecord;
 import io.starling.node.replication.protocol.SegmentRecord;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
@@ -65,10 +66,10 @@ public final class SimulatedDisk implements WriteAheadLog {
   private final RandomGenerator random;
   private final Observer observer;
   private final SimulatedWorker worker;
-  private final List<DiskRecord> journal = new ArrayList<>();
-  private final TreeMap<Integer, SegmentRecord> records = new TreeMap<>();
-  private final TreeSet<Integer> copies = new TreeSet<>();
-  private final TreeMap<Integer, StorePages> pagesBySegment = new TreeMap<>();
+  private List<DiskRecord> journal = new ArrayList<>();
+  private SortedMap<Integer, SegmentRecord> records = new TreeMap<>();
+  private SortedSet<Integer> copies = new TreeSet<>();
+  private SortedMap<Integer, StorePages> pagesBySegment = new TreeMap<>();
   private BufferedStores stores;
   private List<Request> waiting = new ArrayList<>();
   private List<Request> underWay = new ArrayList<>();
@@ -82,6 +83,10 @@ public final class SimulatedDisk implements WriteAheadLog {
   private long latencyMaxNanos;
   private boolean full;
   private long changedNanos;
+  private LineageRecord lineage = LineageRecord.NONE;
+  private long recordsStored;
+  private long syncBegunNanos;
+  private long longestSyncNanos;
 
   /** The node whose disk it is. */
   public interface Observer {
@@ -202,6 +207,46 @@ public final class SimulatedDisk implements WriteAheadLog {
     request(new Request(record, /* journal= */ false, null, then));
   }
 
+  /** Makes the journal, and then the node's lineages, durable. */
+  public void persist(LineageRecord record, Runnable then) {
+    syncJournal(
+        () -> {
+          lineage = record;
+          then.run();
+        });
+  }
+
+  public LineageRecord lineage() {
+    return lineage;
+  }
+
+  /** Rises whenever the journal or the record of a segment is written. */
+  public long changeCount() {
+    return journal.size() + recordsStored;
+  }
+
+  /** The longest sync that has ended since the last call, or is still running. */
+  public long takeLongestSyncNanos() {
+    long longest =
+        Math.max(longestSyncNanos, underWay.isEmpty() ? 0 : queue.nowNanos() - syncBegunNanos);
+    longestSyncNanos = 0;
+    return longest;
+  }
+
+  public DiskImage snapshot() {
+    return new DiskImage(journal, records, copies, pagesBySegment, lineage);
+  }
+
+  /** Returns to a snapshot, once; no process may run. */
+  public void restore(DiskImage image) {
+    journal = new ArrayList<>(image.journal);
+    records = image.records;
+    copies = image.copies;
+    pagesBySegment = image.pages;
+    lineage = image.lineage();
+    syncAtOnce();
+  }
+
   /** Makes durable what the store of a segment holds past the journal. */
   public void store(int segment, Runnable then) {
     StorePages pages = pagesBySegment.get(segment);
@@ -233,6 +278,7 @@ public final class SimulatedDisk implements WriteAheadLog {
     }
     underWayLength = underWay.stream().anyMatch(Request::journal) ? journal.size() : syncedLength;
     long begunIn = session;
+    syncBegunNanos = queue.nowNanos();
     queue.after(
         1 + random.nextLong(latencyMaxNanos) + (full ? ROOM_NANOS : 0),
         () -> {
@@ -260,6 +306,7 @@ public final class SimulatedDisk implements WriteAheadLog {
   }
 
   private void endSync() {
+    longestSyncNanos = Math.max(longestSyncNanos, queue.nowNanos() - syncBegunNanos);
     syncedLength = Math.max(syncedLength, underWayLength);
     List<Request> done = underWay;
     underWay = new ArrayList<>();
@@ -284,6 +331,7 @@ public final class SimulatedDisk implements WriteAheadLog {
     SegmentRecord record = request.record;
     if (record != null) {
       records.put(record.chain().known().segment(), record);
+      recordsStored++;
       pagesBySegment.values().forEach(StorePages::notesSynced);
     }
   }

@@ -53,6 +53,16 @@ final class StorePages {
     return journalIndex < voidBefore;
   }
 
+  /** A copy of what would outlive the process now. */
+  StorePages snapshot() {
+    StorePages copy = new StorePages();
+    copy.changes.addAll(changes);
+    copy.synced = synced;
+    copy.voidBefore = voidBefore;
+    copy.lostProcess();
+    return copy;
+  }
+
   void lostProcess() {
     passesJournal = false;
     notedVoid = voidBefore;

@@ -213,7 +213,7 @@ public final class Controller {
     if (sample.loops().stream().anyMatch(loop -> loop.change() == LoopMeasure.Change.DROP)) {
       balancer.outlook().loadDropped();
     }
-    health.measure(input.sampleHealth(load, now), input.pastFailures(now));
+    health.measure(input, load, mover.movesIn() > 0, now);
   }
 
   private void forecast(boolean idle) {
@@ -351,6 +351,11 @@ public final class Controller {
   /** This node's failure risk. Thread-safe. */
   public HealthReport health() {
     return health.report();
+  }
+
+  /** The nodes that others reach and this one does not. Thread-safe. */
+  public List<NodeId> cutOff() {
+    return health.cutOff();
   }
 
   public ControllerInput input() {

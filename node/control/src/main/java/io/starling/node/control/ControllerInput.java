@@ -7,6 +7,8 @@ import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.ping.PeerExperience;
+import io.starling.node.ping.Vitals;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.SegmentSnapshot;
@@ -62,6 +64,16 @@ public interface ControllerInput {
    * simulation shortens their waits by returning several.
    */
   List<NodeHealth> sampleHealth(LoadMonitor load, Now now);
+
+  /** Call it once a round. */
+  default OwnMachine sampleMachine() {
+    return OwnMachine.QUIET;
+  }
+
+  /** Tells the peers this node's vitals, and returns what their pings have shown. */
+  default PeerExperience compareWithPeers(Vitals own) {
+    return PeerExperience.NONE;
+  }
 
   /** How often this node has crashed. */
   PastFailures pastFailures(Now now);

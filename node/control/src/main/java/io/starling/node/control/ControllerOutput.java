@@ -1,10 +1,12 @@
 package io.starling.node.control;
 
 import io.starling.forecast.risk.FailureModel;
+import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.NodeReport;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.load.HotSegments.Hot;
+import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.storage.id.NodeId;
@@ -37,6 +39,12 @@ public interface ControllerOutput {
 
   /** Reports that this node starts or stops evacuating because of its failure risk. */
   void degraded(boolean degraded, String reason);
+
+  /** Reports that an ailment of this node has begun, changed or ended. */
+  default void ails(Ailment ailment) {}
+
+  /** Sets the nodes that the data plane should not wait for. */
+  default void setAiling(AilingNodes nodes) {}
 
   /** Persists the failure model after it has learned. */
   void save(FailureModel model);

@@ -3,23 +3,43 @@ package io.starling.node.control;
 import io.starling.forecast.risk.FailureModel;
 import io.starling.forecast.risk.NodeHealth;
 import io.starling.forecast.risk.PastFailures;
+import io.starling.forecast.risk.Severities;
+import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
+import io.starling.gossip.status.Resources;
+import io.starling.node.control.health.AilmentWatch;
 import io.starling.node.control.health.FailureWatch;
+import io.starling.node.control.health.Symptoms;
 import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.ping.PeerExperience;
+import io.starling.node.ping.RecentValues;
+import io.starling.node.ping.Vitals;
+import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.storage.id.NodeId;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Marks this node as degraded while it is likely to fail, so that it is evacuated in time. */
+/**
+ * Makes this node yield its primary roles while it is slow or partly cut off, and marks it as
+ * degraded while it is likely to fail, so that it is evacuated in time.
+ */
 final class HealthMonitor {
+  private static final int SYNC_SAMPLES = 3;
+
   private final NodeId self;
   private final PlacementReconciler placement;
   private final ControllerOutput output;
   private final FailureWatch watch;
+  private final AilmentWatch ailments = new AilmentWatch();
+  private final RecentValues syncMillis = new RecentValues(SYNC_SAMPLES);
   private FailureModel saved;
+  private AilingNodes ailing = AilingNodes.NONE;
+  private volatile HealthReport report = HealthReport.SOUND;
+  private volatile List<NodeId> cutOff = List.of();
 
   HealthMonitor(
       ControllerSettings settings,
@@ -34,12 +54,50 @@ final class HealthMonitor {
     this.watch = new FailureWatch(self, settings.spread().replicas(), saved, lifecycles);
   }
 
-  void measure(List<NodeHealth> samples, PastFailures past) {
-    samples.forEach(sample -> watch.observe(sample, past));
+  void measure(ControllerInput input, LoadMonitor load, boolean receivesCopy, Now now) {
+    OwnMachine machine = input.sampleMachine();
+    syncMillis.add(machine.longestSyncMillis());
+    Resources used = load.load().used();
+    Vitals vitals =
+        new Vitals((float) used.cpu(), (float) used.network(), Math.max(0, syncMillis.median()));
+    PeerExperience peers = input.compareWithPeers(vitals);
+    boolean saturated =
+        input.statuses().stream()
+            .anyMatch(each -> each.nodeId().equals(self) && each.report().load().isSaturated());
+    Ailment before = ailments.ailment();
+    ailments.observe(
+        new Symptoms(
+            self,
+            vitals,
+            saturated || machine.warmingUp(),
+            receivesCopy || machine.checkpointing(),
+            peers,
+            input.statuses()),
+        now.monotonicNanos());
+    if (ailments.ailment() != before) {
+      output.ails(ailments.ailment());
+    }
+    PastFailures past = input.pastFailures(now);
+    for (NodeHealth sample : input.sampleHealth(load, now)) {
+      Severities signs = Severities.of(sample, past);
+      watch.observe(ailments.isSlow(now.monotonicNanos()) ? signs.slowerThanPeers() : signs);
+    }
+    cutOff = ailments.cutOff();
+    report =
+        new HealthReport(
+            watch.own().risk(),
+            watch.own().signs(),
+            ailments.ailment(),
+            peers.silent(),
+            peers.clockOffsetMillis());
   }
 
   HealthReport report() {
-    return watch.own();
+    return report;
+  }
+
+  List<NodeId> cutOff() {
+    return cutOff;
   }
 
   /** Compares the risks of all nodes, and starts or ends the evacuation of this one. */
@@ -55,16 +113,37 @@ final class HealthMonitor {
     }
     NodeLifecycle current = placement.own();
     NodeLifecycle next = next(current, degraded, paused);
+    if (next == NodeLifecycle.STAYS && ailments.ailment() != Ailment.NONE) {
+      next = NodeLifecycle.YIELDS;
+    }
     if (next != current) {
       placement.leave(next);
-      output.degraded(
-          next == NodeLifecycle.AILS, degraded && paused ? "moves are paused" : watch.signs());
+      if (next == NodeLifecycle.AILS || current == NodeLifecycle.AILS) {
+        output.degraded(
+            next == NodeLifecycle.AILS, degraded && paused ? "moves are paused" : watch.signs());
+      }
+    }
+    tellDataPlane(statuses, now);
+  }
+
+  private void tellDataPlane(List<NodeStatus> statuses, Now now) {
+    TreeSet<NodeId> nodes = new TreeSet<>();
+    for (NodeStatus status : statuses) {
+      HealthReport health = status.nodeId().equals(self) ? report : status.report().health();
+      if (health.ailment() != Ailment.NONE) {
+        nodes.add(status.nodeId());
+      }
+    }
+    AilingNodes next = new AilingNodes(nodes, ailments.abdicates(now.monotonicNanos()));
+    if (!next.equals(ailing)) {
+      ailing = next;
+      output.setAiling(next);
     }
   }
 
   /** An operator's drain, shutdown or pause takes precedence over the prediction. */
   static NodeLifecycle next(NodeLifecycle current, boolean degraded, boolean paused) {
-    if (current != NodeLifecycle.STAYS && current != NodeLifecycle.AILS) {
+    if (current != NodeLifecycle.STAYS && !current.isForHealth()) {
       return current;
     }
     return degraded && !paused ? NodeLifecycle.AILS : NodeLifecycle.STAYS;

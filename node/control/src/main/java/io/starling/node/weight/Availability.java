@@ -22,7 +22,7 @@ public enum Availability {
       case STAYS -> SERVING;
       case STOPS -> STOPPING;
       case DRAINS, EVACUATES -> anyNodeStays ? DRAINING : SERVING;
-      case AILS -> anyNodeStays ? EVACUATING : SERVING;
+      case AILS, YIELDS -> anyNodeStays ? EVACUATING : SERVING;
     };
   }
 }

@@ -26,6 +26,7 @@ final class ChainEdge implements ChainOutput {
 
   @Override
   public void persist(ChainState state, Runnable then) {
+    replica.succession().storing(state);
     record.markIfForced(state.known(), context.self());
     record.write(
         state,
@@ -53,6 +54,16 @@ final class ChainEdge implements ChainOutput {
   @Override
   public void promiseWithheld(NodeId proposer) {
     replica.leader().ifPresent(Leader::contested);
+  }
+
+  @Override
+  public boolean mayBeOutdated() {
+    return context.isRepairing();
+  }
+
+  @Override
+  public boolean isGivenUp(NodeId member) {
+    return context.losses().isAccepted(member, replica.segment());
   }
 
   @Override

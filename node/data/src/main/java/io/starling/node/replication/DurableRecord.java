@@ -233,6 +233,12 @@ final class DurableRecord {
     write(then);
   }
 
+  /** The disk went back in time; in force at once, and stored with the next record. */
+  void markRolledBack() {
+    marks = marks.asRolledBack();
+    writtenMarks = writtenMarks.asRolledBack();
+  }
+
   /** The copy is to be replaced by an empty one; in force at once. */
   void markLost(Runnable then) {
     marks = CopyMarks.LOST;

@@ -88,7 +88,10 @@ final class EpochRecovery implements Role {
         (gathering || brokenOff)
             && !awaitsAcceptance()
             && context.nanos() - owner.adoptedAtNanos() > timeout;
-    return hopeless || replica.isWedged() ? List.of() : configuration.othersThan(context.self());
+    List<NodeId> others = configuration.othersThan(context.self());
+    return hopeless || replica.isWedged() || context.abdicatesTo(others, configuration)
+        ? List.of()
+        : others;
   }
 
   /** It serves nothing yet, but what is lent now it need not ask for then. */
@@ -221,7 +224,7 @@ final class EpochRecovery implements Role {
     if (suspectsCount || !isOwnSuspect()) {
       counted.add(held(context.self(), replica.local().summary(), restored));
     }
-    MergePlan plan = plan(counted, suspectsCount);
+    MergePlan plan = plan(MergePlan.withoutOutdated(counted), suspectsCount);
     ownBase = plan.ownBase();
     highestBase = plan.highestBase();
     duringMerge = plan.duringMerge();

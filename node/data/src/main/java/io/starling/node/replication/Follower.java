@@ -381,7 +381,8 @@ final class Follower implements Role {
             now - newPrimaryUntilNanos);
     // To a node that has just started, those who serve have yet to find the way.
     silentFor = Math.min(silentFor, now - context.startedAtNanos() - timeoutNanos());
-    long delay = takeOverDelayNanos + (isFit() ? 0 : timeoutNanos());
+    boolean goesLast = !isFit() || context.isAiling(context.self());
+    long delay = takeOverDelayNanos + (goesLast ? timeoutNanos() : 0);
     return silentFor > delay
         && silentFor > delay + context.stalls().graceNanos(configuration.primary(), now);
   }

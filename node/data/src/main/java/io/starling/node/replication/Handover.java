@@ -346,6 +346,7 @@ final class Handover {
         latencyProbe.isOver(
             wanted.members().stream()
                 .filter(node -> context.peers().isReachable(node, context.nanos()))
+                .filter(node -> !context.isAiling(node))
                 .toList(),
             idle);
     boolean good = prompt && canDrain(wanted);

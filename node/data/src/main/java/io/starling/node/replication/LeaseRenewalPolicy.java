@@ -46,12 +46,21 @@ final class LeaseRenewalPolicy {
 
   /** The members to ask in this heartbeat. */
   List<NodeId> grantorsToAsk() {
+    if (context.isAiling(context.self()) && abdicates()) {
+      replica.wake();
+      return List.of();
+    }
     if (!lease.isHeld(context.nanos())) {
       replica.wake();
     } else if (context.schedule().isQuiescent(replica.segment())) {
       return followers.otherMembers();
     }
     return replica.isWedged() || isStuck() ? List.of() : followers.otherMembers();
+  }
+
+  private boolean abdicates() {
+    return context.abdicatesTo(
+        open ? followers.equalMembers() : followers.otherMembers(), replica.configuration());
   }
 
   /** An open primary is stuck if it, or a write, has lacked a majority for over two lease times. */

@@ -106,6 +106,11 @@ final class LocalCopy {
         copy == null ? Version.ZERO : copy.highestVersion());
   }
 
+  /** Whether admission would find no request of a run large. */
+  boolean hasOnlySmallReplies() {
+    return copy == null || copy.census().hasOnlySmallStrings();
+  }
+
   boolean wasMadeEqualIn(long epoch) {
     return equalEpoch == epoch;
   }

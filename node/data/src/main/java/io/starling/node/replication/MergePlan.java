@@ -24,6 +24,10 @@ record MergePlan(
       return CopyOrder.positionOf(Math.max(base, summary.formerBase()), summary.highest());
     }
 
+    private boolean isRolledBackBehind(long epoch) {
+      return summary.lost() && summary.formerBase() > 0 && summary.formerBase() <= epoch;
+    }
+
     private boolean isComplete() {
       return summary.completeness() == Completeness.COMPLETE;
     }
@@ -32,6 +36,21 @@ record MergePlan(
     private Source withImpliedBase() {
       return isComplete() ? new Source(member, summary, position().epoch()) : this;
     }
+  }
+
+  /**
+   * Leaves out the copies that were rolled back, unless no other has come as far. They may hold
+   * keys whose tombstones the others have purged.
+   */
+  static List<Source> withoutOutdated(List<Source> copies) {
+    long reached =
+        copies.stream()
+            .map(Source::summary)
+            .filter(each -> !each.lost())
+            .mapToLong(each -> Math.max(each.base(), each.formerBase()))
+            .max()
+            .orElse(0);
+    return copies.stream().filter(each -> !each.isRolledBackBehind(reached)).toList();
   }
 
   /** Merges all of these copies, as feature level 1 does. It has no collections to check. */

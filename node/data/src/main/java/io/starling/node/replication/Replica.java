@@ -106,7 +106,11 @@ public final class Replica implements SegmentLocks.RequestServer {
 
   /** The replica of a segment that this node hears of for the first time. */
   public static Replica learned(ReplicaContext context, Configuration decided) {
-    Replica replica = new Replica(context, SegmentRecord.learned(decided, context.self()), false);
+    SegmentRecord first =
+        context.isRepairing()
+            ? SegmentRecord.forgotten(decided)
+            : SegmentRecord.learned(decided, context.self());
+    Replica replica = new Replica(context, first, false);
     replica.record.writeFirst(replica::recordSynced);
     return replica;
   }
@@ -178,6 +182,13 @@ public final class Replica implements SegmentLocks.RequestServer {
     chain.learn(decided);
   }
 
+  /** The disk went back in time: disowns the copy and the votes, and says when that is on disk. */
+  public void rollBack(Runnable then) {
+    role.end("the data directory was rolled back");
+    state.disown(then);
+    role = new Follower(state, context, /* departs= */ false);
+  }
+
   /** Grants the lease of an epoch to a node, if {@link LeaseGrantPolicy} allows it. */
   public boolean grantLease(NodeId asker, long epoch, boolean half) {
     return LeaseGrantPolicy.grantLease(state, context, role, asker, epoch, half);
@@ -218,7 +229,7 @@ public final class Replica implements SegmentLocks.RequestServer {
     ShortcutOutcome outcome = ShortcutOutcome.DECLINED;
     if (role instanceof Leader leader && shortcut != null) {
       outcome = leader.shortcut(run, index, shortcut, deferral);
-    } else if (role instanceof Follower && hasOnlySmallReplies()) {
+    } else if (role instanceof Follower && local.hasOnlySmallReplies()) {
       outcome = ShortcutOutcome.ELSEWHERE;
     }
     if (outcome != ShortcutOutcome.DECLINED) {
@@ -226,12 +237,6 @@ public final class Replica implements SegmentLocks.RequestServer {
       heat.used(context.nanos());
     }
     return outcome;
-  }
-
-  /** Whether admission would find no request of a run large. */
-  private boolean hasOnlySmallReplies() {
-    SegmentCopy copy = local.get();
-    return copy == null || copy.census().hasOnlySmallStrings();
   }
 
   /** Answers a read at level {@code one} on a member that does not serve; false if it cannot. */

@@ -1,5 +1,6 @@
 package io.starling.node.replication;
 
+import io.starling.gossip.agreement.Configuration;
 import io.starling.node.cleanup.CleanupBudget;
 import io.starling.node.eviction.Eviction;
 import io.starling.node.lease.GrantedLeases;
@@ -7,6 +8,7 @@ import io.starling.node.load.HotKeys;
 import io.starling.node.quota.Headroom;
 import io.starling.node.quota.LoopQuota;
 import io.starling.node.quota.Shortage;
+import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReplicaOutput;
 import io.starling.node.replication.protocol.ReplicaSettings;
@@ -63,6 +65,8 @@ public final class ReplicaContext {
   private List<NodeId> preferredSenders = List.of();
   private List<Integer> leaseRequests = new ArrayList<>();
   private long nextId;
+  private boolean repairing;
+  private AilingNodes ailing = AilingNodes.NONE;
   private int targetLevel = FeatureLevel.STRINGS;
   private List<Runnable> atEndOfTurn = new ArrayList<>();
 
@@ -201,6 +205,31 @@ public final class ReplicaContext {
    */
   public void acceptLoss(NodeId node, OptionalInt segment) {
     losses.accept(node, segment);
+  }
+
+  /** Sets whether this node may have been a member of segments that it has no record of. */
+  public void setRepairing(boolean isRepairing) {
+    repairing = isRepairing;
+  }
+
+  boolean isRepairing() {
+    return repairing;
+  }
+
+  public void setAiling(AilingNodes nodes) {
+    ailing = nodes;
+  }
+
+  /** Whether a node, this or another, is much slower than the rest or partly cut off. */
+  public boolean isAiling(NodeId node) {
+    return ailing.nodes().contains(node);
+  }
+
+  /** Whether this node should let its leases lapse, because these members can do without it. */
+  boolean abdicatesTo(List<NodeId> members, Configuration configuration) {
+    return ailing.abdicates()
+        && members.stream().filter(node -> !isAiling(node) && !peers.isSilent(node, nanos)).count()
+            >= configuration.majority();
   }
 
   /** Sets the segments of which this node accepts new copies. */

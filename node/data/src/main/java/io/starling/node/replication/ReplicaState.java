@@ -167,6 +167,15 @@ final class ReplicaState {
     return new ReplicaMessage.Sync(segment, configuration().epoch(), step);
   }
 
+  /** See {@link Replica#rollBack}. */
+  void disown(Runnable then) {
+    wake();
+    local.setEqualLearner(false);
+    order.forgetPosition();
+    record.markRolledBack();
+    chain.forget(then);
+  }
+
   /** Ends quiescence: see {@link TickSchedule}. */
   void wake() {
     context.schedule().wake(segment);

@@ -2,6 +2,7 @@ package io.starling.node.replication;
 
 import io.starling.gossip.agreement.Accepted;
 import io.starling.gossip.agreement.AgreementMessage.Decided;
+import io.starling.gossip.agreement.ChainState;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.node.lease.HeldLease;
 import io.starling.node.replication.protocol.ReplicaMessage.NowOpen;
@@ -44,7 +45,9 @@ final class Succession {
   private final ReplicaContext context;
 
   /** The epoch after the known one, if an earlier process may have led it. */
-  private final long mayHaveLed;
+  private long mayHaveLed;
+
+  private boolean wasForgetful;
 
   private @Nullable NodeId predecessor;
 
@@ -59,6 +62,16 @@ final class Succession {
     long next = onDisk.chain().nextEpoch();
     boolean isOwn = accepted != null && accepted.value().primary().equals(context.self());
     this.mayHaveLed = isOwn || onDisk.marks().isStagedFor(next) ? next : NONE;
+    this.wasForgetful = onDisk.chain().forgetful();
+  }
+
+  /** A node that recalls its votes learns only then which epoch it may have led. */
+  void storing(ChainState next) {
+    Accepted accepted = next.accepted();
+    if (wasForgetful && accepted != null && accepted.value().primary().equals(context.self())) {
+      mayHaveLed = next.nextEpoch();
+    }
+    wasForgetful = next.forgetful();
   }
 
   /** Whether a later process will know that this node may have led the epoch. */
@@ -130,6 +143,7 @@ final class Succession {
     Configuration known = replica.configuration();
     return known.primary().equals(context.self())
         && known.epoch() != mayHaveLed
+        && !state.chain().state().forgetful()
         && replica.copy() != null;
   }
 }

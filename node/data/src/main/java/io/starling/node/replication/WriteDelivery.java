@@ -193,9 +193,10 @@ final class WriteDelivery {
     return followers.all().stream().filter(FollowerProgress::isTracked).allMatch(this::isWorking);
   }
 
-  /** Only a replica that is alive and has room catches up when it is given time. */
+  /** Only a replica that is alive, well and has room catches up when it is given time. */
   private boolean isWorking(FollowerProgress follower) {
     return follower.shortage() == null
+        && !context.isAiling(follower.node())
         && !context.peers().isSilent(follower.node(), context.nanos());
   }
 

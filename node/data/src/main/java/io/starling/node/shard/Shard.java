@@ -14,6 +14,7 @@ import io.starling.node.replication.Replica;
 import io.starling.node.replication.ReplicaContext;
 import io.starling.node.replication.ReplicaLoad;
 import io.starling.node.replication.ReplicaTicker;
+import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Evaluation;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.ReadReceiver;
@@ -223,6 +224,35 @@ public final class Shard {
    */
   public void acceptLoss(NodeId node, OptionalInt segment) {
     context.acceptLoss(node, segment);
+  }
+
+  /** The disk went back in time: see {@link Replica#rollBack}. */
+  public void rollBack(Now now, Runnable whenDurable) {
+    context.step(now);
+    context.setRepairing(true);
+    int[] pending = {replicas.all().size() + 1};
+    Runnable one =
+        () -> {
+          if (--pending[0] == 0) {
+            whenDurable.run();
+          }
+        };
+    replicas.all().forEach(replica -> replica.rollBack(one));
+    one.run();
+  }
+
+  /** See {@link ReplicaContext#setRepairing}. */
+  public void setRepairing(boolean repairing) {
+    context.setRepairing(repairing);
+  }
+
+  public void setAiling(AilingNodes nodes) {
+    context.setAiling(nodes);
+  }
+
+  /** Whether a node can be expected to answer soon. */
+  public boolean isPrompt(NodeId node, Now now) {
+    return !isSilent(node, now) && !context.isAiling(node);
   }
 
   /** A scan has skipped a damaged entry. */

@@ -17,6 +17,7 @@ import io.starling.node.controlloop.OperatorOverrides;
 import io.starling.node.controlloop.PartitionService;
 import io.starling.storage.id.NodeId;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ public final class MoveActions {
       "waiting for load reports from the other nodes: retry in a few seconds";
 
   private final NodeId self;
+  private final InstantSource clock;
   private final Controller controller;
   private final OperatorOverrides orders;
   private final LayoutReports layout;
@@ -45,7 +47,9 @@ public final class MoveActions {
       Controller controller,
       PartitionService partition,
       OperatorOverrides orders,
-      ExecutorService control) {
+      ExecutorService control,
+      InstantSource clock) {
+    this.clock = clock;
     this.self = self;
     this.controller = controller;
     this.orders = orders;
@@ -70,7 +74,7 @@ public final class MoveActions {
   }
 
   private Outcome pause(boolean pause) {
-    controller.balancer().pause(pause, System.currentTimeMillis());
+    controller.balancer().pause(pause, clock.millis());
     orders.pauseMoves(pause);
     return new Done(
         pause
@@ -107,7 +111,7 @@ public final class MoveActions {
     if (parameters.getOrDefault("dry-run", "false").equals("true")) {
       return new Done("dry run: " + text);
     }
-    controller.order(known, placement(known, to, roleOnly), ControlLoop.now());
+    controller.order(known, placement(known, to, roleOnly), ControlLoop.now(clock));
     return new Done(text);
   }
 
@@ -151,7 +155,7 @@ public final class MoveActions {
     }
     Balancer balancer = controller.balancer();
     return controller
-        .preview(ControlLoop.now())
+        .preview(ControlLoop.now(clock))
         .<Outcome>map(
             preview ->
                 new Done(
@@ -191,7 +195,7 @@ public final class MoveActions {
 
   private Outcome plan() {
     return controller
-        .preview(ControlLoop.now())
+        .preview(ControlLoop.now(clock))
         .<Outcome>map(
             preview ->
                 new Done(

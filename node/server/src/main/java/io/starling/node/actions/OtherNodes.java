@@ -37,7 +37,7 @@ record OtherNodes(List<NodeId> stayers, SortedMap<NodeId, String> leavers) {
     for (NodeId node : present) {
       leavers.remove(node);
       switch (leaveOf.apply(node)) {
-        case STAYS, AILS -> stayers.add(node);
+        case STAYS, AILS, YIELDS -> stayers.add(node);
         case STOPS -> leavers.put(node, "is stopping");
         case DRAINS, EVACUATES -> leavers.put(node, "is being drained");
       }

@@ -1,5 +1,7 @@
 package io.starling.node.admin;
 
+import java.util.List;
+
 /**
  * One node, as the asked node knows it.
  *
@@ -17,6 +19,7 @@ package io.starling.node.admin;
  * @param memoryBytes room that they take
  * @param operationsPerSecond that it served lately
  * @param load how busy it says it is
+ * @param troubles why it is ailing, and whether its clock is wrong, in words
  */
 public record NodeReport(
     String id,
@@ -32,7 +35,47 @@ public record NodeReport(
     long keys,
     long memoryBytes,
     double operationsPerSecond,
-    LoadReport load) {
+    LoadReport load,
+    List<String> troubles) {
+
+  /** Earlier releases report no troubles. */
+  public NodeReport {
+    troubles = troubles == null ? List.of() : List.copyOf(troubles);
+  }
+
+  /** A node without troubles. */
+  public NodeReport(
+      String id,
+      String host,
+      int port,
+      int clusterPort,
+      int peerPort,
+      int adminPort,
+      String zone,
+      NodeHealth health,
+      int primaries,
+      int copies,
+      long keys,
+      long memoryBytes,
+      double operationsPerSecond,
+      LoadReport load) {
+    this(
+        id,
+        host,
+        port,
+        clusterPort,
+        peerPort,
+        adminPort,
+        zone,
+        health,
+        primaries,
+        copies,
+        keys,
+        memoryBytes,
+        operationsPerSecond,
+        load,
+        List.of());
+  }
 
   /** The same with another load. */
   public NodeReport withLoad(LoadReport changed) {
@@ -50,6 +93,7 @@ public record NodeReport(
         keys,
         memoryBytes,
         operationsPerSecond,
-        changed);
+        changed,
+        troubles);
   }
 }

@@ -37,7 +37,6 @@ import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -62,7 +61,10 @@ import org.slf4j.LoggerFactory;
 public final class ClientPorts implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClientPorts.class);
   private static final Duration DRAIN_MAX = Duration.ofSeconds(5);
-  private static final int BACKLOG = 511;
+
+  /** A whole application may reconnect at once. The kernel caps it at {@code somaxconn}. */
+  private static final int BACKLOG = 4096;
+
   private static final Reply NO_CLUSTER = error("This instance has cluster support disabled");
   private static final WriteBufferWaterMark UNSENT_BYTES =
       new WriteBufferWaterMark(64 * 1024, ReplyStream.PAUSE_BYTES);
@@ -140,7 +142,8 @@ public final class ClientPorts implements AutoCloseable {
             segment -> segment < view.layout().segmentCount() && keys.covers(segment),
             segment -> view.placement(segment).primary(),
             loops.next());
-    ServerCommands server = new ServerCommands(mode, info, census, node, InstantSource.system());
+    ServerCommands server =
+        new ServerCommands(mode, info, census, node, statistics.commands().wallClock());
     serverCommands.put(mode, server);
     commands.putAll(server.all());
     commands.putAll(
@@ -176,6 +179,9 @@ public final class ClientPorts implements AutoCloseable {
   }
 
   private ServerBootstrap bootstrap(ClientListener listener) {
+    if (listener.tls() != null) {
+      accepts.paceForTls();
+    }
     return EventLoops.listening(loops)
         .handler(accepts)
         .option(ChannelOption.SO_BACKLOG, BACKLOG)

@@ -23,6 +23,7 @@ import io.starling.node.wire.PeerKind;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.time.InstantSource;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -88,7 +89,8 @@ public final class ControlLoop {
             random,
             node.loops()::learn);
     this.events =
-        new EventService(disk.nodeId(), node.loops().layouts(), disk, node.transport(), thread);
+        new EventService(
+            disk.nodeId(), node.loops().layouts(), disk, node.transport(), thread, node.clock());
     this.learned = new LearnedPersistence(disk.learnedPath(), disk.fileThread()::execute);
     boolean failed = disk.failedBefore() && !wasInMaintenance(startMillis);
     PastFailures failures = RememberedFailures.update(disk.metadata(), failed, startMillis / 1000);
@@ -103,7 +105,12 @@ public final class ControlLoop {
     learned.restore(controller.learned());
     this.history =
         new HistoryService(
-            controller.load().history(), disk, thread, node.transport(), node.configurations());
+            controller.load().history(),
+            disk,
+            thread,
+            node.transport(),
+            node.configurations(),
+            node.clock());
     this.partition =
         new PartitionService(
             new LiveLayoutNode(node), node.settings().balance().partition(), controller, thread);
@@ -147,8 +154,12 @@ public final class ControlLoop {
   }
 
   /** The clocks that the controller runs on. */
-  public static Now now() {
-    return new Now(System.nanoTime(), System.currentTimeMillis());
+  public static Now now(InstantSource clock) {
+    return new Now(System.nanoTime(), clock.millis());
+  }
+
+  private Now now() {
+    return now(node.clock());
   }
 
   public Controller controller() {

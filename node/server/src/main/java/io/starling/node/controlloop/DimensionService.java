@@ -90,7 +90,7 @@ public final class DimensionService {
     stepStartNanos = System.nanoTime();
     after(0, this::load);
     started = true;
-    scheduleStep(System.currentTimeMillis(), gather);
+    scheduleStep(node.clock().millis(), gather);
     var unused =
         thread.scheduleWithFixedDelay(
             () -> guarded(this::saveAndLearn), SAVE_SECONDS, SAVE_SECONDS, TimeUnit.SECONDS);
@@ -101,9 +101,9 @@ public final class DimensionService {
       long afterMillis, Supplier<CompletableFuture<Map<NodeId, StepCounts>>> gather) {
     long endMillis = (afterMillis / STEP_MILLIS + 1) * STEP_MILLIS;
     after(
-        endMillis - System.currentTimeMillis(),
+        endMillis - node.clock().millis(),
         () -> {
-          scheduleStep(System.currentTimeMillis() + STEP_MILLIS / 2, gather);
+          scheduleStep(node.clock().millis() + STEP_MILLIS / 2, gather);
           long nowNanos = System.nanoTime();
           lastStep = tracker.endStep((nowNanos - stepStartNanos) / 1e9, schedule);
           stepStartNanos = nowNanos;
@@ -148,9 +148,7 @@ public final class DimensionService {
     }
     DimensionValue value = DimensionValue.parse(parameters.getOrDefault("dimension", ""));
     patterns.requireDimension(value.dimension());
-    if (!events
-        .dimensionSchedule(patterns.dimensions())
-        .hasRoomFor(value, System.currentTimeMillis())) {
+    if (!events.dimensionSchedule(patterns.dimensions()).hasRoomFor(value, node.clock().millis())) {
       throw new IllegalArgumentException(
           "upcoming events may name at most " + EventSchedule.PINNED_MAX + " values");
     }
@@ -159,7 +157,7 @@ public final class DimensionService {
 
   private void load() {
     try {
-      file.load(saved -> tracker.values().restore(saved, System.currentTimeMillis()));
+      file.load(saved -> tracker.values().restore(saved, node.clock().millis()));
     } catch (IOException | IllegalArgumentException e) {
       LOG.warn("Discarded an unreadable part of the dimension history: {}", e.toString());
     }

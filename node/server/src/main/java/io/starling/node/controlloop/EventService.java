@@ -30,6 +30,7 @@ import io.starling.storage.id.HashSlot;
 import io.starling.storage.id.KnownLayout;
 import io.starling.storage.id.NodeId;
 import io.starling.storage.metadata.MetadataStore;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,6 +47,7 @@ public final class EventService implements Announcements {
   private static final int RUNS_TO_COMPARE = 5;
 
   private final NodeId self;
+  private final InstantSource clock;
   private final KnownLayout layouts;
   private final MetadataStore metadata;
   private final DiskThread diskThread;
@@ -62,7 +64,9 @@ public final class EventService implements Announcements {
       KnownLayout layouts,
       DataDisk disk,
       PeerTransport transport,
-      ExecutorService control) {
+      ExecutorService control,
+      InstantSource clock) {
+    this.clock = clock;
     this.self = self;
     this.layouts = layouts;
     this.metadata = disk.metadata();
@@ -75,13 +79,13 @@ public final class EventService implements Announcements {
                 PeerMessages.send(transport, to, PeerKind.EVENTS, EventCodec.encode(message)));
     byte[] record = metadata.get(RECORD);
     if (record != null && EventCodec.decode(record) instanceof EventsReply kept) {
-      boolean unused = registry.merge(kept.events(), System.currentTimeMillis());
+      boolean unused = registry.merge(kept.events(), clock.millis());
     }
     PeerMessages.listen(transport, PeerKind.EVENTS, control, this::receive);
   }
 
   private void receive(NodeId from, byte[] bytes) {
-    if (exchange.receive(from, EventCodec.decode(bytes), System.currentTimeMillis())) {
+    if (exchange.receive(from, EventCodec.decode(bytes), clock.millis())) {
       keep();
     }
   }
@@ -95,11 +99,7 @@ public final class EventService implements Announcements {
   public List<KnownEvent> of(int segment, long fromMillis, long untilMillis) {
     List<KnownEvent> bySlot =
         layouts.get().rangesOf(segment).stream()
-            .flatMap(
-                slots ->
-                    registry
-                        .of(slots.first(), slots.end() - 1, System.currentTimeMillis())
-                        .stream())
+            .flatMap(slots -> registry.of(slots.first(), slots.end() - 1, clock.millis()).stream())
             .distinct()
             .toList();
     return Stream.concat(
@@ -109,7 +109,7 @@ public final class EventService implements Announcements {
 
   /** The events that name a value of one of these dimensions. */
   EventSchedule dimensionSchedule(List<String> dimensions) {
-    return EventSchedule.of(registry, dimensions, System.currentTimeMillis());
+    return EventSchedule.of(registry, dimensions, clock.millis());
   }
 
   /** Sets what those events do to segments. Thread-safe. */
@@ -171,7 +171,7 @@ public final class EventService implements Announcements {
   }
 
   private Outcome restore(List<PlannedEvent> saved) {
-    List<PlannedEvent> refused = registry.restore(saved, System.currentTimeMillis());
+    List<PlannedEvent> refused = registry.restore(saved, clock.millis());
     keep();
     exchange.broadcast(others);
     return refused.isEmpty()
@@ -254,7 +254,7 @@ public final class EventService implements Announcements {
       Map<String, String> parameters,
       Function<Map<String, String>, EventTarget> target,
       Function<PlannedEvent, Optional<String>> objection) {
-    long now = System.currentTimeMillis();
+    long now = clock.millis();
     if (registry.isFull(now)) {
       return new Refused(
           EventRegistry.EVENTS_MAX + " upcoming events is the limit; remove one first");
@@ -303,7 +303,7 @@ public final class EventService implements Announcements {
 
   private Outcome remove(Map<String, String> parameters) {
     String name = parameters.getOrDefault("name", "");
-    int removed = registry.takeBack(name, System.currentTimeMillis());
+    int removed = registry.takeBack(name, clock.millis());
     if (removed == 0) {
       return new Refused("no upcoming event has this name: " + name);
     }

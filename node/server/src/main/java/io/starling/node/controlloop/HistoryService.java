@@ -10,6 +10,7 @@ import io.starling.node.history.LoadHistoryStore;
 import io.starling.node.wire.HistoryMessageCodec;
 import io.starling.node.wire.PeerKind;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -24,6 +25,7 @@ final class HistoryService {
   private static final long SAVED_EVERY_MILLIS = 60_000;
 
   private final PeerTransport transport;
+  private final InstantSource clock;
   private final KnownConfigurations configurations;
   private final LoadHistoryStore book;
   private final HistoryFile file;
@@ -38,7 +40,9 @@ final class HistoryService {
       DataDisk disk,
       Executor control,
       PeerTransport transport,
-      KnownConfigurations configurations) {
+      KnownConfigurations configurations,
+      InstantSource clock) {
+    this.clock = clock;
     this.transport = transport;
     this.configurations = configurations;
     this.book = book;
@@ -60,8 +64,7 @@ final class HistoryService {
         transport,
         PeerKind.HISTORY,
         control,
-        (from, bytes) ->
-            exchange.receive(from, HistoryMessageCodec.decode(bytes), System.currentTimeMillis()));
+        (from, bytes) -> exchange.receive(from, HistoryMessageCodec.decode(bytes), clock.millis()));
     disk.fileThread()
         .execute(
             () -> {
@@ -77,7 +80,7 @@ final class HistoryService {
   }
 
   private void resume(Loaded found) {
-    long now = System.currentTimeMillis();
+    long now = clock.millis();
     boolean whole = !found.damaged();
     for (HistoryPart part : found.parts()) {
       whole &= isTaken(part, now);

@@ -7,14 +7,18 @@ import io.starling.gossip.status.NodeStatus;
 import io.starling.node.control.ControllerInput;
 import io.starling.node.control.LoadMonitor;
 import io.starling.node.control.LoadSample;
+import io.starling.node.control.OwnMachine;
 import io.starling.node.control.forecast.Announcements;
 import io.starling.node.control.placement.KnownConfigurations;
+import io.starling.node.ping.PeerExperience;
+import io.starling.node.ping.Vitals;
 import io.starling.node.quota.MemoryLimit;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.SegmentSnapshot;
 import io.starling.storage.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The controller's input on a real node. */
 record LiveInput(
@@ -90,6 +94,20 @@ record LiveInput(
   @Override
   public List<NodeHealth> sampleHealth(LoadMonitor load, Now now) {
     return List.of(sensors.health(load, now));
+  }
+
+  @Override
+  public OwnMachine sampleMachine() {
+    return new OwnMachine(
+        TimeUnit.NANOSECONDS.toMillis(node.disk().thread().takeLongestSyncNanos()),
+        node.disk().isCheckpointing(),
+        node.scratch().isUnderWay());
+  }
+
+  @Override
+  public PeerExperience compareWithPeers(Vitals own) {
+    node.pings().setVitals(own);
+    return node.pings().experience(node.clock().ownNow());
   }
 
   @Override

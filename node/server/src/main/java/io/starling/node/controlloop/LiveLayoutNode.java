@@ -42,7 +42,7 @@ record LiveLayoutNode(NodeParts node) implements LayoutNode {
 
   @Override
   public long wallMillis() {
-    return System.currentTimeMillis();
+    return node.clock().millis();
   }
 
   @Override

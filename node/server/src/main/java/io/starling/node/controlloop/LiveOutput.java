@@ -1,12 +1,14 @@
 package io.starling.node.controlloop;
 
 import io.starling.forecast.risk.FailureModel;
+import io.starling.gossip.status.Ailment;
 import io.starling.gossip.status.NodeReport;
 import io.starling.node.control.Controller;
 import io.starling.node.control.ControllerOutput;
 import io.starling.node.control.migration.MigrationMessage;
 import io.starling.node.control.migration.MoveEvent;
 import io.starling.node.load.HotSegments.Hot;
+import io.starling.node.replication.protocol.AilingNodes;
 import io.starling.node.replication.protocol.Now;
 import io.starling.node.replication.protocol.TargetConfiguration;
 import io.starling.node.wire.MigrationCodec;
@@ -61,6 +63,20 @@ record LiveOutput(NodeParts node, ClusterGossip gossip, MoveLog moveLog)
     } else {
       LOG.info("Evacuation stopped; this node accepts segments again ({})", reason);
     }
+  }
+
+  @Override
+  public void ails(Ailment ailment) {
+    if (ailment == Ailment.NONE) {
+      LOG.info("This node has recovered, and accepts primary roles again");
+    } else {
+      LOG.warn("This node is ailing: {}; handing over its primary roles", ailment.text());
+    }
+  }
+
+  @Override
+  public void setAiling(AilingNodes nodes) {
+    node.loops().all().forEach(loop -> loop.run(() -> loop.shard().setAiling(nodes)));
   }
 
   @Override

@@ -7,8 +7,10 @@ import io.starling.gossip.transport.NettyPeerTransport;
 import io.starling.node.cluster.ClusterMetadata;
 import io.starling.node.control.placement.KnownConfigurations;
 import io.starling.node.disk.DataDisk;
+import io.starling.node.loop.NodeClock;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.ping.Pings;
 import io.starling.node.platform.ScratchWork;
 import io.starling.node.quota.NodeQuota;
 import io.starling.node.settings.NodeSettings;
@@ -27,7 +29,9 @@ public record NodeParts(
     KnownConfigurations configurations,
     NodeLoops loops,
     ScaleCubeMembership membership,
-    ScratchWork scratch) {
+    ScratchWork scratch,
+    NodeClock clock,
+    Pings pings) {
   /** The live members of the cluster, including this node. */
   public List<NodeId> liveNodes() {
     return membership.members().stream().map(Member::nodeId).toList();

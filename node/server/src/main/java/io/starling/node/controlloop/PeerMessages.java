@@ -10,20 +10,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Carries control-plane messages between the transport and the control thread. */
-final class PeerMessages {
+public final class PeerMessages {
   private static final Logger LOG = LoggerFactory.getLogger(PeerMessages.class);
 
   private PeerMessages() {}
 
   /** Sends a message or drops it: every control protocol repeats what is not answered. */
-  static void send(PeerTransport transport, NodeId to, int kind, byte[] bytes) {
+  public static void send(PeerTransport transport, NodeId to, int kind, byte[] bytes) {
     boolean unused = transport.send(to, kind, (ByteBuf out) -> out.writeBytes(bytes));
   }
 
   /**
    * @param handler runs on the executor; throws IllegalArgumentException for a malformed message
    */
-  static void listen(
+  public static void listen(
       PeerTransport transport, int kind, Executor executor, BiConsumer<NodeId, byte[]> handler) {
     transport.onMessage(
         kind,

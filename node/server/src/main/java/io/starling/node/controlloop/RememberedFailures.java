@@ -16,7 +16,10 @@ import org.slf4j.LoggerFactory;
 final class RememberedFailures {
   private static final Logger LOG = LoggerFactory.getLogger(RememberedFailures.class);
   private static final String RECORD = "failures";
-  private static final String MODEL = "failure-model";
+  private static final String MODEL = "failure-model-2";
+
+  /** Releases before 0.4.0 know fewer signs, and keep their own record. */
+  private static final String EARLIER_MODEL = "failure-model";
 
   private RememberedFailures() {}
 
@@ -38,7 +41,7 @@ final class RememberedFailures {
 
   /** What was learned before; one that cannot be read begins anew. */
   static FailureModel model(MetadataStore metadata) {
-    byte[] record = metadata.get(MODEL);
+    byte[] record = metadata.get(metadata.get(MODEL) == null ? EARLIER_MODEL : MODEL);
     try {
       return record == null ? FailureModel.UNTAUGHT : FailureModel.of(record);
     } catch (IllegalArgumentException malformed) {

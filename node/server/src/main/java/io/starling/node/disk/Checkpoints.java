@@ -35,7 +35,7 @@ final class Checkpoints {
   private final StoreThread storeThread;
   private final RandomGenerator random;
   private final Limits limits;
-  private boolean underWay;
+  private volatile boolean underWay;
   private long cutAt;
   private long cutAtNanos = System.nanoTime();
 
@@ -81,6 +81,11 @@ final class Checkpoints {
     this.pressing = grownBytes() > 0;
     this.inheritedLimit = pressing ? grownBytes() + 1 : NONE;
     this.cutFromShare = drawn();
+  }
+
+  /** Any thread. */
+  boolean isUnderWay() {
+    return underWay;
   }
 
   private double drawn() {

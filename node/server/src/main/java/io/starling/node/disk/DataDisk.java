@@ -17,6 +17,7 @@ import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.chronicle.PreparedStore;
 import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.chronicle.StoreMaintenance;
+import io.starling.storage.directory.Ballast;
 import io.starling.storage.directory.BootId;
 import io.starling.storage.directory.DataDirectory;
 import io.starling.storage.directory.PreviousStop;
@@ -30,6 +31,7 @@ import io.starling.storage.metadata.MetadataStore;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFullException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -38,7 +40,6 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -58,6 +59,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   private final DataDirectory directory;
   private final NodeLevel level;
   private final DiskSpace space;
+  private final Ballast ballast;
   private final NodeQuota quota;
   private final FileMetadataStore metadata;
   private final FileJournal journal;
@@ -93,12 +95,13 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     boolean pageCacheSurvived = directory.isSameBoot() && !failure.isDiskError();
     directory.beginUse();
     this.quota = context.quota();
+    this.ballast = settings.ballast();
     this.space = DiskSpace.of(settings.directory(), settings.reserveBytes());
     recovery.settleJournal();
     this.journal =
         FileJournal.open(
             directory.journal(), settings.journal(), this::hasRoomForJournal, level::current);
-    this.buffers = new WriteBuffers(settings, journal);
+    this.buffers = new WriteBuffers(settings, journal, ballast);
     this.loads = new LoadRecords(metadata);
     FileLosses losses = new FileLosses(recovery, journal, loads, pageCacheSurvived);
     AtomicBoolean failed = new AtomicBoolean();
@@ -112,15 +115,18 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     this.fileThread = new StoreThread("starling-files", onFailure);
     this.fileOperations = new FileOperations(fileThread::execute);
     // The journal may for a moment want room for more than there was at any time.
-    AtomicReference<DiskSpace> forStores =
-        new AtomicReference<>(DiskSpace.of(settings.directory(), 0));
+    StoreSpace forStores =
+        new StoreSpace(
+            bytes ->
+                ballast.makeRoomFor(bytes)
+                    || DiskSpace.of(settings.directory(), 0).hasRoomFor(bytes));
     try {
       this.stores =
           StoreCatalogue.open(
               directory.segments(),
               // What a failed sync left counts as little as what a loss of power leaves.
               failure.isThere() ? PreviousStop.MACHINE_STOPPED : directory.previousStop(),
-              bytes -> forStores.get().hasRoomFor(bytes),
+              forStores,
               new StoreCatalogue.Hooks(buffers.filter(context.damage()), losses, fileOperations));
     } catch (RuntimeException e) {
       failure.leaveForFailedStart();
@@ -178,8 +184,14 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     DataDirectory directory =
         DataDirectory.open(settings.directory(), idIfNew, BootId.ofThisMachine());
     try {
+      if (!settings.ballast().makeRoomFor(0)) {
+        FileJournal.deleteSpares(directory.journal());
+      }
       return new DataDisk(
           settings, directory, FileMetadataStore.open(directory.metadata()), context);
+    } catch (IOException e) {
+      directory.close();
+      throw new UncheckedIOException("could not free space in " + directory, e);
     } catch (RuntimeException e) {
       directory.close();
       throw e;
@@ -250,6 +262,15 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   public boolean failedBefore() {
     PreviousStop stop = directory.previousStop();
     return stop == PreviousStop.PROCESS_DIED || stop == PreviousStop.MACHINE_STOPPED;
+  }
+
+  /** A number that rises whenever the journal or the record of a segment is written. */
+  public long changeCount() {
+    return journal.position() + segments.putCount();
+  }
+
+  public boolean isCheckpointing() {
+    return checkpoints.isUnderWay();
   }
 
   /** Whether there is a store of a segment. */
@@ -358,27 +379,6 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     }
   }
 
-  /** There was no room for one. */
-  private record NoStore(StoreFullException reason) implements PreparedLoad {
-    @Override
-    public SegmentCopy begin() {
-      throw reason;
-    }
-
-    @Override
-    public SegmentStore store() {
-      throw reason;
-    }
-
-    @Override
-    public SegmentCopy adopt(DetachedCopy filled) {
-      throw reason;
-    }
-
-    @Override
-    public void discard() {}
-  }
-
   @Override
   public long journalPosition() {
     return journal.position();
@@ -458,12 +458,18 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
 
     @Override
     public void syncMetadata() {
-      long unused = metadata.sync();
+      try {
+        long unused = metadata.sync();
+      } catch (StoreFullException full) {
+        boolean unused = ballast.makeRoomFor(0);
+        throw full;
+      }
     }
 
     @Override
     public void housekeeping() {
       buffers.measureSpace();
+      ballast.refill(settings.reserveBytes());
       boolean isShort = !space.hasRoomFor(0) || buffers.lacksSpace();
       quota.diskShort(isShort);
       if (isShort && !wasShort) {

@@ -1,5 +1,6 @@
 package io.starling.node.disk;
 
+import io.starling.storage.directory.Ballast;
 import io.starling.storage.journal.JournalSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +61,11 @@ public record DiskSettings(
         reserve,
         JournalSettings.DEFAULT,
         CHECKPOINT_BYTES_DEFAULT);
+  }
+
+  /** Enough for the journal of a full disk, and for small stores to shrink. */
+  Ballast ballast() {
+    return new Ballast(directory, Math.min(reserveBytes, 3L * journal.fileLength()));
   }
 
   /**

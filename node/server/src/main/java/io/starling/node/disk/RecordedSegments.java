@@ -6,23 +6,30 @@ import io.starling.storage.metadata.MetadataStore;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The durable records of segments, by segment. Safe in any thread. */
-final class RecordedSegments {
+public final class RecordedSegments {
   private static final String PREFIX = "segment/";
 
   private final MetadataStore metadata;
+  private final AtomicLong puts = new AtomicLong();
 
-  RecordedSegments(MetadataStore metadata) {
+  public RecordedSegments(MetadataStore metadata) {
     this.metadata = metadata;
   }
 
-  void put(SegmentRecord record) {
+  public void put(SegmentRecord record) {
     int segment = record.chain().known().segment();
     long unused = metadata.put(PREFIX + segment, ReplicaCodec.encode(record));
+    puts.incrementAndGet();
   }
 
-  SortedMap<Integer, SegmentRecord> all() {
+  long putCount() {
+    return puts.get();
+  }
+
+  public SortedMap<Integer, SegmentRecord> all() {
     TreeMap<Integer, SegmentRecord> records = new TreeMap<>();
     for (byte[] bytes : metadata.withPrefix(PREFIX).values()) {
       SegmentRecord record = ReplicaCodec.decodeRecord(bytes);

@@ -3,13 +3,16 @@ package io.starling.node.disk;
 import io.netty.util.concurrent.EventExecutor;
 import io.starling.node.loop.DiskThread;
 import io.starling.node.loop.LoopBuffers;
+import io.starling.node.platform.HeapSize;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.chronicle.StoreCatalogue;
+import io.starling.storage.directory.Ballast;
 import io.starling.storage.directory.FileErrors;
 import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalBuffer;
+import io.starling.storage.journal.JournalSettings;
 import io.starling.storage.journal.WriteAheadLog;
 import io.starling.storage.segment.SegmentStore;
 import java.util.Map;
@@ -26,6 +29,7 @@ final class WriteBuffers implements DiskSpace {
 
   private final DiskSettings settings;
   private final FileJournal journal;
+  private final Ballast ballast;
   private final Map<Integer, WriteBehind> byLoop = new ConcurrentHashMap<>();
   private final Map<Integer, JournalBuffer> journals = new ConcurrentHashMap<>();
   private final Map<Integer, EventExecutor> loops = new ConcurrentHashMap<>();
@@ -33,9 +37,10 @@ final class WriteBuffers implements DiskSpace {
   private volatile int loopCount = 1;
   private volatile long spareBytes;
 
-  WriteBuffers(DiskSettings settings, FileJournal journal) {
+  WriteBuffers(DiskSettings settings, FileJournal journal, Ballast ballast) {
     this.settings = settings;
     this.journal = journal;
+    this.ballast = ballast;
     measureSpace();
   }
 
@@ -44,7 +49,9 @@ final class WriteBuffers implements DiskSpace {
     JournalBuffer records = journal.newBuffer();
     WriteBehind buffer =
         new WriteBehind(
-            new LoopDisk(loop, thread, records), WriteBehind.Limits.forOneOf(loopCount), nowNanos);
+            new LoopDisk(loop, thread, records),
+            WriteBehind.Limits.forOneOf(loopCount, HeapSize.ofProcess().usableBytes()),
+            nowNanos);
     loops.put(place.loop(), loop);
     byLoop.put(place.loop(), buffer);
     journals.put(place.loop(), records);
@@ -111,10 +118,27 @@ final class WriteBuffers implements DiskSpace {
     return byLoop.values().stream().anyMatch(WriteBehind::lacksSpace);
   }
 
-  /** While the journal cannot be cut it may use the reserve, for the deletes that end this. */
+  /**
+   * While the journal cannot be cut it may use the reserve, for the deletes that end this. Until it
+   * is twice as long as a file, it gets short files however full the disk is.
+   */
   boolean hasRoomForJournal(long bytes) {
+    int fileLength = settings.journal().fileLength();
     return DiskSpace.of(settings.directory(), settings.reserveBytes() / (lacksSpace() ? 4 : 1))
-        .hasRoomFor(bytes);
+            .hasRoomFor(bytes)
+        || (bytes <= JournalSettings.shortLength(fileLength)
+            && journal.position() - journal.firstPosition() < 2L * fileLength
+            && ballast.makeRoomFor(bytes));
+  }
+
+  @Override
+  public boolean hasRoomToShrink(long bytes) {
+    return ballast.makeRoomFor(bytes);
+  }
+
+  @Override
+  public boolean isShort() {
+    return spareBytes < 0;
   }
 
   void measureSpace() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -62,6 +63,9 @@ public final class DiskThread implements AutoCloseable {
   private boolean closing;
   private long workingNanos;
   private long syncs;
+  private final AtomicLong longestNanos = new AtomicLong();
+  private volatile boolean syncing;
+  private volatile long syncingSinceNanos;
 
   /**
    * @param idleNanos the journal is synced after this time even if nobody waits
@@ -162,7 +166,7 @@ public final class DiskThread implements AutoCloseable {
 
   private void keepHouse() {
     try {
-      disk.housekeeping();
+      watched(disk::housekeeping);
     } catch (StoreFullException full) {
       // It is due again after the next sync.
     }
@@ -248,15 +252,33 @@ public final class DiskThread implements AutoCloseable {
     TimeUnit.NANOSECONDS.sleep(idleNanos);
   }
 
-  private void timed(Runnable work) {
+  /** The longest sync that has ended since the last call, or is still running; any thread. */
+  public long takeLongestSyncNanos() {
+    long running = syncing ? System.nanoTime() - syncingSinceNanos : 0;
+    return Math.max(running, longestNanos.getAndSet(0));
+  }
+
+  private void timed(Runnable sync) {
     long start = System.nanoTime();
-    work.run();
+    watched(sync);
     lock.lock();
     try {
       workingNanos += System.nanoTime() - start;
       syncs++;
     } finally {
       lock.unlock();
+    }
+  }
+
+  private void watched(Runnable work) {
+    long start = System.nanoTime();
+    syncingSinceNanos = start;
+    syncing = true;
+    try {
+      work.run();
+    } finally {
+      longestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
+      syncing = false;
     }
   }
 

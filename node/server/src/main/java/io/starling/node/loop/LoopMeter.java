@@ -14,6 +14,7 @@ import io.starling.node.replication.protocol.Now;
 import io.starling.node.shard.Shard;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class LoopMeter {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
+  private final InstantSource clock;
   private final EvaluationTimer evaluations;
   private final LateTicks lateTicks;
   private final ChainSampler chains;
@@ -45,7 +47,13 @@ final class LoopMeter {
    * @param tickNanos time between two ticks of a loop that keeps up
    */
   LoopMeter(
-      int loop, ChainSampler chains, EvaluationTimer evaluations, long tickNanos, long nowNanos) {
+      int loop,
+      ChainSampler chains,
+      EvaluationTimer evaluations,
+      long tickNanos,
+      long nowNanos,
+      InstantSource clock) {
+    this.clock = clock;
     this.evaluations = evaluations;
     this.chains = chains;
     this.lateTicks = new LateTicks(loop);
@@ -143,7 +151,7 @@ final class LoopMeter {
     measure =
         new LoopMeasure(
             now.monotonicNanos(),
-            System.currentTimeMillis(),
+            clock.millis(),
             processorNanos(),
             lateNanos,
             dispatcher.outstanding(),

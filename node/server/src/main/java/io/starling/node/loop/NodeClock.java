@@ -1,6 +1,9 @@
 package io.starling.node.loop;
 
+import io.starling.node.ping.ClusterTime;
 import io.starling.node.replication.protocol.Now;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import jnr.ffi.LibraryLoader;
@@ -13,14 +16,16 @@ import org.slf4j.LoggerFactory;
 /**
  * The clocks of this machine. The monotonic one is {@code CLOCK_BOOTTIME} where there is one:
  * unlike {@link System#nanoTime} it counts the time in which the machine was suspended, and a lease
- * that ran out meanwhile must not look alive. Safe in any thread.
+ * that ran out meanwhile must not look alive. The wall clock gives way to a majority of the nodes
+ * ({@link ClusterTime}). Safe in any thread.
  */
-public final class NodeClock {
+public final class NodeClock implements InstantSource {
   private static final Logger LOG = LoggerFactory.getLogger(NodeClock.class);
   private static final int CLOCK_BOOTTIME = 7;
   private static final int TIMESPEC_BYTES = 16;
 
   private final LongSupplier monotonic;
+  private final ClusterTime clusterTime;
   private volatile long wallMillisMax = Long.MAX_VALUE;
 
   /** The call that is needed; the name is that of the C library. */
@@ -32,6 +37,7 @@ public final class NodeClock {
 
   private NodeClock(LongSupplier monotonic) {
     this.monotonic = monotonic;
+    this.clusterTime = new ClusterTime(monotonic.getAsLong());
   }
 
   /** The clocks of the machine that this process runs on. */
@@ -68,7 +74,31 @@ public final class NodeClock {
 
   /** Both times, now. */
   public Now now() {
-    return new Now(monotonicNanos(), Math.min(System.currentTimeMillis(), wallMillisMax));
+    long nanos = monotonicNanos();
+    long millis = clusterTime.wallMillis(nanos, System.currentTimeMillis());
+    return new Now(nanos, Math.min(millis, wallMillisMax));
+  }
+
+  /** Both times by this machine alone. */
+  public Now ownNow() {
+    return new Now(monotonicNanos(), System.currentTimeMillis());
+  }
+
+  public ClusterTime clusterTime() {
+    return clusterTime;
+  }
+
+  /** The wall time. It goes on during a {@linkplain #holdAt hold}. */
+  @Override
+  public long millis() {
+    return instant().toEpochMilli();
+  }
+
+  @Override
+  public Instant instant() {
+    long nanos = monotonicNanos();
+    Instant own = Instant.now();
+    return own.plusMillis(clusterTime.wallMillis(nanos, own.toEpochMilli()) - own.toEpochMilli());
   }
 
   /** The monotonic time, in nanoseconds since some moment before this process began. */

@@ -177,7 +177,8 @@ public final class NodeLoop {
             context.metrics().of(eventLoop).chains(),
             services.timer(),
             LoopTimer.TICK_NANOS,
-            now().monotonicNanos());
+            now().monotonicNanos(),
+            context.clock());
   }
 
   /** Adds a segment before {@link #start}; in the event loop. */
@@ -426,7 +427,7 @@ public final class NodeLoop {
       if (replica != null) {
         helpers.put(
             segment,
-            replica.equalMembers().stream().filter(node -> !shard.isSilent(node, now)).toList());
+            replica.equalMembers().stream().filter(node -> shard.isPrompt(node, now)).toList());
       }
     }
     return helpers;

@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 final class Bootstrap {
 
   private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
-  private static final String FACTS = "cluster";
+  static final String FACTS = "cluster";
 
   /** The facts of a cluster that is being founded; empty when that is done. */
   private static final String FOUNDING = "founding";
@@ -195,11 +195,11 @@ final class Bootstrap {
   static void refuseUnlessTimeMends(PeerAddress seed, JoinRefused refused)
       throws StartRefusedException {
     switch (refused.reason()) {
-      case NOT_JOINED, SAME_NODE, OTHER_NODE -> {}
+      case NOT_JOINED, NOT_YET, SAME_NODE, OTHER_NODE -> {}
       case MALFORMED ->
           throw new StartRefusedException(
               "cannot join at " + seed + ": " + SilentSeeds.NO_PEER_PORT);
-      case OTHER_PROTOCOL, OTHER_CLUSTER, OTHER_SECRET, DUPLICATE_NODE, REMOVED ->
+      case OTHER_PROTOCOL, OTHER_CLUSTER, OTHER_SECRET, DUPLICATE_NODE, REMOVED, OTHER_HISTORY ->
           throw new StartRefusedException(seed + " refused this node: " + refused.text());
     }
   }

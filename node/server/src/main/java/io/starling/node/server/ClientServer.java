@@ -26,6 +26,7 @@ import io.starling.node.disk.DataDisk;
 import io.starling.node.loop.NodeLoops;
 import io.starling.node.loop.NodeServices;
 import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.platform.HeapSize;
 import io.starling.node.status.ClusterPicture;
 import io.starling.node.status.LiveClusterView;
 import io.starling.node.status.NodeFacts;
@@ -34,7 +35,6 @@ import io.starling.node.status.TransactionGauges;
 import io.starling.node.tls.NodeTls;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -68,7 +68,7 @@ final class ClientServer {
             data.broker(), services.catalog(), disk.level(), parts.settings().keyspaceEvents());
     new PubSubLink(parts.transport()).start(data.broker(), disk.nodeId(), parts.membership());
     this.tracking = new TrackingService(data.tracker(), disk.level(), random);
-    this.memory = new MemoryBudget(Runtime.getRuntime().maxMemory(), services.memory());
+    this.memory = new MemoryBudget(HeapSize.ofProcess().usableBytes(), services.memory());
     this.facts =
         new NodeFacts(disk.nodeId(), control.picture(), parts.quota(), loops, services, this::info);
     this.settings =
@@ -88,11 +88,9 @@ final class ClientServer {
             loops);
     this.crossSegment = new CrossSegment(loops.transactions(), disk.level());
     this.blocked = startBlockedClients(random.nextLong());
-    this.importHold =
-        new ImportHold(data.catalog(), data.clock(), parts.quota(), InstantSource.system());
+    this.importHold = new ImportHold(data.catalog(), data.clock(), parts.quota(), data.clock());
     importHold.start(parts.eventLoops().iterator().next(), blocked::recheckAll);
-    this.sentinel =
-        new SentinelService(parts, control.loop().controller().placement(), cluster, data.broker());
+    this.sentinel = new SentinelService(parts, control.loop().controller(), cluster, data.broker());
     this.ports =
         new ClientPorts(
             data.commands(),

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
  * The result of founding, joining or rejoining a cluster at startup.
  *
  * @param incarnation the random id of this process
+ * @param hadPeers whether an earlier process has met other nodes
  */
 record ClusterEntry(
     ClusterMetadata facts,
@@ -31,7 +32,8 @@ record ClusterEntry(
     long incarnation,
     Bootstrap founding,
     KnownPeers knownPeers,
-    RemovalRegistry removed) {
+    RemovalRegistry removed,
+    boolean hadPeers) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
 
   /**
@@ -61,7 +63,8 @@ record ClusterEntry(
     RemovalRegistry removed = RemovalRegistry.enforce(disk, transport, loops.next());
     founding.listenTo(transport);
     KnownPeers knownPeers = new KnownPeers(disk.metadata());
-    if (facts != null && knownPeers.areNone()) {
+    boolean hadPeers = facts != null && !knownPeers.areNone();
+    if (facts != null && !hadPeers) {
       founding.refuseBesideAnother(transport, seeds, settings.data().directory());
     }
     if (facts == null && settings.network().bootstrapExpect() > 0) {
@@ -82,7 +85,14 @@ record ClusterEntry(
       transport.start();
       facts = founding.join(transport, seeds);
     }
-    return new ClusterEntry(facts, transport, incarnation, founding, knownPeers, removed);
+    return new ClusterEntry(facts, transport, incarnation, founding, knownPeers, removed, hadPeers);
+  }
+
+  /** Where other nodes may be. */
+  List<PeerAddress> addresses(NetworkSettings network) {
+    return Stream.concat(WireSettings.seeds(network).stream(), knownPeers.addresses().stream())
+        .distinct()
+        .toList();
   }
 
   /** The membership protocol of this cluster, not yet started. */

@@ -1,6 +1,7 @@
 package io.starling.node.server;
 
 import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.Ailment;
 import io.starling.node.actions.AcceptLoss;
 import io.starling.node.actions.AutoscaleLease;
 import io.starling.node.actions.LifecycleActions;
@@ -31,8 +32,11 @@ import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -74,7 +78,7 @@ final class ControlPlane {
         new OperatorOverrides(
             parts.disk().metadata(), parts.disk().thread(), parts.eventLoops().next());
     controller.placement().leave(overrides.leave());
-    controller.balancer().pause(overrides.pausesMoves(), System.currentTimeMillis());
+    controller.balancer().pause(overrides.pausesMoves(), parts.clock().millis());
     this.targets = ScrapeTargets.open(parts);
     this.recovery =
         new NodeRecovery(self, removed, parts.transport(), parts.loops(), parts::liveNodes);
@@ -95,7 +99,8 @@ final class ControlPlane {
             controller.migrations()::moves,
             recovery::lostSegments,
             controller.maintenance()::statuses,
-            initialReplication);
+            initialReplication,
+            controller::cutOff);
     this.weight = new WeightService(parts, controller, picture);
     this.clusterApi =
         new ClusterApi(
@@ -137,10 +142,25 @@ final class ControlPlane {
         "lb.weight",
         "Weight reported to load balancers, 1 to 100; 0 while draining.",
         weight::percent);
+    metrics.gauges(
+        "ailing",
+        "1 while this node gives up its primary roles for this cause.",
+        "cause",
+        this::ailments);
     metrics.gauge(
         "failure.risk",
         "Estimated probability that this node fails within a day.",
         () -> (double) controller.health().risk());
+  }
+
+  private SortedMap<String, Double> ailments() {
+    SortedMap<String, Double> byCause = new TreeMap<>();
+    for (Ailment cause : EnumSet.complementOf(EnumSet.of(Ailment.NONE))) {
+      byCause.put(
+          cause.name().toLowerCase(Locale.ROOT),
+          controller.health().ailment() == cause ? 1.0 : 0.0);
+    }
+    return byCause;
   }
 
   /** Subscribes to gossip and membership events. */
@@ -164,7 +184,7 @@ final class ControlPlane {
           targets.update(
               parts.membership().members(),
               node -> parts.configurations().copiesOf(node) > 0,
-              System.currentTimeMillis());
+              parts.clock().millis());
           recovery.run(placement, removed);
           // Read first: a node that leaves during the tick is not yet listed as away.
           List<NodeId> left = lastSeen.nodes();
@@ -231,7 +251,8 @@ final class ControlPlane {
     actions.put("autoscale-lease", new AutoscaleLease(System::nanoTime));
     actions.put("weight", weight);
     actions.putAll(
-        new MoveActions(self, controller, loop.partition(), overrides, loop.thread()).byName());
+        new MoveActions(self, controller, loop.partition(), overrides, loop.thread(), parts.clock())
+            .byName());
     actions.putAll(
         new LifecycleActions(self, replicas, controller, loop.thread(), overrides).byName());
     return actions;

@@ -33,7 +33,6 @@ import io.starling.storage.id.SegmentLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -46,8 +45,7 @@ final class DataPlane {
   private static final long STOP_MILLIS_MAX = 5_000;
 
   private final NodeClock clock = NodeClock.system();
-  private final CommandStatistics commands =
-      new CommandStatistics(InstantSource.system(), System::nanoTime);
+  private final CommandStatistics commands = new CommandStatistics(clock, System::nanoTime);
   private final DataDisk disk;
   private final NettyPeerTransport transport;
   private final KnownConfigurations configurations;
@@ -73,7 +71,7 @@ final class DataPlane {
     SegmentLayout layout = entry.facts().layout();
     Path directory = settings.data().directory();
     this.configurations = new KnownConfigurations(layout.segmentCount(), System::nanoTime);
-    this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations);
+    this.catalog = new ReplicatedCatalog(directory, disk, transport, configurations, clock);
     this.broker =
         new Broker(
             new PubSubLink(transport)::send,
@@ -119,7 +117,7 @@ final class DataPlane {
     return new NodeServices(
         disk.level(),
         catalog,
-        AccessControl.following(catalog, configured, InstantSource.system(), random::nextLong),
+        AccessControl.following(catalog, configured, clock, random::nextLong),
         layouts,
         ScriptEngines.scripting(catalog, settings.process().loops(), random.nextLong()),
         new WakeUps(disk.nodeId(), transport),

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * even if its seeds are gone. Used by one thread.
  */
 final class KnownPeers {
-  private static final String RECORD = "peers";
+  static final String RECORD = "peers";
   private static final int REMEMBERED_MAX = 64;
 
   private final MetadataStore metadata;

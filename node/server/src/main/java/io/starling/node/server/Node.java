@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.IoEventLoopGroup;
 import io.starling.gossip.membership.Member;
 import io.starling.gossip.membership.OwnHostName;
+import io.starling.gossip.status.Ailment;
 import io.starling.gossip.transport.MessageKind;
 import io.starling.node.actions.ResetDefaultUser;
 import io.starling.node.admin.AdminAction;
@@ -14,6 +15,7 @@ import io.starling.node.client.limits.MemoryBudget;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.disk.DataDisk;
 import io.starling.node.metrics.NodeMetrics;
+import io.starling.node.platform.HeapSize;
 import io.starling.node.platform.ScratchWork;
 import io.starling.node.platform.Threads;
 import io.starling.node.replication.protocol.ReplicaEvent;
@@ -22,6 +24,7 @@ import io.starling.node.status.ClusterPicture;
 import io.starling.node.tls.NodeTls;
 import io.starling.storage.id.NodeId;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
@@ -44,6 +47,8 @@ public final class Node implements RunningNode {
   private final ControlPlane control;
   private final ClientServer clients;
   private final Rehearsal rehearsal;
+  private final PingService pings;
+  private final LineageService lineage;
 
   /** Blocks until the data directory is recovered and the node belongs to a cluster. */
   private Node(NodeSettings given, EarlyAdminPort adminPort, NodeExit exit)
@@ -51,6 +56,7 @@ public final class Node implements RunningNode {
     this.exit = exit;
     this.tls = adminPort.tls();
     OwnHostName.requireResolvable();
+    HeapSize.ofProcess().warning().ifPresent(LOG::warn);
     NodeStorage storage = NodeStorage.open(given, random, exit);
     DataDisk disk = storage.disk();
     IoEventLoopGroup eventLoops = Threads.loops(given.process());
@@ -82,7 +88,11 @@ public final class Node implements RunningNode {
             data.configurations(),
             data.loops(),
             entry.newMembership(self, given.network()),
-            new ScratchWork());
+            new ScratchWork(),
+            data.clock(),
+            PingService.newPings(disk.nodeId(), data.clock(), entry.transport()));
+    this.pings = new PingService(parts);
+    this.lineage = new LineageService(parts, data.catalog(), entry.hadPeers(), random.nextLong());
     this.control = new ControlPlane(parts, entry.removed(), self, random, exit::halt);
     this.clients = new ClientServer(parts, data, control, random);
     this.rehearsal = new Rehearsal(settings, parts.scratch(), new RehearsalHost(parts, control));
@@ -127,6 +137,7 @@ public final class Node implements RunningNode {
     NodeMetrics metrics = parts.metrics();
     clients.registerGauges(picture);
     control.registerGauges();
+    pings.registerGauges();
     metrics.gauges(
         "tls.certificate.expiry.seconds",
         "Expiry of the loaded certificate, in Unix time.",
@@ -139,16 +150,34 @@ public final class Node implements RunningNode {
   }
 
   /** The parts register their message handlers before gossip makes this node known. */
-  private void startParts() {
+  private void startParts() throws StartRefusedException, InterruptedException {
     parts.disk().thread().start();
     control.loop().open();
     data.startLoops(control.loop()::adopted);
     control.listen();
     data.catalog().start(parts.membership());
     data.snapshots().start(parts::liveNodes, parts.eventLoops(), parts.metrics());
+    pings.start();
+    lineage.listen();
     parts.transport().start();
+    lineage.inquire(entry.addresses(parts.settings().network()));
+    if (lineage.isClone()) {
+      Path directory = parts.settings().data().directory();
+      ExclusionMarker.CLONED.write(directory);
+      closeData();
+      throw ExclusionMarker.CLONED.refusal(directory);
+    }
     entry.startMembership(parts.membership());
-    control.start(entry.knownPeers(), this::stopAsRemoved, clients.sentinel()::tick);
+    control.start(
+        entry.knownPeers(), () -> stopAsExcluded(ExclusionMarker.REMOVED), this::afterTick);
+  }
+
+  private void afterTick() {
+    clients.sentinel().tick();
+    lineage.tick(control.loop().controller().health().ailment() == Ailment.DISK);
+    if (lineage.isClone()) {
+      stopAsExcluded(ExclusionMarker.CLONED);
+    }
   }
 
   private void openClientPorts() throws IOException, InterruptedException {
@@ -163,8 +192,8 @@ public final class Node implements RunningNode {
         parts.settings().network().clusterPort());
   }
 
-  private void stopAsRemoved() {
-    new RemovalMarker(parts.settings().data().directory()).write();
+  private void stopAsExcluded(ExclusionMarker marker) {
+    marker.write(parts.settings().data().directory());
     exit.stopAsFailed(() -> stop(Duration.ZERO));
   }
 
@@ -206,13 +235,17 @@ public final class Node implements RunningNode {
     admin.close();
     tls.close();
     clients.ports().close();
+    closeData();
+    rehearsal.awaitEnd(Duration.ofSeconds(1));
+    exit.stopped();
+  }
+
+  private void closeData() {
     data.stop();
     parts.membership().close();
     parts.transport().close();
     parts.disk().close();
     parts.eventLoops().shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2_000);
-    rehearsal.awaitEnd(Duration.ofSeconds(1));
-    exit.stopped();
   }
 
   @Override

@@ -18,7 +18,7 @@ record NodeStorage(DataDisk disk, NodeQuota quota, TurningLoops loops) {
   /**
    * Opens and recovers the data directory.
    *
-   * @throws StartRefusedException if the node was removed from its cluster
+   * @throws StartRefusedException if the node was removed from its cluster, or is a copy
    */
   static NodeStorage open(NodeSettings settings, RandomGenerator random, NodeExit exit)
       throws StartRefusedException {
@@ -26,7 +26,9 @@ record NodeStorage(DataDisk disk, NodeQuota quota, TurningLoops loops) {
         new NodeQuota(
             settings.process().loops(),
             new MemoryLimit(settings.memory().maxmemoryBytes(), settings.memory().policy()));
-    new RemovalMarker(settings.data().directory()).requireAbsent();
+    for (ExclusionMarker marker : ExclusionMarker.values()) {
+      marker.requireAbsent(settings.data().directory());
+    }
     TurningLoops loops = new TurningLoops();
     DataDisk disk =
         DataDisk.open(

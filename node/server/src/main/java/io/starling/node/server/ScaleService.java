@@ -137,7 +137,7 @@ final class ScaleService implements AdminAction {
             new ClusterDemand(reports, parts.quota().limit().evicts()),
             live,
             absent,
-            maintenance(live, System.currentTimeMillis()));
+            maintenance(live, parts.clock().millis()));
     if (busy.compareAndSet(false, true)) {
       thread.execute(() -> run(sample, cluster));
     }
@@ -169,7 +169,7 @@ final class ScaleService implements AdminAction {
             sample.demand(),
             new ScaleAdvisor.Members(
                 sample.live().size(), sample.absent(), sample.maintenance(), sources.isStarting()),
-            System.currentTimeMillis());
+            parts.clock().millis());
   }
 
   /** Looks two lead times ahead: one for the replacement to arrive, and one to empty the node. */
@@ -255,7 +255,7 @@ final class ScaleService implements AdminAction {
   /** The {@code demand-import} action. */
   synchronized Outcome importRates(Map<String, String> parameters) {
     try {
-      advisor.importRates(RequestRates.parse(parameters), System.currentTimeMillis());
+      advisor.importRates(RequestRates.parse(parameters), parts.clock().millis());
     } catch (IllegalArgumentException e) {
       return new Outcome.Refused("malformed request rates: " + e.getMessage());
     }

@@ -4,6 +4,7 @@ import io.starling.node.catalog.Catalog;
 import io.starling.node.client.server.InfoReport;
 import io.starling.node.lua.LuaEngine;
 import io.starling.node.lua.LuaSettings;
+import io.starling.node.platform.HeapSize;
 import io.starling.node.script.Scripting;
 import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;
@@ -20,7 +21,7 @@ final class ScriptEngines {
   /** Scripts on all loops and on the loader thread together get at most half of the heap. */
   static Scripting scripting(Catalog catalog, int loops, long seed) {
     long bytesMax =
-        Math.min(LuaSettings.BYTES_MAX, Runtime.getRuntime().maxMemory() / 2 / (loops + 1));
+        Math.min(LuaSettings.BYTES_MAX, HeapSize.ofProcess().usableBytes() / 2 / (loops + 1));
     LuaSettings settings =
         new LuaSettings(
             InfoReport.REDIS_VERSION,

@@ -2,6 +2,7 @@ package io.starling.node.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.starling.gossip.status.NodeStatus;
 import io.starling.node.client.cluster.ClusterNode;
 import io.starling.node.client.cluster.ClusterView;
 import io.starling.node.client.connection.ConnectionExtension;
@@ -9,9 +10,10 @@ import io.starling.node.client.pubsub.Broker;
 import io.starling.node.client.sentinel.SentinelCommands;
 import io.starling.node.client.sentinel.ServiceDirectory;
 import io.starling.node.command.Effect;
-import io.starling.node.control.placement.PlacementReconciler;
+import io.starling.node.control.Controller;
 import io.starling.node.controlloop.NodeParts;
 import io.starling.node.shard.SegmentSnapshot;
+import io.starling.storage.id.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +32,7 @@ final class SentinelService {
   private static final byte[] CHANNEL = "+switch-master".getBytes(UTF_8);
 
   private final NodeParts parts;
-  private final PlacementReconciler placement;
+  private final Controller controller;
   private final ClusterView cluster;
   private final Broker broker;
   private final ServiceDirectory directory;
@@ -40,10 +42,9 @@ final class SentinelService {
   private long trustedUntilNanos = System.nanoTime();
   private boolean stopping;
 
-  SentinelService(
-      NodeParts parts, PlacementReconciler placement, ClusterView cluster, Broker broker) {
+  SentinelService(NodeParts parts, Controller controller, ClusterView cluster, Broker broker) {
     this.parts = parts;
-    this.placement = placement;
+    this.controller = controller;
     this.cluster = cluster;
     this.broker = broker;
     this.directory = new ServiceDirectory(parts.settings().sentinelNames().names());
@@ -79,13 +80,29 @@ final class SentinelService {
     List<ServiceDirectory.Candidate> candidates = new ArrayList<>();
     for (ClusterNode node : nodes) {
       boolean self = node.id().equals(cluster.self());
-      if (primariesOf(node) > 0 && !(self && isolated)) {
+      if (primariesOf(node) > 0 && !(self && isolated) && !lacksPrimary(node.id())) {
         candidates.add(
             new ServiceDirectory.Candidate(
-                node, (self && stopping) || placement.leaveOf(node.id()).isLeaving()));
+                node, (self && stopping) || controller.placement().leaveOf(node.id()).isLeaving()));
       }
     }
     directory.update(candidates, now).forEach(this::announce);
+  }
+
+  /** Whether a node and a primary both report that the other does not answer. */
+  private boolean lacksPrimary(NodeId node) {
+    return silentAt(node).stream()
+        .anyMatch(
+            peer -> parts.configurations().primariesOf(peer) > 0 && silentAt(peer).contains(node));
+  }
+
+  private List<NodeId> silentAt(NodeId node) {
+    for (NodeStatus status : controller.input().statuses()) {
+      if (status.nodeId().equals(node)) {
+        return status.report().health().silent();
+      }
+    }
+    return List.of();
   }
 
   private boolean holdsLeases(long nowNanos) {

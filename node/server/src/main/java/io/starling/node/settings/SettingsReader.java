@@ -5,6 +5,7 @@ import io.starling.forecast.shed.BalanceOn;
 import io.starling.forecast.shed.Strategy;
 import io.starling.node.control.partition.PartitionSettings;
 import io.starling.node.keypattern.KeyPatterns;
+import io.starling.node.platform.HeapSize;
 import io.starling.node.pubsub.KeyspaceEvents;
 import io.starling.node.routing.Levels;
 import io.starling.node.routing.Levels.ReadLevel;
@@ -55,7 +56,7 @@ final class SettingsReader {
           parsed(Setting.SENTINEL_NAMES, ServiceNames::parse),
           clients(),
           LargeRequestSettings.parse(
-              setting -> sources.value(setting).text(), Runtime.getRuntime().maxMemory()),
+              setting -> sources.value(setting).text(), HeapSize.ofProcess().usableBytes()),
           parsed(Setting.ORDERING, text -> SettingText.choice(text, Ordering.class)),
           parsed(Setting.ISOLATE_MSET, SettingText::yesOrNo),
           LatencySettings.parse(setting -> sources.value(setting).text()),

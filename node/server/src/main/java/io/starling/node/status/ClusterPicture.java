@@ -3,6 +3,8 @@ package io.starling.node.status;
 import io.starling.forecast.shed.ZoneRule;
 import io.starling.gossip.agreement.Configuration;
 import io.starling.gossip.membership.Member;
+import io.starling.gossip.status.Ailment;
+import io.starling.gossip.status.HealthReport;
 import io.starling.gossip.status.Holdings;
 import io.starling.gossip.status.MoveStatus;
 import io.starling.gossip.status.NodeLifecycle;
@@ -66,11 +68,13 @@ public final class ClusterPicture implements StatusSource, Readiness {
   private final Supplier<SortedSet<Integer>> lost;
   private final Supplier<List<MaintenanceStatus>> maintenance;
   private final Readiness initialReplication;
+  private final Supplier<List<NodeId>> cutOff;
   private volatile boolean stopping;
 
   /**
    * @param moves of this node, all of them
    * @param lost the segments that have lost all their copies
+   * @param cutOff the members that others reach and this node does not
    */
   public ClusterPicture(
       NodeId self,
@@ -86,7 +90,9 @@ public final class ClusterPicture implements StatusSource, Readiness {
       Supplier<List<MoveStatus>> moves,
       Supplier<SortedSet<Integer>> lost,
       Supplier<List<MaintenanceStatus>> maintenance,
-      Readiness initialReplication) {
+      Readiness initialReplication,
+      Supplier<List<NodeId>> cutOff) {
+    this.cutOff = cutOff;
     this.self = self;
     this.facts = facts;
     this.settings = settings;
@@ -198,7 +204,9 @@ public final class ClusterPicture implements StatusSource, Readiness {
   private boolean isServed(SegmentSnapshot segment, NodeId primary, NavigableSet<NodeId> present) {
     return primary.equals(self)
         ? segment.serving()
-        : present.contains(primary) && !lost.get().contains(segment.configuration().segment());
+        : present.contains(primary)
+            && !cutOff.get().contains(primary)
+            && !lost.get().contains(segment.configuration().segment());
   }
 
   @Override
@@ -324,9 +332,23 @@ public final class ClusterPicture implements StatusSource, Readiness {
     return switch (leave) {
       case STAYS -> NodeHealth.ALIVE;
       case STOPS -> NodeHealth.LEAVING;
-      case AILS -> NodeHealth.AILING;
+      case AILS, YIELDS -> NodeHealth.AILING;
       case DRAINS, EVACUATES -> copies == 0 ? NodeHealth.DRAINED : NodeHealth.DRAINING;
     };
+  }
+
+  private static List<String> troubles(HealthReport health) {
+    List<String> troubles = new ArrayList<>();
+    if (health.ailment() != Ailment.NONE) {
+      troubles.add(health.ailment().text());
+    }
+    long offset = health.clockOffsetMillis();
+    if (offset != 0) {
+      troubles.add(
+          "its clock is %d s %s the majority's"
+              .formatted(Math.round(Math.abs(offset) / 1e3), offset > 0 ? "ahead of" : "behind"));
+    }
+    return troubles;
   }
 
   private NodeReport node(Member member) {
@@ -357,7 +379,8 @@ public final class ClusterPicture implements StatusSource, Readiness {
         holdings.keys(),
         holdings.usedBytes(),
         told.map(report -> report.operationsPerSecond()).orElse(0f),
-        ReportedLoad.of(told, id.equals(self) ? Optional.of(moves.get()) : Optional.empty()));
+        ReportedLoad.of(told, id.equals(self) ? Optional.of(moves.get()) : Optional.empty()),
+        told.map(report -> troubles(report.health())).orElse(List.of()));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.starling.node.tls;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -40,6 +41,11 @@ final class CurrentSslContext extends SslContext {
   @Override
   public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
     return current.get().newEngine(allocator, host, port);
+  }
+
+  @Override
+  protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls) {
+    return new SslHandler(newEngine(allocator), startTls, HandshakeThreads.SHARED);
   }
 
   @Override

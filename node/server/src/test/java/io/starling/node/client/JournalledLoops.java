@@ -318,7 +318,8 @@ final class JournalledLoops implements AutoCloseable {
     public LoopBuffers attach(LoopPlace place, EventExecutor loop, long nowNanos) {
       buffers.add(journal.newBuffer());
       return new LoopBuffers(
-          new WriteBehind(this, WriteBehind.Limits.forOneOf(1), nowNanos), buffers.getLast());
+          new WriteBehind(this, WriteBehind.Limits.forOneOf(1, Long.MAX_VALUE), nowNanos),
+          buffers.getLast());
     }
 
     @Override

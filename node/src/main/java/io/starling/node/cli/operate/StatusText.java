@@ -37,6 +37,10 @@ public final class StatusText {
       out.append("Not ready: ").append(String.join("; ", report.obstacles())).append('\n');
     }
     out.append('\n').append(nodes(report.nodes()));
+    for (NodeReport node : report.nodes()) {
+      node.troubles()
+          .forEach(text -> out.append("Node %s: %s%n".formatted(shortened(node.id()), text)));
+    }
     out.append(away(report.away()));
     out.append(MaintenanceText.of(report.maintenance()));
     out.append('\n').append(loads(report.nodes()));

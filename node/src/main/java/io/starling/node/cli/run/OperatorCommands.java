@@ -18,6 +18,7 @@ import io.starling.node.cli.operate.DimensionsCommand;
 import io.starling.node.cli.operate.DrainCommand;
 import io.starling.node.cli.operate.ExplainCommand;
 import io.starling.node.cli.operate.ForgetCommand;
+import io.starling.node.cli.operate.ForkCommand;
 import io.starling.node.cli.operate.HotKeysCommand;
 import io.starling.node.cli.operate.MoveCommand;
 import io.starling.node.cli.operate.PlanCommand;
@@ -66,7 +67,8 @@ public final class OperatorCommands implements CommandContribution {
               new RestoreCommand(),
               new NginxUpstreamCommand(),
               new AcceptLossCommand(),
-              new RecoverCommand());
+              new RecoverCommand(),
+              new ForkCommand());
       case FORECAST ->
           List.of(
               new ForecastCommand(),

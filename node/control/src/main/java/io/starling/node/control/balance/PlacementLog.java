@@ -131,7 +131,7 @@ public final class PlacementLog {
     return switch (placement.leaveOf(member)) {
       case STAYS -> null;
       case STOPS -> Kind.SHUTDOWN;
-      case AILS -> Kind.EVACUATION;
+      case AILS, YIELDS -> Kind.EVACUATION;
       case DRAINS, EVACUATES -> Kind.DRAIN;
     };
   }

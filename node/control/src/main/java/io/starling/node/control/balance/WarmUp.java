@@ -1,7 +1,6 @@
 package io.starling.node.control.balance;
 
 import io.starling.gossip.status.LoadReport;
-import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeReport;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.storage.id.NodeId;
@@ -92,7 +91,7 @@ final class WarmUp {
           status.nodeId(),
           before == null
                   || before.incarnation != status.stamp().incarnation()
-                  || status.report().leave() == NodeLifecycle.AILS
+                  || status.report().leave().isForHealth()
               ? new Runner(status.stamp().incarnation(), nowNanos + COLD.toNanos(), 0)
               : next(before, status.report(), late, nowNanos));
     }

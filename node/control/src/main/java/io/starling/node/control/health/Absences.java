@@ -83,7 +83,7 @@ final class Absences {
   /** Who is being emptied because it ails has not said that it goes. */
   private boolean leaves(NodeId node) {
     NodeLifecycle said = leaveOf.apply(node);
-    return said.isLeaving() && said != NodeLifecycle.AILS;
+    return said.isLeaving() && !said.isForHealth();
   }
 
   private void ended(NodeId node, There last, long epochSecond) {

@@ -38,7 +38,8 @@ public record Evacuation(NodeId self, int replicas) {
       NodeLifecycle leave = status.report().leave();
       boolean ails = leave == NodeLifecycle.AILS;
       standings.put(
-          status.nodeId(), new Standing(ails || leave == NodeLifecycle.STAYS, health.risk(), ails));
+          status.nodeId(),
+          new Standing(leave.isForHealth() || leave == NodeLifecycle.STAYS, health.risk(), ails));
     }
     away.forEach(node -> standings.put(node, new Standing(false, 0, false)));
     return EvacuationRule.USUAL.evacuee(standings);

@@ -56,7 +56,11 @@ public final class FailureWatch {
 
   /** Takes how this node is; once a second. */
   public void observe(NodeHealth health, PastFailures past) {
-    Severities now = Severities.of(health, past);
+    observe(Severities.of(health, past));
+  }
+
+  /** The same, given its signs. */
+  public void observe(Severities now) {
     signs = lasting.take(now);
     double risk = EvacuationRule.USUAL.risk(outcomes.model().risk(now), now);
     double steadyRisk = steady.take(risk);

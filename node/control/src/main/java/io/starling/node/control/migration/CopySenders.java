@@ -1,6 +1,5 @@
 package io.starling.node.control.migration;
 
-import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
 import io.starling.storage.id.NodeId;
 import java.util.Comparator;
@@ -43,7 +42,7 @@ public final class CopySenders {
   }
 
   private static double limitFor(NodeStatus own) {
-    if (own.report().leave() == NodeLifecycle.AILS) {
+    if (own.report().leave().isForHealth()) {
       return Double.POSITIVE_INFINITY;
     }
     return utilisation(own) < BUSY ? 0 : utilisation(own) - MARGIN;

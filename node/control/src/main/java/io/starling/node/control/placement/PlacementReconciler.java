@@ -137,7 +137,7 @@ public final class PlacementReconciler {
   /** Whether this node means to stay. A drain or shutdown takes precedence over maintenance. */
   public NodeLifecycle own() {
     NodeLifecycle ordered = own;
-    boolean yields = ordered == NodeLifecycle.STAYS || ordered == NodeLifecycle.AILS;
+    boolean yields = ordered == NodeLifecycle.STAYS || ordered.isForHealth();
     return yields && isInMaintenance() ? maintenance : ordered;
   }
 
@@ -148,7 +148,7 @@ public final class PlacementReconciler {
 
   /** Returns the desired placement of each segment. */
   public SortedMap<Integer, Placement<NodeId>> run(long nowNanos) {
-    healthyAtNanos = own == NodeLifecycle.AILS ? healthyAtNanos : nowNanos;
+    healthyAtNanos = own.isForHealth() ? healthyAtNanos : nowNanos;
     ConfigurationIndex known = configurations.index();
     SortedMap<Integer, List<NodeId>> present = known.members();
     TreeSet<NodeId> placed = new TreeSet<>(known.copies().keySet());
@@ -283,7 +283,8 @@ public final class PlacementReconciler {
 
   /** Whether it is this segment's turn to leave a node that ails. */
   private boolean isDue(int segment, long nowNanos) {
-    return nowNanos - healthyAtNanos >= GOLDEN * segment % 1 * evacuation.toNanos();
+    return own == NodeLifecycle.YIELDS
+        || nowNanos - healthyAtNanos >= GOLDEN * segment % 1 * evacuation.toNanos();
   }
 
   /**
@@ -298,8 +299,7 @@ public final class PlacementReconciler {
           Configuration known = configurations.of(segment);
           if (known != null
               && ((rolesFirst && known.primary().equals(self))
-                  || lifecycles.computeIfAbsent(known.primary(), this::leaveOf)
-                      == NodeLifecycle.AILS)) {
+                  || lifecycles.computeIfAbsent(known.primary(), this::leaveOf).isForHealth())) {
             boolean waits =
                 known.primary().equals(self) && !rolesFirst && !isDue(segment, nowNanos);
             NodeId successor = waits ? self : successor(known, placement, live);

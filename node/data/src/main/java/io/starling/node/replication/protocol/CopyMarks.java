@@ -52,6 +52,15 @@ public record CopyMarks(
     return new CopyMarks(base, true, floor, staged, undone, true, 0, Completeness.PARTIAL);
   }
 
+  /**
+   * The same copy after its disk went back in time. It is lost, and its former base tells a merge
+   * that it may hold keys which were deleted since.
+   */
+  public CopyMarks asRolledBack() {
+    long former = Math.max(1, Math.max(base, formerBase));
+    return new CopyMarks(0, true, floor, staged, undone, true, former, Completeness.PARTIAL);
+  }
+
   public CopyMarks equalTo(long epoch) {
     return new CopyMarks(
         epoch, false, floor, staged, Version.ZERO, false, 0, Completeness.COMPLETE);

@@ -19,6 +19,11 @@ public record SegmentRecord(ChainState chain, CopyMarks marks) {
         ChainState.of(decided), forcedOnSelf ? CopyMarks.LOST : CopyMarks.EMPTY);
   }
 
+  /** The same for a node whose disk went back in time, and which may have been a member. */
+  public static SegmentRecord forgotten(Configuration decided) {
+    return new SegmentRecord(ChainState.of(decided).asForgetful(), CopyMarks.LOST);
+  }
+
   /** Which segment it is about. */
   public int segment() {
     return chain.known().segment();

@@ -58,7 +58,7 @@ public final class CatalogReplica {
   private record InFlight(VersionVector seen, long lostAtMillis) {}
 
   private final NodeId self;
-  private final long writer;
+  private long writer;
   private final CatalogHost host;
   private final TreeMap<NodeId, Summary> summaries = new TreeMap<>();
   private final TreeMap<NodeId, InFlight> inFlight = new TreeMap<>();
@@ -91,6 +91,14 @@ public final class CatalogReplica {
 
   public CatalogSnapshot content() {
     return content;
+  }
+
+  /** The disk went back in time: the old writer id would vouch for writes that it lacks. */
+  public void writeAs(long newWriter) {
+    writer = newWriter;
+    if (hasCatalog) {
+      Reply unused = store(state);
+    }
   }
 
   /** Creates an empty catalog, unless this node has one. */

@@ -149,4 +149,8 @@ public final class CommandStatistics {
   public MonitorFeed monitors() {
     return monitors;
   }
+
+  public InstantSource wallClock() {
+    return wallClock;
+  }
 }

@@ -27,6 +27,7 @@ import io.starling.storage.id.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,17 +72,23 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
   private final MessageParts parts = new MessageParts();
   private final CountDownLatch available = new CountDownLatch(1);
   private final NodeId self;
+  private final InstantSource clock;
   private final NodeLevel level;
   private final PeerTransport transport;
   private final KnownConfigurations configurations;
   private final CatalogFile file;
-  private final long writer;
+  private long writer;
   private final CatalogReplica replica;
 
   /** Reads the stored catalog, which is in force when this returns. */
   public ReplicatedCatalog(
-      Path directory, DataDisk disk, PeerTransport transport, KnownConfigurations configurations)
+      Path directory,
+      DataDisk disk,
+      PeerTransport transport,
+      KnownConfigurations configurations,
+      InstantSource clock)
       throws IOException {
+    this.clock = clock;
     this.self = disk.nodeId();
     this.level = disk.level();
     this.transport = transport;
@@ -110,6 +117,15 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
         };
     thread.scheduleWithFixedDelay(
         () -> step(tick), 0, CatalogReplica.TICK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** See {@link CatalogReplica#writeAs}. */
+  public void renewWriter() {
+    execute(
+        () -> {
+          writer = random.nextLong();
+          replica.writeAs(writer);
+        });
   }
 
   public boolean isAvailable() {
@@ -161,7 +177,7 @@ public final class ReplicatedCatalog implements Catalog, AutoCloseable {
   private void applyUpdates() {
     List<CatalogReplica.Update> batch = new ArrayList<>();
     if (updates.drainTo(batch) > 0) {
-      replica.update(batch, System.currentTimeMillis(), nowMillis());
+      replica.update(batch, clock.millis(), nowMillis());
     }
   }
 

@@ -1,0 +1,51 @@
+package io.starling.gossip.lineage;
+
+import io.starling.storage.id.NodeId;
+
+/** What the handshake asks of a node's lineages, and tells them. Called on any thread. */
+public interface LineageGate {
+  /** Keeps no lineages, and admits every peer. */
+  LineageGate OPEN = new LineageGate() {};
+
+  /** Whether a peer knows another process with this node's id. */
+  enum Twin {
+    NONE,
+    /** One is connected, but it may have ended before this one began. */
+    UNCERTAIN,
+    RUNNING
+  }
+
+  /**
+   * What an authenticated peer has said.
+   *
+   * @param theirs the peer's own lineage
+   * @param ofThisNode the latest lineage that the peer knows of this node
+   */
+  record Testimony(NodeId peer, Lineage theirs, Lineage ofThisNode, Twin twin) {}
+
+  /** This directory's lineage, as far as it is on disk. */
+  default Lineage own() {
+    return Lineage.NONE;
+  }
+
+  default Lineage witnessed(NodeId peer) {
+    return Lineage.NONE;
+  }
+
+  /** Whether this node takes connections at all. */
+  default boolean isOpen() {
+    return true;
+  }
+
+  /** Whether this process has had a connection to a peer. Until then it is only a copy. */
+  default boolean hasJoined() {
+    return true;
+  }
+
+  /** A handshake has succeeded; false if the connection must be closed all the same. */
+  default boolean admit() {
+    return true;
+  }
+
+  default void testified(Testimony testimony) {}
+}

@@ -1,0 +1,54 @@
+package io.starling.gossip.transport;
+
+import io.starling.gossip.lineage.Lineage;
+import io.starling.gossip.lineage.LineageCodec;
+import io.starling.gossip.transport.wire.Hello;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a Hello says about data directories (docs/design/rollbacks.md#the-handshake).
+ *
+ * @param lineage the speaker's; null from a release that knows none
+ * @param witnessed from an acceptor: the latest lineage that it knows of the dialer
+ * @param twinSilence from an acceptor: the time since it heard another process with the dialer's id
+ * @param declines whether the acceptor closes the connection after its proof
+ */
+record Provenance(
+    @Nullable Lineage lineage,
+    Lineage witnessed,
+    @Nullable Duration twinSilence,
+    boolean declines) {
+
+  static Provenance ofDialer(Lineage own) {
+    return new Provenance(own, Lineage.NONE, null, false);
+  }
+
+  static Provenance of(Hello hello) throws JoinRefused {
+    try {
+      return new Provenance(
+          hello.hasLineage() ? LineageCodec.fromProto(hello.getLineage()) : null,
+          LineageCodec.fromProto(hello.getWitnessed()),
+          hello.hasTwinSilentMillis()
+              ? Duration.ofMillis(Integer.toUnsignedLong(hello.getTwinSilentMillis()))
+              : null,
+          hello.getDeclines());
+    } catch (IllegalArgumentException e) {
+      throw HandshakeHandler.malformed();
+    }
+  }
+
+  Lineage lineageOrNone() {
+    return lineage == null ? Lineage.NONE : lineage;
+  }
+
+  void addTo(Hello.Builder hello) {
+    hello.setLineage(LineageCodec.toProto(lineageOrNone())).setDeclines(declines);
+    if (!witnessed.equals(Lineage.NONE)) {
+      hello.setWitnessed(LineageCodec.toProto(witnessed));
+    }
+    if (twinSilence != null) {
+      hello.setTwinSilentMillis((int) twinSilence.toMillis());
+    }
+  }
+}

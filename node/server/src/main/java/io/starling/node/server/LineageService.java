@@ -1,0 +1,177 @@
+package io.starling.node.server;
+
+import io.starling.gossip.lineage.Lineage;
+import io.starling.gossip.lineage.LineageCodec;
+import io.starling.gossip.lineage.LineageRecord;
+import io.starling.gossip.lineage.Lineages;
+import io.starling.gossip.transport.MessageKind;
+import io.starling.gossip.transport.NettyPeerTransport;
+import io.starling.gossip.transport.PeerAddress;
+import io.starling.gossip.transport.PeerListener;
+import io.starling.node.controlloop.NodeParts;
+import io.starling.node.controlloop.PeerMessages;
+import io.starling.node.disk.DataDisk;
+import io.starling.node.server.catalog.ReplicatedCatalog;
+import io.starling.node.shard.Shard;
+import io.starling.storage.id.FeatureLevel;
+import io.starling.storage.id.NodeId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs {@link Lineages} on this node's disk, connections and event loops. */
+final class LineageService implements Lineages.Output {
+  static final String RECORD = "lineage";
+
+  private static final Logger LOG = LoggerFactory.getLogger(LineageService.class);
+  private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+  /** A peer that has not answered by then counts as unreachable. */
+  private static final Duration ANSWER_TIME = Duration.ofSeconds(2);
+
+  /** A twin is confirmed or has fallen silent within so many rounds. */
+  private static final int ROUNDS_MAX = 16;
+
+  private static final Duration ROUND_PAUSE = Duration.ofMillis(500);
+
+  private final NodeParts parts;
+  private final ReplicatedCatalog catalog;
+  private final LineageRecord stored;
+  private final boolean inquires;
+  private final Lineages lineages;
+  private long changeCount;
+  private long tickedAtNanos = System.nanoTime();
+
+  /**
+   * @param inquires whether an earlier process has had peers
+   */
+  LineageService(NodeParts parts, ReplicatedCatalog catalog, boolean inquires, long runId) {
+    byte[] record = parts.disk().metadata().get(RECORD);
+    this.parts = parts;
+    this.catalog = catalog;
+    this.inquires = inquires;
+    this.stored = record == null ? LineageRecord.NONE : LineageCodec.decodeRecord(record);
+    this.lineages =
+        new Lineages(
+            parts.disk().nodeId(),
+            stored,
+            inquires,
+            runId,
+            () -> parts.disk().level().current() >= FeatureLevel.RESILIENT,
+            this);
+  }
+
+  /** Call it when the loops have their segments, before the peer port accepts connections. */
+  void listen() {
+    inEachShard(shard -> shard.setRepairing(stored.repairing()));
+    NettyPeerTransport transport = parts.transport();
+    transport.checkLineages(lineages);
+    PeerMessages.listen(
+        transport,
+        MessageKind.LINEAGE,
+        Runnable::run,
+        (from, bytes) -> lineages.receive(LineageCodec.decodeTable(bytes)));
+    transport.addListener(
+        new PeerListener() {
+          @Override
+          public void connected(NodeId peer, long incarnation) {
+            send(peer, LineageCodec.encode(lineages.table()));
+          }
+
+          @Override
+          public void disconnected(NodeId peer) {}
+        });
+    // A new node is connected to its seed already.
+    if (!transport.connectedPeers().isEmpty()) {
+      boolean unused = lineages.admit();
+    }
+  }
+
+  /** Asks the nodes at these addresses what they know of this one; blocks for their answers. */
+  void inquire(List<PeerAddress> addresses) throws InterruptedException {
+    for (int round = 0; inquires && round < ROUNDS_MAX; round++) {
+      CountDownLatch answers = new CountDownLatch(addresses.size());
+      addresses.forEach(
+          address ->
+              parts.transport().connect(address).whenComplete((node, end) -> answers.countDown()));
+      boolean unused = answers.await(ANSWER_TIME.toNanos(), TimeUnit.NANOSECONDS);
+      if (!lineages.takeTwinSuspicion()) {
+        break;
+      }
+      Thread.sleep(ROUND_PAUSE);
+    }
+    lineages.endInquiry();
+  }
+
+  boolean isClone() {
+    return lineages.isClone();
+  }
+
+  /**
+   * Call it several times a second, on the control thread.
+   *
+   * @param probesDisk whether to write although nothing has changed, which shows a disk's speed
+   */
+  void tick(boolean probesDisk) {
+    if (System.nanoTime() - tickedAtNanos >= TICK_NANOS) {
+      tickedAtNanos = System.nanoTime();
+      long count = parts.disk().changeCount();
+      lineages.tick(probesDisk || count != changeCount, parts.liveNodes().size() > 1);
+      changeCount = count;
+    }
+  }
+
+  @Override
+  public void store(LineageRecord record, Runnable then) {
+    DataDisk disk = parts.disk();
+    disk.thread()
+        .whenMetadataSynced(
+            parts.eventLoops().iterator().next(),
+            () -> disk.metadata().put(RECORD, LineageCodec.encode(record)),
+            then);
+  }
+
+  @Override
+  public void broadcast(Map<NodeId, Lineage> table) {
+    byte[] bytes = LineageCodec.encode(table);
+    parts.transport().connectedPeers().forEach(peer -> send(peer, bytes));
+  }
+
+  private void send(NodeId peer, byte[] bytes) {
+    PeerMessages.send(parts.transport(), peer, MessageKind.LINEAGE, bytes);
+  }
+
+  @Override
+  public void rolledBack(NodeId witness, Runnable then) {
+    LOG.warn(
+        "This data directory is older than the state in which node {} has seen it; its replicas"
+            + " neither vote nor count until they are repaired",
+        witness);
+    catalog.renewWriter();
+    AtomicInteger pending = new AtomicInteger(parts.loops().all().size());
+    inEachShard(
+        shard ->
+            shard.rollBack(
+                parts.clock().now(),
+                () -> {
+                  if (pending.decrementAndGet() == 0) {
+                    then.run();
+                  }
+                }));
+  }
+
+  @Override
+  public void repaired() {
+    inEachShard(shard -> shard.setRepairing(false));
+  }
+
+  private void inEachShard(Consumer<Shard> task) {
+    parts.loops().all().forEach(loop -> loop.eventLoop().execute(() -> task.accept(loop.shard())));
+  }
+}
