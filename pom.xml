@@ -494,6 +494,8 @@
             <argLine>${starling.test.jvm} ${starling.test.tuning} -Dstarling.test.long=${starling.test.long} -Dstarling.test.fork=${surefire.forkNumber}</argLine>
             <forkCount>${starling.it.forks}</forkCount>
             <includesFile>${integration.tests}</includesFile>
+            <!-- Starts the longest classes of chaos, in `contract` and `distribution`, first. -->
+            <runOrder>alphabetical</runOrder>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <properties>
               <configurationParameters>${starling.test.junit}</configurationParameters>
