@@ -223,3 +223,23 @@ tests:
           - exp_labels: {severity: warning, job: starling, instance: a, resource: memory}
             exp_annotations:
               summary: "The memory of a is full in about 3h 0m 0s."
+
+  - interval: 1m
+    input_series:
+      - {series: 'starling_ailing{job="starling",instance="a",cause="disk"}', values: 1+0x90}
+      - {series: 'starling_ailing{job="starling",instance="a",cause="link"}', values: 0+0x90}
+      - {series: 'starling_clock_offset_seconds{job="starling",instance="a"}', values: -3+0x90}
+      - {series: 'starling_clock_offset_seconds{job="starling-ok",instance="a"}', values: 0+0x90}
+    alert_rule_test:
+      - alertname: StarlingNodeAiling
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: starling, instance: a, cause: disk}
+            exp_annotations:
+              summary: "a has given up its primary roles; the cause is its disk."
+      - alertname: StarlingClockWrong
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: starling, instance: a}
+            exp_annotations:
+              summary: "The clock of a is -3 s off; the node uses the majority's time."

@@ -84,6 +84,20 @@ groups:
         annotations:
           summary: "The {{ $labels.resource }} of {{ $labels.instance }} is full in about {{ $value | humanizeDuration }}."
 
+      - alert: StarlingNodeAiling
+        expr: starling_ailing > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has given up its primary roles; the cause is its {{ $labels.cause }}."
+
+      - alert: StarlingClockWrong
+        expr: starling_clock_offset_seconds != 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is {{ $value }} s off; the node uses the majority's time."
+
       - alert: StarlingNodeAtRisk
         expr: starling_failure_risk > 0.5
         for: 5m

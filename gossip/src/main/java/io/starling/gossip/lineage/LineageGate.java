@@ -42,8 +42,8 @@ public interface LineageGate {
     return true;
   }
 
-  /** A handshake has succeeded; false if the connection must be closed all the same. */
-  default boolean admit() {
+  /** A handshake with a peer of this lineage has succeeded; false if it must end all the same. */
+  default boolean admit(Lineage peer) {
     return true;
   }
 

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * INQUIRING, UNJOINED -> CLONED:    the original is running
  * INQUIRING           -> UNJOINED:  no peer knows a later state
- * INQUIRING, UNJOINED -> REPAIRING: a peer does
+ * UNJOINED            -> INQUIRING: a peer does, so all are asked again
+ * INQUIRING           -> REPAIRING: a peer does
  * REPAIRING           -> JOINED:    all copies and votes are durably disowned
  * UNJOINED            -> JOINED:    a peer has admitted it
  * </pre>
@@ -30,6 +31,9 @@ public final class Lineages implements LineageGate {
   /** In so many ticks with a peer, gossip has told a repairing node of every configuration. */
   private static final int GOSSIP_TICKS = 10;
 
+  /** For so long a node has only new nodes as peers before it goes on with them. */
+  private static final int UNWITNESSED_TICKS_MAX = 60;
+
   /** A node whose peers are gone for good must not wait for ever. */
   private static final int REPAIR_TICKS_MAX = 600;
 
@@ -37,6 +41,8 @@ public final class Lineages implements LineageGate {
   public interface Output {
     /** Stores the record after all that the node has written so far, and then runs a task. */
     void store(LineageRecord record, Runnable then);
+
+    boolean isConnected(NodeId peer);
 
     /** Sends lineages to all connected peers. */
     void broadcast(Map<NodeId, Lineage> table);
@@ -68,6 +74,7 @@ public final class Lineages implements LineageGate {
   private boolean changed;
   private boolean storing;
   private boolean witnessedMore;
+  private int unwitnessedTicks;
   private int gossipTicks;
   private int repairTicks;
   private boolean suspectsTwin;
@@ -119,17 +126,29 @@ public final class Lineages implements LineageGate {
     return repairing;
   }
 
+  /** Whether the peers must be asked, and {@link #endInquiry} called. */
+  public synchronized boolean isInquiring() {
+    return phase == Phase.INQUIRING;
+  }
+
   public synchronized boolean isClone() {
     return phase == Phase.CLONED;
   }
 
   @Override
-  public synchronized boolean admit() {
+  public synchronized boolean admit(Lineage peer) {
+    // A new node knows nothing of this one, so the witnesses may still object.
+    if (!peer.equals(Lineage.NONE) || own.equals(Lineage.NONE)) {
+      join();
+    }
+    return isOpen();
+  }
+
+  private void join() {
     if (phase == Phase.UNJOINED) {
       phase = Phase.JOINED;
       storeIfDue();
     }
-    return phase == Phase.JOINED;
   }
 
   @Override
@@ -151,9 +170,8 @@ public final class Lineages implements LineageGate {
           || supersedes(testimony.ofThisNode(), latestRollback.ofThisNode())) {
         latestRollback = testimony;
       }
-      if (phase == Phase.UNJOINED) {
-        repair(latestRollback);
-      }
+      // Others may know more, or know that the original is running.
+      phase = Phase.INQUIRING;
     }
   }
 
@@ -202,7 +220,10 @@ public final class Lineages implements LineageGate {
     table.forEach(
         (node, lineage) -> {
           Lineage known = witnessed(node);
-          if (!node.equals(self) && supersedes(lineage, known)) {
+          // A process that is connected here is the original, whatever a copy has told others.
+          boolean contradicted =
+              lineage.relativeTo(known) == Order.DIVERGED && output.isConnected(node);
+          if (!node.equals(self) && !contradicted && supersedes(lineage, known)) {
             witnessed.remove(node);
             witnessed.put(node, lineage);
             witnessedMore = true;
@@ -233,6 +254,9 @@ public final class Lineages implements LineageGate {
    */
   public synchronized void tick(boolean hasWritten, boolean hasPeers) {
     changed |= hasWritten;
+    if (phase == Phase.UNJOINED && hasPeers && ++unwitnessedTicks == UNWITNESSED_TICKS_MAX) {
+      join();
+    }
     if (repairing && phase != Phase.REPAIRING) {
       repairTicks++;
       gossipTicks = hasPeers ? gossipTicks + 1 : 0;

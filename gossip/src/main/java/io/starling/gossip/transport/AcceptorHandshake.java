@@ -96,7 +96,7 @@ final class AcceptorHandshake extends HandshakeHandler {
     }
     local.admitLevels(asked.dialer());
     boolean declines = asked.acceptor().provenance().declines();
-    if (declines || step.getProof().getDeclines() || !local.gate().admit()) {
+    if (declines || step.getProof().getDeclines() || !local.admit(asked.dialer())) {
       succeeded();
       send(ctx, proof(keys.acceptorProof())).addListener(ChannelFutureListener.CLOSE);
       if (declines) {

@@ -34,6 +34,7 @@ final class DialerHandshake extends HandshakeHandler {
   private final Expectation expected;
   private final CompletableFuture<Session> outcome;
   private final Greeting dialer;
+  private final long uptimeNanos;
   private @Nullable Challenge challenge;
 
   DialerHandshake(
@@ -43,6 +44,7 @@ final class DialerHandshake extends HandshakeHandler {
     this.expected = expected;
     this.outcome = outcome;
     this.dialer = local.greet();
+    this.uptimeNanos = local.uptimeNanos();
   }
 
   @Override
@@ -86,8 +88,10 @@ final class DialerHandshake extends HandshakeHandler {
     local.adoptCluster(asked.acceptor());
     local.admitLevels(asked.acceptor());
     succeeded();
-    local.hear(asked.acceptor());
-    if (asked.declines() || asked.acceptor().provenance().declines() || !local.gate().admit()) {
+    local.hear(asked.acceptor(), uptimeNanos);
+    if (asked.declines()
+        || asked.acceptor().provenance().declines()
+        || !local.admit(asked.acceptor())) {
       ctx.close();
       outcome.completeExceptionally(local.declined(asked.acceptor(), asked.acceptor()));
       return;

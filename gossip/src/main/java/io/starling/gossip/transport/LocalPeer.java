@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** This node's side of every handshake. Safe in any thread. */
@@ -27,6 +28,7 @@ final class LocalPeer {
   private volatile PeerAddress address;
   private volatile @Nullable ProbeHandler probeHandler;
   private volatile LineageGate gate = LineageGate.OPEN;
+  private volatile Predicate<Greeting> duplicates = peer -> false;
   private volatile LongSupplier uptimeNanos = () -> 0;
 
   /**
@@ -103,8 +105,10 @@ final class LocalPeer {
 
   /**
    * @param uptime the nanoseconds since this call
+   * @param isDuplicate whether another process of a peer's node is connected
    */
-  void checkLineages(LineageGate lineages, LongSupplier uptime) {
+  void checkLineages(LineageGate lineages, LongSupplier uptime, Predicate<Greeting> isDuplicate) {
+    duplicates = isDuplicate;
     gate = lineages;
     uptimeNanos = uptime;
   }
@@ -115,7 +119,7 @@ final class LocalPeer {
 
   /** Whether this node wants no connection with a peer, by their data directories. */
   boolean declines(Greeting peer) {
-    return !gate.isOpen() || isTwin(peer) || !isCurrent(peer);
+    return !gate.isOpen() || isTwin(peer) || duplicates.test(peer) || !isCurrent(peer);
   }
 
   private boolean isTwin(Greeting peer) {
@@ -126,13 +130,25 @@ final class LocalPeer {
     return peer.provenance().lineageOrNone().relativeTo(gate.witnessed(peer.nodeId())).isCurrent();
   }
 
-  /** Takes what an acceptor that has proved itself knows about this node. */
-  void hear(Greeting acceptor) {
+  boolean admit(Greeting proved) {
+    return gate.admit(proved.provenance().lineageOrNone());
+  }
+
+  long uptimeNanos() {
+    return uptimeNanos.getAsLong();
+  }
+
+  /**
+   * Takes what an acceptor that has proved itself knows about this node.
+   *
+   * @param ranNanos for how long this process had run before the acceptor spoke
+   */
+  void hear(Greeting acceptor, long ranNanos) {
     Provenance said = acceptor.provenance();
     Duration silence = said.twinSilence();
     LineageGate.Twin twin = LineageGate.Twin.NONE;
     if (silence != null) {
-      boolean runs = isTwin(acceptor) || silence.plus(DELIVERY).toNanos() < uptimeNanos.getAsLong();
+      boolean runs = isTwin(acceptor) || silence.plus(DELIVERY).toNanos() < ranNanos;
       twin = runs ? LineageGate.Twin.RUNNING : LineageGate.Twin.UNCERTAIN;
     }
     gate.testified(

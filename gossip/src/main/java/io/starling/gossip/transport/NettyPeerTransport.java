@@ -145,7 +145,10 @@ public final class NettyPeerTransport implements PeerTransport, PeerConnections,
   public void checkLineages(LineageGate lineages) {
     Ticker ticker = loops.ticker();
     long sinceNanos = ticker.nanoTime();
-    local.checkLineages(lineages, () -> ticker.nanoTime() - sinceNanos);
+    local.checkLineages(
+        lineages,
+        () -> ticker.nanoTime() - sinceNanos,
+        peer -> acceptor.knowsTwin(peer, ticker.nanoTime()));
   }
 
   /** The peers that can be sent to now. */

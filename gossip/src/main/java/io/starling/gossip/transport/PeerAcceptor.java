@@ -99,6 +99,11 @@ final class PeerAcceptor {
         .anyMatch(inbound -> inbound.peer().equals(node) && inbound.incarnation() != incarnation);
   }
 
+  /** The same for one that has not fallen silent. */
+  boolean knowsTwin(Greeting peer, long nowNanos) {
+    return connections.twin(peer.nodeId(), peer.incarnation(), nowNanos) != null;
+  }
+
   /** Closes every accepted connection. */
   void close() {
     connections.all().forEach(inbound -> inbound.channel().close());

@@ -100,6 +100,14 @@ public final class LeaseLedger {
     }
   }
 
+  /** A node's disk went back in time. What it had promised itself, no other node relies on. */
+  public void rolledBack(NodeId node) {
+    promises
+        .entrySet()
+        .removeIf(
+            each -> each.getKey().lender.equals(node) && each.getValue().proposer.equals(node));
+  }
+
   private static void check(Place place, Lease lease, Promised promised) {
     boolean toAnother = !promised.proposer.equals(lease.primary);
     if (toAnother && promised.epoch == lease.epoch + 1 && lease.isCounted.getAsBoolean()) {

@@ -249,6 +249,7 @@ public final class Machine implements SimulatedDisk.Observer {
     suspect = false;
     torn.clear();
     context.witness().epochs().rolledBack(id);
+    context.witness().leases().rolledBack(id);
   }
 
   boolean wasRolledBack() {

@@ -46,7 +46,7 @@ final class NodeLineage implements Lineages.Output {
       }
     }
     lineages.endInquiry();
-    boolean unused = lineages.admit();
+    boolean unused = lineages.admit(lineages.own());
   }
 
   private static LineageRecord knownAt(Machine other) {
@@ -70,6 +70,11 @@ final class NodeLineage implements Lineages.Output {
   @Override
   public void store(LineageRecord record, Runnable then) {
     machine.disk().persist(record, () -> process.inLoop(then));
+  }
+
+  @Override
+  public boolean isConnected(NodeId peer) {
+    return false; // There are no clones.
   }
 
   @Override

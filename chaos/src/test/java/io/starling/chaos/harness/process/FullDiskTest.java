@@ -45,7 +45,7 @@ final class FullDiskTest {
   @Test
   @Timeout(value = 4, unit = TimeUnit.MINUTES)
   void refusesWritesAndGoesOnReadingUntilThereIsRoom() throws Exception {
-    mount();
+    mount(192);
     List<ServerUnderTest> servers = List.of(new Node(directory.resolve("data"), FreePorts.find(4)));
     try (ClusterUnderTest cluster =
             ClusterUnderTest.start(servers, ClusterUnderTest.Formation.BY_ITSELF, null, TIMEOUT);
@@ -70,9 +70,36 @@ final class FullDiskTest {
     }
   }
 
-  private void mount() {
+  @Test
+  @Timeout(value = 4, unit = TimeUnit.MINUTES)
+  void restartsWithoutAFreeByteAndGetsRoomFromDeletes() throws Exception {
+    mount(320);
+    List<ServerUnderTest> servers = List.of(new Node(directory.resolve("data"), FreePorts.find(4)));
+    try (ClusterUnderTest cluster =
+        ClusterUnderTest.start(servers, ClusterUnderTest.Formation.BY_ITSELF, null, TIMEOUT)) {
+      try (Jedis client = client(servers.getFirst())) {
+        awaitSet(client, OK::equals);
+        for (int i = 0; i < 100; i++) {
+          assertEquals(OK, client.set("large " + i, VALUE.repeat(100)));
+        }
+      }
+      cluster.processes().getFirst().kill();
+      fill(0);
+      cluster.processes().getFirst().start();
+      cluster.awaitReady(TIMEOUT);
+      try (Jedis client = client(servers.getFirst())) {
+        assertEquals(VALUE.repeat(100), client.get("large 7"));
+        awaitSet(client, refusal -> refusal.startsWith("DISKFULL"));
+        assertEquals(OK, client.flushAll());
+        awaitSet(client, OK::equals);
+      }
+    }
+  }
+
+  private void mount(int mebibytes) {
     try {
-      HostCommand.run("mount", "-t", "tmpfs", "-o", "size=192m", "tmpfs", directory.toString());
+      HostCommand.run(
+          "mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", directory.toString());
       mounted = true;
     } catch (IOException refused) {
       assumeTrue(false, "no file system can be mounted here: " + refused.getMessage());

@@ -136,6 +136,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
 
     recovery.replay(journal, stores, new Recovery.Notes(log, loads));
     directory.recovered();
+    buffers.replayed();
     failure.remove();
     forStores.set(buffers);
     fileOperations.start();

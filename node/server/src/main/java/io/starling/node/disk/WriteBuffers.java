@@ -37,6 +37,9 @@ final class WriteBuffers implements DiskSpace {
   private volatile int loopCount = 1;
   private volatile long spareBytes;
 
+  /** Of the journal, when the disk last had room for an ordinary file. */
+  private volatile long positionWithRoom;
+
   WriteBuffers(DiskSettings settings, FileJournal journal, Ballast ballast) {
     this.settings = settings;
     this.journal = journal;
@@ -119,15 +122,16 @@ final class WriteBuffers implements DiskSpace {
   }
 
   /**
-   * While the journal cannot be cut it may use the reserve, for the deletes that end this. Until it
-   * is twice as long as a file, it gets short files however full the disk is.
+   * While the journal cannot be cut it may use the reserve, for the deletes that end this. It gets
+   * short files however full the disk is, until it has grown by two ordinary ones.
    */
   boolean hasRoomForJournal(long bytes) {
     int fileLength = settings.journal().fileLength();
     return DiskSpace.of(settings.directory(), settings.reserveBytes() / (lacksSpace() ? 4 : 1))
             .hasRoomFor(bytes)
         || (bytes <= JournalSettings.shortLength(fileLength)
-            && journal.position() - journal.firstPosition() < 2L * fileLength
+            && journal.position() - Math.max(journal.firstPosition(), positionWithRoom)
+                < 2L * fileLength
             && ballast.makeRoomFor(bytes));
   }
 
@@ -141,8 +145,16 @@ final class WriteBuffers implements DiskSpace {
     return spareBytes < 0;
   }
 
+  /** What earlier processes left in the journal is no growth on a full disk. */
+  void replayed() {
+    positionWithRoom = journal.position();
+  }
+
   void measureSpace() {
     spareBytes = FileErrors.usableBytes(settings.directory()) - settings.reserveBytes();
+    if (spareBytes >= settings.journal().fileLength()) {
+      positionWithRoom = journal.position();
+    }
   }
 
   /** The free space above the reserve, as last measured. */

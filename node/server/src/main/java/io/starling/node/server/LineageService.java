@@ -1,5 +1,7 @@
 package io.starling.node.server;
 
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Promise;
 import io.starling.gossip.lineage.Lineage;
 import io.starling.gossip.lineage.LineageCodec;
 import io.starling.gossip.lineage.LineageRecord;
@@ -40,31 +42,34 @@ final class LineageService implements Lineages.Output {
 
   private static final Duration ROUND_PAUSE = Duration.ofMillis(500);
 
+  private static final long PUBLISH_MILLIS_MAX = 250;
+
   private final NodeParts parts;
   private final ReplicatedCatalog catalog;
   private final LineageRecord stored;
-  private final boolean inquires;
+  private final ClusterEntry entry;
   private final Lineages lineages;
   private long changeCount;
   private long tickedAtNanos = System.nanoTime();
 
-  /**
-   * @param inquires whether an earlier process has had peers
-   */
-  LineageService(NodeParts parts, ReplicatedCatalog catalog, boolean inquires, long runId) {
+  LineageService(NodeParts parts, ReplicatedCatalog catalog, ClusterEntry entry, long runId) {
     byte[] record = parts.disk().metadata().get(RECORD);
     this.parts = parts;
     this.catalog = catalog;
-    this.inquires = inquires;
+    this.entry = entry;
     this.stored = record == null ? LineageRecord.NONE : LineageCodec.decodeRecord(record);
     this.lineages =
         new Lineages(
             parts.disk().nodeId(),
             stored,
-            inquires,
+            entry.hadPeers(),
             runId,
             () -> parts.disk().level().current() >= FeatureLevel.RESILIENT,
             this);
+    boolean forked = record != null && stored.own().equals(Lineage.NONE);
+    if (forked || stored.repairing()) {
+      catalog.renewWriter();
+    }
   }
 
   /** Call it when the loops have their segments, before the peer port accepts connections. */
@@ -89,13 +94,17 @@ final class LineageService implements Lineages.Output {
         });
     // A new node is connected to its seed already.
     if (!transport.connectedPeers().isEmpty()) {
-      boolean unused = lineages.admit();
+      boolean unused = lineages.admit(Lineage.NONE);
     }
   }
 
-  /** Asks the nodes at these addresses what they know of this one; blocks for their answers. */
-  void inquire(List<PeerAddress> addresses) throws InterruptedException {
-    for (int round = 0; inquires && round < ROUNDS_MAX; round++) {
+  /** Asks the other nodes what they know of this one, if that is due; blocks for their answers. */
+  void inquire() throws InterruptedException {
+    if (!lineages.isInquiring()) {
+      return;
+    }
+    List<PeerAddress> addresses = entry.addresses(parts.settings().network());
+    for (int round = 0; round < ROUNDS_MAX; round++) {
       CountDownLatch answers = new CountDownLatch(addresses.size());
       addresses.forEach(
           address ->
@@ -119,12 +128,44 @@ final class LineageService implements Lineages.Output {
    * @param probesDisk whether to write although nothing has changed, which shows a disk's speed
    */
   void tick(boolean probesDisk) {
+    try {
+      inquire();
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
     if (System.nanoTime() - tickedAtNanos >= TICK_NANOS) {
       tickedAtNanos = System.nanoTime();
-      long count = parts.disk().changeCount();
-      lineages.tick(probesDisk || count != changeCount, parts.liveNodes().size() > 1);
-      changeCount = count;
+      advance(probesDisk);
     }
+  }
+
+  private synchronized void advance(boolean always) {
+    long count = parts.disk().changeCount();
+    lineages.tick(always || count != changeCount, parts.liveNodes().size() > 1);
+    changeCount = count;
+  }
+
+  /** Lets the peers witness the last changes before a stop, unless the disk is slow. */
+  void publishNow() {
+    // The first round may only find a record on its way to the disk.
+    for (int round = 0; round < 2; round++) {
+      advance(/* always= */ false);
+      Promise<Void> synced = firstLoop().newPromise();
+      parts
+          .disk()
+          .thread()
+          .whenMetadataSynced(firstLoop(), () -> {}, () -> synced.trySuccess(null));
+      boolean unused = synced.awaitUninterruptibly(PUBLISH_MILLIS_MAX);
+    }
+  }
+
+  private EventExecutor firstLoop() {
+    return parts.eventLoops().iterator().next();
+  }
+
+  @Override
+  public boolean isConnected(NodeId peer) {
+    return parts.transport().isConnected(peer);
   }
 
   @Override
@@ -132,9 +173,7 @@ final class LineageService implements Lineages.Output {
     DataDisk disk = parts.disk();
     disk.thread()
         .whenMetadataSynced(
-            parts.eventLoops().iterator().next(),
-            () -> disk.metadata().put(RECORD, LineageCodec.encode(record)),
-            then);
+            firstLoop(), () -> disk.metadata().put(RECORD, LineageCodec.encode(record)), then);
   }
 
   @Override

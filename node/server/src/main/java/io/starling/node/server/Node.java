@@ -92,7 +92,7 @@ public final class Node implements RunningNode {
             data.clock(),
             PingService.newPings(disk.nodeId(), data.clock(), entry.transport()));
     this.pings = new PingService(parts);
-    this.lineage = new LineageService(parts, data.catalog(), entry.hadPeers(), random.nextLong());
+    this.lineage = new LineageService(parts, data.catalog(), entry, random.nextLong());
     this.control = new ControlPlane(parts, entry.removed(), self, random, exit::halt);
     this.clients = new ClientServer(parts, data, control, random);
     this.rehearsal = new Rehearsal(settings, parts.scratch(), new RehearsalHost(parts, control));
@@ -160,7 +160,7 @@ public final class Node implements RunningNode {
     pings.start();
     lineage.listen();
     parts.transport().start();
-    lineage.inquire(entry.addresses(parts.settings().network()));
+    lineage.inquire();
     if (lineage.isClone()) {
       Path directory = parts.settings().data().directory();
       ExclusionMarker.CLONED.write(directory);
@@ -231,6 +231,7 @@ public final class Node implements RunningNode {
     control.handOver(limit);
     data.snapshots().stop();
     clients.ports().drainWithin(Duration.ofNanos(deadline - System.nanoTime()));
+    lineage.publishNow();
     control.stop();
     admin.close();
     tls.close();

@@ -260,6 +260,9 @@ final class Spreading {
     double size = 0;
     for (int i = 0; i < peers.size(); i++) {
       size += peers.get(i).stays() ? Strength.size(loads.report(i)) : 0;
+      if (loads.report(i).leave().isForHealth()) {
+        underfilled.ails(peers.get(i).id());
+      }
     }
     boolean candidates = underfilled.isFilling();
     for (int i = 0; i < peers.size() && !candidates; i++) {

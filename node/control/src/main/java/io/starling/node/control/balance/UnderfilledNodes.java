@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * (any)   -> FILLING: low load, and under a quarter of its fair share of copies or primary roles
  * FILLING -> RESTING: as busy as the others, no progress for minutes, or filled
  * FILLING -> (any):   there was nothing to move to it
- * RESTING -> (any):   after five minutes
+ * RESTING -> (any):   after five minutes, or when it ails
  * </pre>
  */
 final class UnderfilledNodes {
@@ -80,6 +80,11 @@ final class UnderfilledNodes {
     } else if (moves) {
       filling.put(node, new Filling(now, true, nowNanos));
     }
+  }
+
+  /** A node that gives up its share for its health gets it back as soon as it has recovered. */
+  void ails(NodeId node) {
+    restsUntilNanos.remove(node);
   }
 
   boolean isFilling() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * relapse doubles the time that the node must be well, so it does not flap.
  */
 public final class AilmentWatch {
-  private static final long ONSET_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long ONSET_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long HAND_OVER_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long GAP_NANOS = Duration.ofSeconds(5).toNanos();
   private static final long RECOVERY_NANOS_MIN = Duration.ofSeconds(10).toNanos();

@@ -39,11 +39,13 @@ public record Symptoms(
   private static final double BUSIER = 1.5;
 
   Ailment ailment() {
-    if (hasSlowDisk()) {
+    // A process that stalls also measures long syncs.
+    boolean starves = answersSlowly() && peers.lateMillis() >= LATE_MILLIS;
+    if (hasSlowDisk() && (!starves || own.syncMillis() >= HUNG_MILLIS)) {
       return Ailment.DISK;
     }
     if (answersSlowly()) {
-      return peers.lateMillis() >= LATE_MILLIS ? Ailment.PROCESSOR : Ailment.NETWORK;
+      return starves ? Ailment.PROCESSOR : Ailment.NETWORK;
     }
     // Of the two ends of a cut link, one that lacks fewer peers than the other is not to blame.
     int lacking = Math.min(peers.silent().size(), HealthReport.SILENT_MAX);
