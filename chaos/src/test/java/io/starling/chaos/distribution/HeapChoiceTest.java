@@ -27,7 +27,7 @@ final class HeapChoiceTest {
   void followsTheLimitOfAContainer(String limit, String heap) throws Exception {
     write("proc/self/cgroup", "0::/");
     write("sys/fs/cgroup/memory.max", limit);
-    assertEquals(heap, heap());
+    assertEquals(heap, heap(root));
   }
 
   @Test
@@ -36,12 +36,12 @@ final class HeapChoiceTest {
     write("sys/fs/cgroup/memory/memory.limit_in_bytes", "9223372036854771712");
     write("sys/fs/cgroup/memory/a b/memory.limit_in_bytes", "536870912");
     write("sys/fs/cgroup/memory/a b/node/memory.limit_in_bytes", "1073741824");
-    assertEquals("134", heap());
+    assertEquals("134", heap(root));
   }
 
   @Test
   void isTwoGibibytesWithoutCgroups() throws Exception {
-    assertEquals("2048", heap());
+    assertEquals("2048", heap(root));
   }
 
   private void write(String file, String text) throws IOException {
@@ -49,7 +49,8 @@ final class HeapChoiceTest {
     Files.writeString(root.resolve(file), text + "\n");
   }
 
-  private String heap() throws Exception {
+  /** In MiB, on a file system with this root. */
+  static String heap(Path root) throws Exception {
     String script = Path.of("../.mvn/find-jdk.sh").toAbsolutePath().toString();
     return Child.start(
             root,

@@ -17,9 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The rules of docs/operate/containers.md#kubernetes that running the pods as processes cannot
@@ -89,15 +88,12 @@ final class ManifestTest {
   }
 
   @Test
-  void entriesAndTheHeapFitIntoTheMemoryLimit() throws IOException {
-    Matcher heap =
-        Pattern.compile("-Xmx(\\w+)").matcher(Files.readString(Path.of("../.mvn/find-jdk.sh")));
-    assertTrue(heap.find());
+  void entriesAndTheHeapFitIntoTheMemoryLimit(@TempDir Path unlimited) throws Exception {
     long entries = SettingText.bytes(setting(Setting.MAXMEMORY));
     long needed =
         entries
             + SettingText.bytes(setting(Setting.RESERVE))
-            + SettingText.bytes(heap.group(1) + "b");
+            + SettingText.bytes(HeapChoiceTest.heap(unlimited) + "mb");
     long limit =
         manifest
             .container()

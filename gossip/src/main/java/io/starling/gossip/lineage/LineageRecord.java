@@ -1,6 +1,7 @@
 package io.starling.gossip.lineage;
 
 import io.starling.storage.id.NodeId;
+import java.util.Collections;
 import java.util.Map;
 
 /**
@@ -10,7 +11,8 @@ import java.util.Map;
  * @param repairing whether it may have taken part in segments or epochs that it has no record of
  */
 public record LineageRecord(Lineage own, Map<NodeId, Lineage> witnessed, boolean repairing) {
-  public static final LineageRecord NONE = new LineageRecord(Lineage.NONE, Map.of(), false);
+  public static final LineageRecord NONE =
+      new LineageRecord(Lineage.NONE, Collections.emptySortedMap(), false);
 
   public Lineage of(NodeId peer) {
     return witnessed.getOrDefault(peer, Lineage.NONE);

@@ -4,6 +4,7 @@ import io.starling.gossip.lineage.Lineage.Order;
 import io.starling.gossip.lineage.LineageGate.Testimony;
 import io.starling.gossip.lineage.LineageGate.Twin;
 import io.starling.storage.id.NodeId;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -296,7 +297,7 @@ public final class Lineages implements LineageGate {
     phase = Phase.JOINED;
     if (!next.equals(own)) {
       own = next;
-      output.broadcast(Map.of(self, own));
+      output.broadcast(Collections.singletonMap(self, own));
     }
   }
 }

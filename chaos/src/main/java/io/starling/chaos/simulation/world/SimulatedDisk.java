@@ -42,9 +42,6 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** How long records wait before they look for room again. */
   private static final long ROOM_NANOS = 10_000_000;
 
-  /** One page of so many is written, and another one torn. */
-  private static final int PAGE_FATES = 3;
-
   /** Of the entries of a damaged store one of at most so many is damaged. */
   private static final int DAMAGED_ONE_OF = 100;
 
@@ -375,34 +372,15 @@ public final class SimulatedDisk implements WriteAheadLog {
     tail.clear();
     TreeSet<Integer> torn = new TreeSet<>();
     if (withPages) {
-      lost.forEach(record -> writePages(record, torn));
+      PowerLossPages pages = new PowerLossPages(stores, random);
+      lost.forEach(record -> pages.write(record, journal, torn));
       // A start also finds entries torn that the replay then restores.
-      copies.stream().filter(segment -> random.nextInt(PAGE_FATES) == 0).forEach(torn::add);
+      copies.stream()
+          .filter(segment -> random.nextInt(PowerLossPages.FATES) == 0)
+          .forEach(torn::add);
     }
     syncedLength = journal.size();
     return torn;
-  }
-
-  /** Each entry that had reached its map is written, torn or lost, independently of the others. */
-  private void writePages(DiskRecord record, SortedSet<Integer> torn) {
-    if (!(record instanceof DiskRecord.Written(int segment, Write.Put put))) {
-      return;
-    }
-    for (Write.KeyedEntry each : put.entries()) {
-      if (stores.isMapped(segment, each)) {
-        switch (random.nextInt(PAGE_FATES)) {
-          case 0 ->
-              journal.add(
-                  new DiskRecord.Written(
-                      segment, new Write.Put(each.entry().version(), List.of(each))));
-          case 1 -> {
-            journal.add(new DiskRecord.Removed(segment, each.key()));
-            torn.add(segment);
-          }
-          default -> {}
-        }
-      }
-    }
   }
 
   /** Writes a record of a node that does not run; durable at once. */

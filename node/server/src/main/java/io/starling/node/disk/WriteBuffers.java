@@ -1,9 +1,9 @@
 package io.starling.node.disk;
 
 import io.netty.util.concurrent.EventExecutor;
+import io.starling.node.heap.HeapSize;
 import io.starling.node.loop.DiskThread;
 import io.starling.node.loop.LoopBuffers;
-import io.starling.node.platform.HeapSize;
 import io.starling.node.shard.Shard.LoopPlace;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.chronicle.DiskSpace;

@@ -2,9 +2,9 @@ package io.starling.node.server;
 
 import io.starling.node.catalog.Catalog;
 import io.starling.node.client.server.InfoReport;
+import io.starling.node.heap.HeapSize;
 import io.starling.node.lua.LuaEngine;
 import io.starling.node.lua.LuaSettings;
-import io.starling.node.platform.HeapSize;
 import io.starling.node.script.Scripting;
 import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;

@@ -1,6 +1,7 @@
 package io.starling.node.replication.protocol;
 
 import io.starling.storage.id.NodeId;
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -10,5 +11,5 @@ import java.util.Set;
  * @param abdicates whether this node has had its time to hand over, and lets its leases lapse
  */
 public record AilingNodes(Set<NodeId> nodes, boolean abdicates) {
-  public static final AilingNodes NONE = new AilingNodes(Set.of(), false);
+  public static final AilingNodes NONE = new AilingNodes(Collections.emptySortedSet(), false);
 }

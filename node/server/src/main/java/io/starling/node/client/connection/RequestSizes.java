@@ -49,6 +49,6 @@ public final class RequestSizes {
     return Arguments.error(
         "a request or transaction is limited to "
             + bytesMax
-            + " bytes by the heap of this node (-Xmx in STARLING_JAVA_OPTS, within its memory limit)");
+            + " bytes by the heap of this node (-Xmx in STARLING_JAVA_OPTS)");
   }
 }

@@ -1,4 +1,4 @@
-package io.starling.node.platform;
+package io.starling.node.heap;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
