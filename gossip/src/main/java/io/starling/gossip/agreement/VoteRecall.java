@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
  * one configuration for their votes (docs/design/rollbacks.md#votes). A new epoch starts over.
  */
 final class VoteRecall {
+  private static final int ROUNDS_BETWEEN_REQUESTS_MAX = 64;
+
   private final NodeId self;
   private final Configuration known;
   private final ChainOutput output;
   private final long nonce;
   private final TreeMap<NodeId, ChainState> answers = new TreeMap<>();
-  private int rounds;
+  private long rounds;
+  private long nextRequestRound = 3;
 
   VoteRecall(NodeId self, Configuration known, ChainOutput output, long nonce) {
     this.self = self;
@@ -31,7 +34,12 @@ final class VoteRecall {
    * for a promise, which makes the members decide the next epoch without this node.
    */
   void ask() {
-    boolean needsEpoch = endsWithNextEpoch() && ++rounds > 2 && known.hasMember(self);
+    // Each promise makes a member wait for this node, which never goes on: so ever more seldom.
+    boolean needsEpoch =
+        known.hasMember(self) && endsWithNextEpoch() && ++rounds >= nextRequestRound;
+    if (needsEpoch) {
+      nextRequestRound = rounds + Math.min(rounds, ROUNDS_BETWEEN_REQUESTS_MAX);
+    }
     for (NodeId member : known.othersThan(self)) {
       if (!answers.containsKey(member)) {
         output.send(member, new VotesWanted(known, nonce));

@@ -53,7 +53,7 @@ public final class LossBudget {
 
   /** Begins to look for moments at which all is in sync. */
   void watch() {
-    if (health.whyNotInSync() == null && !isDamageHidden()) {
+    if (health.whyNotInSync() == null && !isDamageHidden() && !isRepairing()) {
       wasInSync = true;
       lossy.clear();
     }
@@ -86,6 +86,12 @@ public final class LossBudget {
     boolean allowed = isUnspent() && areGroupsWhole();
     wasInSync &= !allowed;
     return allowed;
+  }
+
+  /** A node that was rolled back distrusts itself for a while, also in a new segment. */
+  private boolean isRepairing() {
+    return cluster.machines().stream()
+        .anyMatch(each -> each.stay().isHere() && each.disk().lineage().repairing());
   }
 
   /** What nobody has read yet is lost all the same. */

@@ -15,39 +15,44 @@ public final class KnownSeeds {
     return switch (bug) {
       case UNCOUNTED_PAUSE,
           MAJORITY_FOR_ALL,
+          RENEWAL_KEEPS_THE_BASE,
           IGNORED_DEADLINE,
-          MERGE_BELIEVES_ALL,
-          INCOMPLETE_SOURCE,
-          LOST_FETCHED_PAGES,
-          IMMORTAL_STAGED_FILE,
           FALSE_FAILURE,
-          FORWARDED_AGAIN ->
+          MERGE_BELIEVES_ALL,
+          FORGOTTEN_EPOCH,
+          FORGOTTEN_GAP,
+          FORWARDED_AGAIN,
+          LOST_FETCHED_PAGES,
+          IMMORTAL_STAGED_FILE ->
           OptionalLong.of(2);
       case SPOKEN_BEFORE_THE_SYNC, HIDDEN_GAP -> OptionalLong.of(3);
       case DROPPED_BATCH -> OptionalLong.of(4);
-      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNLOCKED_SNAPSHOT, OUTDATED_LOCK ->
+      case PARTIAL_TRANSACTION,
+          UNDISCARDED_SCRIPT,
+          UNLOCKED_SNAPSHOT,
+          OUTDATED_LOCK,
+          UNGROUPED_TAG ->
           OptionalLong.of(5);
-      case REORDERED_QUEUE, UNCOMMITTED_SHORTCUT -> OptionalLong.of(6);
+      case DECIDED_ALONE, REORDERED_QUEUE -> OptionalLong.of(6);
       case UNSYNCED_SWITCH -> OptionalLong.of(8);
       case EARLY_HANDOVER, SKIPPED_SEGMENT, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
-      case HALVED_DEADLINE -> OptionalLong.of(10);
+      case HALVED_DEADLINE, UNCHECKED_GENERATION -> OptionalLong.of(10);
       case UNRECORDED_LOG -> OptionalLong.of(11);
-      case IGNORED_WATCH, UNGROUPED_TAG -> OptionalLong.of(12);
+      case IGNORED_WATCH -> OptionalLong.of(12);
+      case OWN_CLOCK -> OptionalLong.of(13);
       case FORGOTTEN_MOVE -> OptionalLong.of(14);
       case UNLOCKED_LOG -> OptionalLong.of(18);
-      case FORGOTTEN_TOMBSTONES -> OptionalLong.of(26);
       case SEPARATE_EXPIRY -> OptionalLong.of(34);
-      case MAP_BEFORE_JOURNAL -> OptionalLong.of(35);
       case WORD_OF_ANOTHER, UNRENEWED_WAIT -> OptionalLong.of(37);
       case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE -> OptionalLong.of(39);
       case IGNORED_RECEIPT -> OptionalLong.of(42);
-      case DECIDED_ALONE -> OptionalLong.of(43);
       case STALE_READ -> OptionalLong.of(49);
+      case TRUSTED_ROLLBACK -> OptionalLong.of(57);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
-      case FORGOTTEN_EPOCH -> OptionalLong.of(69);
-      case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(103);
-      case OUTDATED_FLUSH -> OptionalLong.of(142);
-      case TWO_PROPOSALS_IN_A_BALLOT -> OptionalLong.of(777);
+      case INCOMPLETE_SOURCE -> OptionalLong.of(90);
+      case TWO_PROPOSALS_IN_A_BALLOT -> OptionalLong.of(113);
+      case OUTDATED_FLUSH -> OptionalLong.of(209);
+      case MAP_BEFORE_JOURNAL -> OptionalLong.of(243);
       default -> OptionalLong.empty();
     };
   }
