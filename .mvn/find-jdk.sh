@@ -166,7 +166,9 @@ choose_jvm_options() {
       # No full collection, which can outlast a lease, to free compiled code, unless the code cache is nearly full.
       options="$options -XX:SweeperThreshold=100"
       # Large requests enlarge the heap. A young generation that grew with it would take a good part of a lease to copy.
-      case $options in *UseSerialGC*) options="$options -XX:MaxNewSize=$((heap_mb < 384 ? 32 : 96))m" ;; esac
+      young_mb=$((heap_mb < 384 ? 32 : 96))
+      case ${STARLING_JAVA_OPTS:-} in *-Xmx[1-9][0-9][mM]* | *-Xmx[1-3][0-9][0-9][mM]*) young_mb=32 ;; esac
+      case $options in *UseSerialGC*) options="$options -XX:MaxNewSize=${young_mb}m" ;; esac
       runs_nodes=true
       ;;
   esac

@@ -23,6 +23,7 @@ public enum Fault {
   STARVE(5_000, SIGNALS, "limit a node to 20% of its CPU time"),
   PAUSES(8_000, SIGNALS, "pause a node repeatedly for up to 2 s, like long GC pauses"),
   WIPE(1_000, SIGNALS, "kill a node and erase its disk"),
+  CLONE(0, SIGNALS, "start a copy of a running node's disk, which must refuse to join"),
   KILL_ALL(1_000, SIGNALS, "kill all nodes at once"),
   ZONE_LOSS(0, ZONES, "kill a zone; restart it once its replicas are replaced"),
 
@@ -49,6 +50,7 @@ public enum Fault {
   NO_FILES(5_000, LIMITS, "exhaust a node's file descriptors"),
 
   NO_MEMORY(5_000, MEMORY, "cap a node's memory, which usually gets it OOM-killed"),
+  SMALL_CONTAINER(0, MEMORY, "restart a node in 512 MiB and send it eight 12 MB values at once"),
 
   CLOCK_JUMPS(5_000, CLOCKS, "step a node's wall clock by up to 30 minutes"),
   CLOCK_DRIFT(10_000, CLOCKS, "make a node's clock drift by 15 ms per second"),
@@ -121,6 +123,7 @@ public enum Fault {
       case STARVE -> ProcessFaults.starve(scene);
       case PAUSES -> ProcessFaults.collect(scene);
       case WIPE -> ProcessFaults.wipe(scene);
+      case CLONE -> CloneFault.start(scene);
       case KILL_ALL -> ProcessFaults.killAll(scene);
       case ZONE_LOSS -> ZoneFaults.lose(scene);
       case PARTITION -> NetworkFaults.isolate(scene);
@@ -144,6 +147,7 @@ public enum Fault {
       case BIT_FLIPS -> DiskFaults.flipBits(scene);
       case NO_FILES -> ProcessFaults.noFiles(scene);
       case NO_MEMORY -> ProcessFaults.noMemory(scene);
+      case SMALL_CONTAINER -> ContainerFault.shrink(scene);
       case CLOCK_JUMPS -> ClockFaults.jump(scene);
       case CLOCK_DRIFT -> ClockFaults.drift(scene);
       case NONSENSE -> Strangers.babble(scene);

@@ -62,6 +62,12 @@ final class ControlGroup implements AutoCloseable {
     return of(controller).resolve(MEMBERS);
   }
 
+  /** What to put before a command so that it starts in this group. */
+  List<String> prefix(String controller) {
+    String members = members(controller).toString();
+    return List.of("sh", "-c", "echo $$ > \"$0\" && exec \"$@\"", members);
+  }
+
   String read(String controller, String file) throws IOException {
     return Files.readString(of(controller).resolve(file));
   }

@@ -34,6 +34,7 @@ public final class Machine {
   private List<String> rebooted = List.of();
   private List<String> shared = List.of();
   private List<String> limited = List.of();
+  private List<String> contained = List.of();
   private int stolenAt;
 
   /**
@@ -53,6 +54,17 @@ public final class Machine {
   /** It has a CPU quota. */
   public void limit(ProcessorLimit quota) {
     limited = quota.prefix();
+  }
+
+  /** It has a memory limit, and its JVM these options after all others. */
+  public void contain(MemoryLimit limit, String jvmOptions) {
+    contained = new ArrayList<>(limit.prefix());
+    contained.addAll(List.of("env", "_JAVA_OPTIONS=" + jvmOptions));
+  }
+
+  /** Undoes {@link #contain}. */
+  public void release() {
+    contained = List.of();
   }
 
   /** Others are on the same host, which have taken nothing yet. Needs root. */
@@ -94,6 +106,7 @@ public final class Machine {
     List<String> prefix = new ArrayList<>(rebooted);
     prefix.addAll(shared);
     prefix.addAll(limited);
+    prefix.addAll(contained);
     return prefix;
   }
 }

@@ -1,6 +1,7 @@
 package io.starling.chaos.harness.process;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -30,10 +31,22 @@ public final class MemoryLimit implements AutoCloseable {
    * @param bytes more than now: what a process had before counts for the group that it had
    */
   public static MemoryLimit of(long pid, long bytes) throws IOException {
+    MemoryLimit limit = forSuccessorOf(pid, bytes);
+    limit.group.add(pid);
+    return limit;
+  }
+
+  /**
+   * A limit on all the memory of the process that replaces this one, see {@link Machine#contain}.
+   */
+  public static MemoryLimit forSuccessorOf(long pid, long bytes) throws IOException {
     ControlGroup group = ControlGroup.create("starling-" + pid, MEMORY);
     limit(group, bytes);
-    group.add(pid);
     return new MemoryLimit(group);
+  }
+
+  List<String> prefix() {
+    return group.prefix(MEMORY);
   }
 
   private static void limit(ControlGroup group, long bytes) throws IOException {

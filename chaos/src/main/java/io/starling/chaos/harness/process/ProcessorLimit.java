@@ -51,7 +51,7 @@ public final class ProcessorLimit implements AutoCloseable {
 
   /** What to put before a command so that it is limited from its start, as in a container. */
   public List<String> prefix() {
-    return List.of("sh", "-c", "echo $$ > \"$0\" && exec \"$@\"", group.members(CPU).toString());
+    return group.prefix(CPU);
   }
 
   public void change(double cores) throws IOException {

@@ -49,6 +49,11 @@ public final class ServerProcess implements AutoCloseable {
     return server;
   }
 
+  /** A process for another server in the same network namespace; not started yet. */
+  public ServerProcess beside(ServerUnderTest other) {
+    return new ServerProcess(other, prefix);
+  }
+
   /** Where its output goes. */
   public Path log() {
     return log;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A Starling node on ports of its own. */
@@ -108,6 +109,24 @@ public final class StarlingNode implements ServerUnderTest {
             .filter(other -> other != index)
             .mapToObj(other -> places.get(other).peers().toString())
             .toList();
+  }
+
+  private StarlingNode(StarlingNode original, Path data) {
+    this.program = original.program;
+    this.name = original.name + "-copy";
+    this.data = data;
+    this.place = new Place(original.place.host(), FreePorts.find(PORTS), original.place.zone());
+    this.founder = false;
+    this.seeds =
+        Stream.concat(original.seeds.stream(), Stream.of(peers(original).toString())).toList();
+  }
+
+  /** A node with the same settings and host, at other ports and on another data directory. */
+  public static ServerUnderTest copy(ServerUnderTest node, Path data) {
+    if (node instanceof StarlingNode starling) {
+      return new StarlingNode(starling, data);
+    }
+    throw new IllegalArgumentException(node.name() + " is not a Starling node");
   }
 
   /**

@@ -44,6 +44,8 @@ final class ServerOption {
     boolean operated =
         scenario.state().needsNewcomer()
             || scenario.faults().contains(Fault.WIPE)
+            || scenario.faults().contains(Fault.CLONE)
+            || scenario.faults().contains(Fault.SMALL_CONTAINER)
             || scenario.faults().contains(Fault.INSIDER)
             || scenario.needs(Means.CLOCKS)
             || scenario.needs(Means.ZONES);

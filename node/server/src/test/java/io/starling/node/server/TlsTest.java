@@ -6,10 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.settings.Setting;
+import io.starling.node.tls.HandshakeThreads;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +92,48 @@ class TlsTest {
       try (Jedis plain = node.client()) {
         assertThrows(JedisConnectionException.class, plain::ping);
       }
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void servesOpenConnectionsWhileHandshakesWait() throws Exception {
+    Map<Setting, String> flags =
+        Map.of(
+            Setting.REPLICAS,
+            "1",
+            Setting.TLS_CERT,
+            ours.certificate(),
+            Setting.TLS_KEY,
+            ours.key());
+    Semaphore finished = new Semaphore(0);
+    int steps = 100;
+    try (ExecutorService clients = Executors.newCachedThreadPool();
+        RealNode node = RealNode.found(data, flags);
+        Jedis open = connect(node.port(), ours.trusting())) {
+      node.awaitReady(1);
+      List<Future<String>> waiting = new ArrayList<>();
+      try {
+        for (int step = 0; step < steps; step++) {
+          HandshakeThreads.SHARED.execute(finished::acquireUninterruptibly);
+        }
+        for (int client = 0; client < 5; client++) {
+          waiting.add(clients.submit(() -> ping(node)));
+        }
+        assertThrows(TimeoutException.class, () -> waiting.getFirst().get(1, TimeUnit.SECONDS));
+        assertEquals("OK", open.set("k", "v"));
+      } finally {
+        finished.release(steps);
+      }
+      for (Future<String> client : waiting) {
+        assertEquals("PONG", client.get());
+      }
+    }
+  }
+
+  private static String ping(RealNode node) throws Exception {
+    try (Jedis client = connect(node.port(), ours.trusting())) {
+      return client.ping();
     }
   }
 
