@@ -64,11 +64,15 @@ final class VoteRecall {
   }
 
   /**
-   * The state with which this node may vote at once; null until all other members have answered.
-   * Each vote that it has forgotten was for a ballot that its proposer still knows, so the highest
-   * promise and acceptance of all members cover them.
+   * The state with which this node may vote at once; for a member, null until all others have
+   * answered. Each vote that it has forgotten was for a ballot that its proposer still knows, so
+   * the highest promise and acceptance of all members cover them.
    */
   @Nullable ChainState recalled(ChainState own) {
+    if (!known.hasMember(self) && endsWithNextEpoch()) {
+      // It has no vote to recall, and may be needed in the place of a silent member.
+      return ChainState.of(known);
+    }
     if (!known.othersThan(self).stream()
         .allMatch(member -> answers.containsKey(member) || output.isGivenUp(member))) {
       return null;

@@ -57,6 +57,19 @@ final class VoteRecallTest {
     assertFalse(stateOfC(dialogue).forgetful());
   }
 
+  @Test
+  void aNonMemberDoesNotWaitForTheMemberThatItMayReplace() {
+    Dialogue dialogue = new Dialogue("abcd", Cast.configuration(1, "a/abd"));
+    dialogue.node('c').chain().forget(() -> {});
+    for (int i = 0; i < 2; i++) {
+      assertTrue(stateOfC(dialogue).forgetful());
+      dialogue.waitAt('c', PHASE);
+      dialogue.lose('c', 'd');
+      dialogue.settle();
+    }
+    assertFalse(stateOfC(dialogue).forgetful());
+  }
+
   private static Dialogue forgetful(String members) {
     Dialogue dialogue = new Dialogue(members, Cast.configuration(1, "a/" + members));
     dialogue.node('c').chain().forget(() -> {});

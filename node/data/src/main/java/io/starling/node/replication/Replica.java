@@ -364,6 +364,10 @@ public final class Replica implements SegmentLocks.RequestServer {
     return chain.isWedged();
   }
 
+  public boolean isForgetful() {
+    return chain.state().forgetful();
+  }
+
   /** What is recorded about this node's copy. */
   public CopyMarks marks() {
     return record.marks();
