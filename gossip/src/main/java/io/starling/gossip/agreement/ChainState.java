@@ -45,10 +45,10 @@ public record ChainState(
   }
 
   ChainState withPromise(Ballot ballot) {
-    return new ChainState(known, ballot, accepted);
+    return new ChainState(known, ballot, accepted, forgetful);
   }
 
   ChainState withAccepted(Accepted proposal) {
-    return new ChainState(known, proposal.ballot(), proposal);
+    return new ChainState(known, proposal.ballot(), proposal, forgetful);
   }
 }

@@ -43,6 +43,7 @@ public final class ConfigurationChain {
   private Configuration known;
   private @Nullable Proposal proposal;
   private @Nullable VoteRecall recall;
+  private boolean hasRecalled;
   private int attempts;
 
   /** How often this node has given up in this instance: it tries for longer each time. */
@@ -101,7 +102,7 @@ public final class ConfigurationChain {
    * (docs/design/replication.md#configuration-changes).
    */
   public void propose(Configuration next, long nowNanos) {
-    if (proposal == null && member && !state.forgetful()) {
+    if (proposal == null && member && !isRecalling()) {
       attempts = 0;
       startAttempt(next, nowNanos);
     }
@@ -172,6 +173,7 @@ public final class ConfigurationChain {
     boolean forgetful = state.forgetful() && (recall == null || !recall.endsWithNextEpoch());
     state = new ChainState(decided, null, null, forgetful);
     recall = null;
+    hasRecalled = false;
     known = decided;
     member = decided.hasMember(self);
     proposal = null;
@@ -210,7 +212,13 @@ public final class ConfigurationChain {
     state = state.asForgetful();
     proposal = null;
     recall = null;
+    hasRecalled = false;
     output.persist(state, whenDurable);
+  }
+
+  /** Whether it casts no vote in this epoch yet. It may stay forgetful for later ones. */
+  public boolean isRecalling() {
+    return state.forgetful() && !hasRecalled;
   }
 
   public ChainState state() {
@@ -226,6 +234,7 @@ public final class ConfigurationChain {
     if (recalled != null) {
       state = recalled;
       recall = null;
+      hasRecalled = true;
       output.persist(state, () -> {});
       resume(nowNanos);
     } else if (due) {
@@ -236,7 +245,7 @@ public final class ConfigurationChain {
 
   /** Lets time pass: retries an attempt, or finishes an instance that nobody else has finished. */
   public void tick(long nowNanos) {
-    if (state.forgetful()) {
+    if (isRecalling()) {
       recallVotes(nowNanos);
       return;
     }
@@ -445,7 +454,7 @@ public final class ConfigurationChain {
       return false;
     }
     return member
-        && !state.forgetful()
+        && !isRecalling()
         && state.known().hasMember(from)
         && ballot.proposer().equals(from)
         && (ballot.round() > 0 || (ballot.round() == 0 && from.equals(state.known().primary())))

@@ -30,8 +30,9 @@ final class VoteRecall {
   }
 
   /**
-   * Asks the members that have not answered. If a majority has and others stay silent, it also asks
-   * for a promise, which makes the members decide the next epoch without this node.
+   * Asks the members that have not answered, or were forgetful. If a majority has and others stay
+   * silent, it also asks for a promise, which makes the members decide the next epoch without this
+   * node.
    */
   void ask() {
     // Each promise makes a member wait for this node, which never goes on: so ever more seldom.
@@ -41,7 +42,7 @@ final class VoteRecall {
       nextRequestRound = rounds + Math.min(rounds, ROUNDS_BETWEEN_REQUESTS_MAX);
     }
     for (NodeId member : known.othersThan(self)) {
-      if (!answers.containsKey(member)) {
+      if (isUnsettled(member)) {
         output.send(member, new VotesWanted(known, nonce));
       } else if (needsEpoch) {
         output.send(member, new Prepare(known, new Ballot(1, self)));
@@ -50,9 +51,17 @@ final class VoteRecall {
   }
 
   void answered(NodeId member, Votes votes) {
-    if (votes.nonce() == nonce && votes.state().known().equals(known) && known.hasMember(member)) {
-      answers.putIfAbsent(member, votes.state());
+    if (votes.nonce() == nonce
+        && votes.state().known().equals(known)
+        && known.hasMember(member)
+        && isUnsettled(member)) {
+      answers.put(member, votes.state());
     }
+  }
+
+  private boolean isUnsettled(NodeId member) {
+    ChainState answer = answers.get(member);
+    return answer == null || answer.forgetful();
   }
 
   /**
@@ -95,7 +104,12 @@ final class VoteRecall {
       }
     }
     if (known.hasMember(self)) {
-      return new ChainState(known, promised, accepted);
+      // With a newcomer, it may have gone on to later epochs that no member here has heard of.
+      boolean mayHaveGoneOn =
+          accepted != null
+              && !known.members().containsAll(accepted.value().members())
+              && !endsWithNextEpoch();
+      return new ChainState(known, promised, accepted, mayHaveGoneOn);
     }
     // It has no vote here, but may have been proposed as a member.
     return accepted == null ? ChainState.of(known) : null;

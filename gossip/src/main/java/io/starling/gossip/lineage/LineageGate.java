@@ -43,7 +43,7 @@ public interface LineageGate {
   }
 
   /** A handshake with a peer of this lineage has succeeded; false if it must end all the same. */
-  default boolean admit(Lineage peer) {
+  default boolean admit(NodeId peer, Lineage lineage) {
     return true;
   }
 

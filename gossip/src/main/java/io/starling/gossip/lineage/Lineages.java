@@ -7,6 +7,8 @@ import io.starling.storage.id.NodeId;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,9 @@ public final class Lineages implements LineageGate {
   /** A node whose peers are gone for good must not wait for ever. */
   private static final int REPAIR_TICKS_MAX = 600;
 
+  /** A connection whose process has ended is closed within so many ticks. */
+  private static final int DISPUTE_TICKS = 15;
+
   /** The effects. No method blocks. */
   public interface Output {
     /** Stores the record after all that the node has written so far, and then runs a task. */
@@ -68,6 +73,12 @@ public final class Lineages implements LineageGate {
   private final BooleanSupplier isEnabled;
   private final Output output;
   private final LinkedHashMap<NodeId, Lineage> witnessed;
+  private final Set<NodeId> newNodes = new TreeSet<>();
+
+  /** What was said against a connected node. Its connection may only be half open. */
+  private final Map<NodeId, Lineage> disputed = new LinkedHashMap<>();
+
+  private int disputeTicks;
   private Phase phase;
   private Lineage own;
   private boolean repairing;
@@ -137,9 +148,14 @@ public final class Lineages implements LineageGate {
   }
 
   @Override
-  public synchronized boolean admit(Lineage peer) {
+  public synchronized boolean admit(NodeId peer, Lineage lineage) {
+    if (phase == Phase.UNJOINED
+        && lineage.equals(Lineage.NONE)
+        && newNodes.size() < WITNESSED_MAX) {
+      newNodes.add(peer);
+    }
     // A new node knows nothing of this one, so the witnesses may still object.
-    if (!peer.equals(Lineage.NONE) || own.equals(Lineage.NONE)) {
+    if (!(lineage.equals(Lineage.NONE) || newNodes.contains(peer)) || own.equals(Lineage.NONE)) {
       join();
     }
     return isOpen();
@@ -216,15 +232,21 @@ public final class Lineages implements LineageGate {
   /**
    * Takes lineages from a connected peer. A repair is passed on, since not all may reach its node.
    */
-  public synchronized void receive(Map<NodeId, Lineage> table) {
+  public synchronized void receive(NodeId from, Map<NodeId, Lineage> table) {
     Map<NodeId, Lineage> repairs = new LinkedHashMap<>();
     table.forEach(
         (node, lineage) -> {
           Lineage known = witnessed(node);
+          if (node.equals(self) || !supersedes(lineage, known)) {
+            return;
+          }
           // A process that is connected here is the original, whatever a copy has told others.
-          boolean contradicted =
-              lineage.relativeTo(known) == Order.DIVERGED && output.isConnected(node);
-          if (!node.equals(self) && !contradicted && supersedes(lineage, known)) {
+          if (!node.equals(from) && lineage.disowns(known) && output.isConnected(node)) {
+            if (!from.equals(self)) {
+              disputed.put(node, lineage);
+              disputeTicks = DISPUTE_TICKS;
+            }
+          } else {
             witnessed.remove(node);
             witnessed.put(node, lineage);
             witnessedMore = true;
@@ -255,6 +277,12 @@ public final class Lineages implements LineageGate {
    */
   public synchronized void tick(boolean hasWritten, boolean hasPeers) {
     changed |= hasWritten;
+    if (!disputed.isEmpty()) {
+      receive(self, disputed);
+      if (--disputeTicks == 0) {
+        disputed.clear();
+      }
+    }
     if (phase == Phase.UNJOINED && hasPeers && ++unwitnessedTicks == UNWITNESSED_TICKS_MAX) {
       join();
     }

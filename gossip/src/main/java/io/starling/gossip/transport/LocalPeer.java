@@ -131,7 +131,7 @@ final class LocalPeer {
   }
 
   boolean admit(Greeting proved) {
-    return gate.admit(proved.provenance().lineageOrNone());
+    return gate.admit(proved.nodeId(), proved.provenance().lineageOrNone());
   }
 
   long uptimeNanos() {

@@ -70,6 +70,22 @@ final class VoteRecallTest {
     assertFalse(stateOfC(dialogue).forgetful());
   }
 
+  @Test
+  void itAsksAgainInAnEpochThatItMayHaveSharedWithANewcomer() {
+    Dialogue dialogue = new Dialogue("abcd", Cast.configuration(1, "a/abc"));
+    dialogue.node('c').chain().forget(() -> {});
+    Configuration next = Cast.configuration(2, "a/acd");
+    dialogue.proposeAsPrimary('a', next);
+    dialogue.lose('a', 'b');
+    dialogue.settle();
+    round(dialogue);
+    round(dialogue);
+    assertFalse(dialogue.node('c').chain().isRecalling());
+
+    dialogue.node('c').chain().learn(next);
+    assertTrue(dialogue.node('c').chain().isRecalling());
+  }
+
   private static Dialogue forgetful(String members) {
     Dialogue dialogue = new Dialogue(members, Cast.configuration(1, "a/" + members));
     dialogue.node('c').chain().forget(() -> {});

@@ -13,10 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LineagesTest implements Lineages.Output {
   private static final NodeId SELF = new NodeId(0, 1);
   private static final NodeId PEER = new NodeId(0, 2);
+  private static final NodeId THIRD = new NodeId(0, 3);
   private static final Lineage SNAPSHOT = Lineage.NONE.withRun(1, false).advanced();
   private static final Lineage LATER = SNAPSHOT.advanced().withRun(2, false);
   private static final Lineage FORKED = SNAPSHOT.withRun(3, false);
@@ -55,13 +58,13 @@ final class LineagesTest implements Lineages.Output {
   void aRolledBackNodeStaysClosedUntilItsMarksAndItsNewLineageAreOnDisk() {
     testify(SNAPSHOT.advanced(), Twin.NONE);
     testify(LATER, Twin.NONE);
-    assertFalse(node.admit(LATER));
+    assertFalse(node.admit(PEER, LATER));
     node.endInquiry();
     assertEquals(1, rollbacks);
     disk.removeFirst().run();
-    assertFalse(node.admit(LATER));
+    assertFalse(node.admit(PEER, LATER));
     disk.removeFirst().run();
-    assertTrue(node.admit(LATER));
+    assertTrue(node.admit(PEER, LATER));
     assertEquals(Order.LATER, node.own().relativeTo(LATER));
     assertTrue(stored.repairing());
 
@@ -76,7 +79,7 @@ final class LineagesTest implements Lineages.Output {
   @Test
   void aNodeThatHasJoinedBelievesNobodyAboutItself() {
     node.endInquiry();
-    assertTrue(node.admit(LATER));
+    assertTrue(node.admit(PEER, LATER));
     testify(LATER, Twin.NONE);
     testify(LATER, Twin.RUNNING);
     assertEquals(0, rollbacks);
@@ -86,7 +89,8 @@ final class LineagesTest implements Lineages.Output {
   @Test
   void aWitnessThatComesAfterANewNodeStartsAnotherInquiry() {
     node.endInquiry();
-    assertTrue(node.admit(Lineage.NONE));
+    assertTrue(node.admit(THIRD, Lineage.NONE));
+    assertTrue(node.admit(THIRD, SNAPSHOT));
     testify(LATER, Twin.NONE);
     assertTrue(node.isInquiring());
     assertEquals(0, rollbacks);
@@ -100,7 +104,7 @@ final class LineagesTest implements Lineages.Output {
     node.testified(new Testimony(PEER, FORKED, LATER, Twin.NONE));
     node.endInquiry();
     assertEquals(0, rollbacks);
-    assertTrue(node.admit(LATER));
+    assertTrue(node.admit(PEER, LATER));
   }
 
   @Test
@@ -111,19 +115,19 @@ final class LineagesTest implements Lineages.Output {
     testify(LATER, Twin.RUNNING);
     node.endInquiry();
     assertTrue(node.isClone());
-    assertFalse(node.admit(LATER));
+    assertFalse(node.admit(PEER, LATER));
     assertEquals(0, rollbacks);
   }
 
   @Test
   void onlyOwnWritesAreProgressAndOnlyStoredOnesArePublished() {
     node.endInquiry();
-    assertTrue(node.admit(LATER));
+    assertTrue(node.admit(PEER, LATER));
     assertEquals(List.of(), sent);
     disk.removeFirst().run();
     assertEquals(List.of(Map.of(SELF, SNAPSHOT.withRun(9, false))), sent);
 
-    node.receive(Map.of(PEER, LATER.advanced()));
+    node.receive(PEER, Map.of(PEER, LATER.advanced()));
     node.tick(false, true);
     disk.removeFirst().run();
     node.tick(false, true);
@@ -134,17 +138,32 @@ final class LineagesTest implements Lineages.Output {
 
   @Test
   void aRepairThatAnotherMemberTellsOfReplacesWhatWasWitnessed() {
-    node.receive(Map.of(PEER, FORKED));
+    node.receive(THIRD, Map.of(PEER, FORKED));
     assertEquals(LATER, node.witnessed(PEER));
     Lineage repaired = SNAPSHOT.withRun(5, true);
     connected = true;
-    node.receive(Map.of(PEER, repaired));
+    node.receive(THIRD, Map.of(PEER, repaired));
     assertEquals(LATER, node.witnessed(PEER));
     connected = false;
-    node.receive(Map.of(PEER, repaired));
-    node.receive(Map.of(PEER, LATER));
+    node.receive(THIRD, Map.of(PEER, repaired));
+    node.receive(THIRD, Map.of(PEER, LATER));
     assertEquals(repaired, node.witnessed(PEER));
     assertEquals(List.of(Map.of(PEER, repaired)), sent);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, true", "20, false"})
+  void aRepairOfAConnectedNodeCountsOnlyIfItsConnectionEndsSoon(int seconds, boolean counts) {
+    Lineage repaired = LATER.withRun(5, true);
+    connected = true;
+    node.receive(THIRD, Map.of(PEER, repaired));
+    for (int second = 0; second < seconds; second++) {
+      node.tick(false, true);
+    }
+    assertEquals(LATER, node.witnessed(PEER));
+    connected = false;
+    node.tick(false, true);
+    assertEquals(counts ? repaired : LATER, node.witnessed(PEER));
   }
 
   @Test

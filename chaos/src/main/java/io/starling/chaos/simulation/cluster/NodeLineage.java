@@ -46,7 +46,7 @@ final class NodeLineage implements Lineages.Output {
       }
     }
     lineages.endInquiry();
-    boolean unused = lineages.admit(lineages.own());
+    boolean unused = lineages.admit(machine.id(), lineages.own());
   }
 
   private static LineageRecord knownAt(Machine other) {
@@ -63,8 +63,8 @@ final class NodeLineage implements Lineages.Output {
     changeCount = count;
   }
 
-  void receive(Map<NodeId, Lineage> table) {
-    lineages.receive(table);
+  void receive(NodeId from, Map<NodeId, Lineage> table) {
+    lineages.receive(from, table);
   }
 
   @Override

@@ -52,16 +52,16 @@ final class NodeOutput implements ShardOutput {
   public void send(NodeId to, AgreementMessage message) {
     if (message instanceof Promise promise) {
       promised(promise.segment(), promise.epoch(), to);
-    } else if (message instanceof Prepare prepare && !isForgetful(prepare.segment())) {
+    } else if (message instanceof Prepare prepare && !isRecallingVotes(prepare.segment())) {
       promised(prepare.segment(), prepare.known().epoch() + 1, machine.id());
     }
     post(to, new PeerMessage.Agreement(message));
   }
 
   /** Such a node asks for promises without making one. */
-  private boolean isForgetful(int segment) {
+  private boolean isRecallingVotes(int segment) {
     Replica replica = process.shard().replica(segment);
-    return replica != null && replica.isForgetful();
+    return replica != null && replica.isRecallingVotes();
   }
 
   private void promised(int segment, long epoch, NodeId proposer) {

@@ -248,7 +248,7 @@ public final class NodeProcess {
       case PeerMessage.PubSub pubSub -> port.receive(from, pubSub.message());
       case PeerMessage.Probe probe -> peers.heardOf(probe.heard(), now.monotonicNanos());
       case PeerMessage.Ping ping -> pings.receive(from, ping.message(), machine.ownNow());
-      case PeerMessage.LineageTable table -> lineage.receive(table.table());
+      case PeerMessage.LineageTable table -> lineage.receive(from, table.table());
       case PeerMessage.Assignment assignment -> exchange.onMessage(from, assignment.message());
     }
   }

@@ -120,7 +120,7 @@ final class FollowerSync {
     SourceSession session =
         SourceSession.answer(
             channel(request.syncId(), primary, this::shown),
-            SourceCopy.atRest(replica.ownCopy(), replica.damage()::found));
+            SourceCopy.atRest(replica.local().open(), replica.damage()::found));
     source = session;
     sourceSyncId = request.syncId();
     session.start(context.nanos());

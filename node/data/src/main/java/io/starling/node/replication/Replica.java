@@ -364,8 +364,8 @@ public final class Replica implements SegmentLocks.RequestServer {
     return chain.isWedged();
   }
 
-  public boolean isForgetful() {
-    return chain.state().forgetful();
+  public boolean isRecallingVotes() {
+    return chain.isRecalling();
   }
 
   /** What is recorded about this node's copy. */

@@ -81,7 +81,7 @@ final class LineageService implements Lineages.Output {
         transport,
         MessageKind.LINEAGE,
         Runnable::run,
-        (from, bytes) -> lineages.receive(LineageCodec.decodeTable(bytes)));
+        (from, bytes) -> lineages.receive(from, LineageCodec.decodeTable(bytes)));
     transport.addListener(
         new PeerListener() {
           @Override
@@ -93,8 +93,8 @@ final class LineageService implements Lineages.Output {
           public void disconnected(NodeId peer) {}
         });
     // A new node is connected to its seed already.
-    if (!transport.connectedPeers().isEmpty()) {
-      boolean unused = lineages.admit(Lineage.NONE);
+    for (NodeId seed : transport.connectedPeers()) {
+      boolean unused = lineages.admit(seed, Lineage.NONE);
     }
   }
 

@@ -172,6 +172,9 @@ class LayoutIT {
       Files.move(older, data);
 
       try (RealNode behind = second.restart()) {
+        // The only copy went back in time, so it stays closed until its loss is accepted.
+        behind.await(status -> status.obstacles().toString().contains("lost all copies"));
+        new AdminClient(behind.admin()).act("accept-loss", Map.of("all", "true"), null);
         behind.awaitReady(2);
 
         awaitEvent(first, "restored the layout of segment " + source);

@@ -179,7 +179,6 @@ public final class Partitioner {
               : found.getOversizedBytes() > found.getUsualBytes()) {
             splitAtFirstFit(verdict, cuts.subList(1, cuts.size()));
           } else {
-            List<NodeId> members = node.membersLike(segment);
             GroupRoom room = node.groupRoom();
             IntPredicate usable =
                 spare ->
@@ -187,7 +186,8 @@ public final class Partitioner {
                         node.membersOf(segment), node.membersOf(spare), found.getUsualBytes());
             node.order(
                 verdict.reason(),
-                orders -> orders.split(cut.slots(), cut.share(), members, usable));
+                orders ->
+                    orders.split(cut.slots(), cut.share(), node.membersLike(segment), usable));
           }
         });
   }
