@@ -89,7 +89,13 @@ class ScaleCubeMembershipTest {
       joined(a, 1);
       b.vanish();
       try (ClusterNode again = b.successor(loops, b.id, a)) {
-        Member seen = assertInstanceOf(MemberJoined.class, a.nextEvent()).member();
+        MembershipEvent event = a.nextEvent();
+        // A ping that reaches the new process first proves that the old one is gone.
+        if (event instanceof MemberLeft left) {
+          assertEquals(2, left.member().incarnation());
+          event = a.nextEvent();
+        }
+        Member seen = assertInstanceOf(MemberJoined.class, event).member();
         assertEquals(b.id, seen.nodeId());
         assertEquals(again.membership.members().getLast(), seen);
       }
