@@ -5,6 +5,7 @@ import io.starling.gossip.agreement.AgreementMessage.Votes;
 import io.starling.gossip.agreement.AgreementMessage.VotesWanted;
 import io.starling.storage.id.NodeId;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,10 +105,10 @@ final class VoteRecall {
       }
     }
     if (known.hasMember(self)) {
-      // With a newcomer, it may have gone on to later epochs that no member here has heard of.
+      // With other members, it may have gone on to later epochs that nobody here has heard of.
       boolean mayHaveGoneOn =
           accepted != null
-              && !known.members().containsAll(accepted.value().members())
+              && !new TreeSet<>(known.members()).equals(new TreeSet<>(accepted.value().members()))
               && !endsWithNextEpoch();
       return new ChainState(known, promised, accepted, mayHaveGoneOn);
     }

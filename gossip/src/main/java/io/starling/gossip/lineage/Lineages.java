@@ -73,7 +73,9 @@ public final class Lineages implements LineageGate {
   private final BooleanSupplier isEnabled;
   private final Output output;
   private final LinkedHashMap<NodeId, Lineage> witnessed;
-  private final Set<NodeId> newNodes = new TreeSet<>();
+
+  /** Those that the data directory knew. Any other may have joined since it was rolled back. */
+  private final Set<NodeId> formerPeers;
 
   /** What was said against a connected node. Its connection may only be half open. */
   private final Map<NodeId, Lineage> disputed = new LinkedHashMap<>();
@@ -110,6 +112,7 @@ public final class Lineages implements LineageGate {
     this.output = output;
     this.own = stored.own();
     this.witnessed = new LinkedHashMap<>(stored.witnessed());
+    this.formerPeers = new TreeSet<>(witnessed.keySet());
     this.repairing = stored.repairing();
     this.phase = inquires ? Phase.INQUIRING : Phase.UNJOINED;
   }
@@ -149,13 +152,8 @@ public final class Lineages implements LineageGate {
 
   @Override
   public synchronized boolean admit(NodeId peer, Lineage lineage) {
-    if (phase == Phase.UNJOINED
-        && lineage.equals(Lineage.NONE)
-        && newNodes.size() < WITNESSED_MAX) {
-      newNodes.add(peer);
-    }
     // A new node knows nothing of this one, so the witnesses may still object.
-    if (!(lineage.equals(Lineage.NONE) || newNodes.contains(peer)) || own.equals(Lineage.NONE)) {
+    if ((formerPeers.contains(peer) && !lineage.equals(Lineage.NONE)) || own.equals(Lineage.NONE)) {
       join();
     }
     return isOpen();
@@ -250,6 +248,9 @@ public final class Lineages implements LineageGate {
             witnessed.remove(node);
             witnessed.put(node, lineage);
             witnessedMore = true;
+            if (node.equals(from)) {
+              disputed.remove(node); // It makes progress, so it is still running.
+            }
             if (lineage.disowns(known)) {
               repairs.put(node, lineage);
             }

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Member c has lost its votes. */
 final class VoteRecallTest {
@@ -70,11 +72,12 @@ final class VoteRecallTest {
     assertFalse(stateOfC(dialogue).forgetful());
   }
 
-  @Test
-  void itAsksAgainInAnEpochThatItMayHaveSharedWithANewcomer() {
+  @ParameterizedTest
+  @ValueSource(strings = {"a/acd", "c/c"})
+  void itAsksAgainInAnEpochThatItMayHaveEndedWithoutTheOthers(String members) {
     Dialogue dialogue = new Dialogue("abcd", Cast.configuration(1, "a/abc"));
     dialogue.node('c').chain().forget(() -> {});
-    Configuration next = Cast.configuration(2, "a/acd");
+    Configuration next = Cast.configuration(2, members);
     dialogue.proposeAsPrimary('a', next);
     dialogue.lose('a', 'b');
     dialogue.settle();

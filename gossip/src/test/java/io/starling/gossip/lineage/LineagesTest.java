@@ -99,6 +99,15 @@ final class LineagesTest implements Lineages.Output {
   }
 
   @Test
+  void aNewNodeThatHasRunBeforeIsNoWitnessEither() {
+    node.endInquiry();
+    assertTrue(node.admit(THIRD, SNAPSHOT));
+    assertFalse(node.hasJoined());
+    assertTrue(node.admit(PEER, LATER));
+    assertTrue(node.hasJoined());
+  }
+
+  @Test
   void aPeerOfAnotherHistoryIsNoWitness() {
     node.testified(new Testimony(PEER, FORKED, LATER, Twin.RUNNING));
     node.testified(new Testimony(PEER, FORKED, LATER, Twin.NONE));
@@ -164,6 +173,16 @@ final class LineagesTest implements Lineages.Output {
     connected = false;
     node.tick(false, true);
     assertEquals(counts ? repaired : LATER, node.witnessed(PEER));
+  }
+
+  @Test
+  void aNodeThatMakesProgressEndsTheDisputeAboutIt() {
+    connected = true;
+    node.receive(THIRD, Map.of(PEER, LATER.withRun(5, true)));
+    node.receive(PEER, Map.of(PEER, LATER.advanced()));
+    connected = false;
+    node.tick(false, true);
+    assertEquals(LATER.advanced(), node.witnessed(PEER));
   }
 
   @Test
