@@ -49,6 +49,10 @@ final class ContractNode implements AutoCloseable {
    * their peers by a name that only the recorder enters there, so a test never dials an old port.
    */
   ContractNode(Path data, String... flags) throws IOException {
+    this(data, NodeJvm.options(), flags);
+  }
+
+  ContractNode(Path data, List<String> jvmOptions, String... flags) throws IOException {
     this.data = data;
     log = Path.of(data + ".log");
     Path config =
@@ -65,8 +69,8 @@ final class ContractNode implements AutoCloseable {
         .filter(option -> !option.matches("-(java)?agent.*"))
         .forEach(command::add);
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-Djdk.net.hosts.file=" + hosts));
-    command.addAll(
-        List.of("-cp", System.getProperty("java.class.path"), CommandLineFacts.MAIN_CLASS, "node"));
+    command.addAll(jvmOptions);
+    command.addAll(List.of(CommandLineFacts.MAIN_CLASS, "node"));
     command.addAll(
         List.of(
             "--data=" + data,

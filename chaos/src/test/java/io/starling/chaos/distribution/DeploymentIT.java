@@ -242,7 +242,7 @@ final class DeploymentIT {
             user,
             unit.getProperty("WorkingDirectory"),
             mounts,
-            Map.of("PATH", "/usr/bin:/bin"),
+            Map.of("PATH", "/usr/bin:/bin", "STARLING_JAVA_OPTS", Pods.SHORT_LIVED),
             List.of(unit.getProperty("ExecStart").split(" ", -1))));
   }
 

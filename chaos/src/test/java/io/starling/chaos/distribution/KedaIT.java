@@ -70,7 +70,9 @@ final class KedaIT {
             directory.resolve("starling"),
             "#!/bin/sh\nexec '"
                 + OwnProgram.java()
-                + "' '"
+                + "' "
+                + Pods.SHORT_LIVED
+                + " '"
                 + String.join("' '", OwnProgram.entry())
                 + "' \"$@\"\n");
     assertTrue(launcher.toFile().setExecutable(true));

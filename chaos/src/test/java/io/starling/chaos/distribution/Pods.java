@@ -18,6 +18,9 @@ import java.util.Objects;
 
 /** Starts, probes and stops the pods of a manifest in a sandbox, as the kubelet would. */
 record Pods(Sandbox sandbox, Image image, Manifest manifest) {
+  /** For processes that live for seconds, the optimizing compiler costs more than it saves. */
+  static final String SHORT_LIVED = "-XX:TieredStopAtLevel=1";
+
   /** Starts a new pod: it has a new address and keeps only its claimed volumes. */
   Host start(int ordinal) throws Exception {
     String name = "starling-" + ordinal;
@@ -26,6 +29,7 @@ record Pods(Sandbox sandbox, Image image, Manifest manifest) {
     Map<String, String> environment = image.environment();
     environment.putAll(manifest.environment(name, sandbox.nextAddress()));
     environment.put("HOSTNAME", name);
+    environment.put("STARLING_JAVA_OPTS", SHORT_LIVED);
     List<String> mounts = new ArrayList<>();
     for (VolumeMount mount : container.getVolumeMounts()) {
       String options = Objects.requireNonNullElse(mount.getReadOnly(), false) ? "ro" : "rw";
