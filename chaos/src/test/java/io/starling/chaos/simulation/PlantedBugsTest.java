@@ -1,15 +1,26 @@
 package io.starling.chaos.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.chaos.simulation.RunReport.Failure;
 import io.starling.chaos.simulation.check.Invariant;
+import io.starling.chaos.simulation.check.InvariantViolatedException;
+import io.starling.chaos.simulation.cluster.Machine;
+import io.starling.chaos.simulation.cluster.Sabotage;
 import io.starling.chaos.simulation.planted.KnownSeeds;
 import io.starling.chaos.simulation.planted.PlantedBug;
 import io.starling.chaos.simulation.scenario.Scenario;
+import io.starling.chaos.simulation.scenario.Stage;
+import io.starling.chaos.simulation.world.DiskImage;
+import io.starling.node.replication.protocol.ReplicaEvent;
+import java.time.Duration;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +42,8 @@ class PlantedBugsTest {
   private static final Set<PlantedBug> PROVOKED_ELSEWHERE =
       EnumSet.of(
           PlantedBug.DISTRACTED_MEMBERS,
+          PlantedBug.TRUSTED_ROLLBACK,
+          PlantedBug.TWO_PROPOSALS_IN_A_BALLOT,
           PlantedBug.FORGOTTEN_LEASE,
           PlantedBug.FORGOTTEN_MOVE,
           PlantedBug.FORGOTTEN_PROMISE,
@@ -95,6 +108,72 @@ class PlantedBugsTest {
         LongStream.rangeClosed(1, 40)
             .mapToObj(seed -> Scenario.TWO_REPLICA_SETS.play(seed, bug.sabotage()))
             .anyMatch(bug::isFoundBy));
+  }
+
+  /** The primary learns of its decision, and is cut off before it can announce it. */
+  @Test
+  void findsTwoValuesInOneBallot() {
+    assertFound(
+        PlantedBug.TWO_PROPOSALS_IN_A_BALLOT,
+        stage -> {
+          Machine primary = stage.primary(0);
+          List<Machine> backups = stage.backups(0);
+          backups.forEach(backup -> stage.slow(backup, primary, Duration.ofMillis(60)));
+          AtomicBoolean proposed = new AtomicBoolean();
+          stage.atNext(ReplicaEvent.HandingOver.class, () -> proposed.set(true));
+          stage.move(0, backups.getFirst().id(), stage.latest(0).members());
+          stage.await("the proposal", proposed::get);
+          stage.pass(Duration.ofMillis(50));
+          stage.cut(List.of(primary), backups);
+          stage.pass(Duration.ofSeconds(15));
+        });
+  }
+
+  /** The rolled-back copy makes a majority with one that has missed the same writes. */
+  @Test
+  void findsARolledBackCopyThatCounts() {
+    assertFound(
+        PlantedBug.TRUSTED_ROLLBACK,
+        stage -> {
+          Machine primary = stage.primary(0);
+          List<Machine> backups = stage.backups(0);
+          DiskImage image = backups.getFirst().disk().snapshot();
+          backups.getLast().crash();
+          stage.use(100);
+          stage.pass(Duration.ofSeconds(4));
+          primary.crash();
+          backups.getFirst().rollBack(image);
+          backups.forEach(Machine::start);
+          stage.pass(Duration.ofSeconds(15));
+          primary.start();
+        });
+  }
+
+  /** Some run of a script exposes the bug, and the same run is sound without it. */
+  private static void assertFound(PlantedBug bug, Consumer<Stage> script) {
+    long seed =
+        LongStream.rangeClosed(1, 40)
+            .filter(each -> bug.isFoundBy(play(each, bug.sabotage(), script)))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(bug + " was not found: " + bug.story()));
+    assertNull(play(seed, Sabotage.NONE, script));
+  }
+
+  private static Failure play(long seed, Sabotage sabotage, Consumer<Stage> script) {
+    Stage stage = new Stage(seed, drawn -> Stage.isPlain(drawn, 3, 3), sabotage);
+    try {
+      stage.open();
+      stage.pass(Duration.ofSeconds(4));
+      script.accept(stage);
+      stage.heal();
+      stage.settle();
+      stage.judge();
+      return null;
+    } catch (InvariantViolatedException violated) {
+      return new Failure(violated.invariant(), violated.getMessage());
+    } finally {
+      stage.cluster().close();
+    }
   }
 
   @ParameterizedTest

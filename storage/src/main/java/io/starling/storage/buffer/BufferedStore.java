@@ -6,6 +6,7 @@ import io.starling.storage.chronicle.ChronicleSegmentStore;
 import io.starling.storage.entry.Entry;
 import io.starling.storage.entry.EntryHeader;
 import io.starling.storage.entry.Key;
+import io.starling.storage.entry.Version;
 import io.starling.storage.keyspace.StoredKeys;
 import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.record.EntryRecord;
@@ -20,10 +21,7 @@ import io.starling.storage.segment.StoreExtent;
 import io.starling.storage.segment.StoreFailedException;
 import io.starling.storage.segment.StoreFullException;
 import io.starling.storage.segment.StoreUnavailableException;
-import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,27 +29,16 @@ import org.jspecify.annotations.Nullable;
  * and the map. {@link WriteBehind} moves changes down. Readers see all three as one store.
  */
 final class BufferedStore implements SegmentStore {
-  static final int GROUP_ENTRIES = 32;
-  private static final int GROUP_BYTES = 256 << 10;
+  private static final Entry FORGOTTEN = Entry.tombstone(Version.ZERO, 0);
 
-  /** What a resize counts for in a step. Small maps grow at once, and many at the same time. */
-  private static final int RESIZE_BYTES = 128 << 10;
-
-  /** A map grows into a new file of at most about this many times its content. */
-  private static final int GROWTH_FACTOR = 3;
-
-  private static final long FILE_BYTES_MIN = 1 << 20;
-
+  private final int segment;
   private final SegmentStore map;
   private final WriteBehind owner;
+  private final MapRoom room;
   private @Nullable BufferedChanges open;
-  private @Nullable BufferedChanges sealed;
+  private @Nullable Drain sealed;
   private boolean writesThrough;
-  private int nextSealed;
-
-  /** Whether the map has yet to be cleared for the sealed changes. */
-  private boolean clearDue;
-
+  private int lastCount;
   private long pageOwner = PageCache.NO_OWNER;
   private long entryCount;
   private long usedBytes;
@@ -59,12 +46,17 @@ final class BufferedStore implements SegmentStore {
   /** Why the map last refused a change that is still buffered. */
   private @Nullable StoreFullException refusal;
 
-  private boolean refusedInRound;
   private @Nullable StoreFailedException failure;
+  private boolean discarded;
 
-  BufferedStore(SegmentStore map, WriteBehind owner) {
+  /** Of the journal, before the oldest change that a failure has kept from the map. */
+  private long lostPosition = Long.MAX_VALUE;
+
+  BufferedStore(int segment, SegmentStore map, WriteBehind owner) {
+    this.segment = segment;
     this.map = map;
     this.owner = owner;
+    this.room = new MapRoom(map);
     countMap();
   }
 
@@ -114,23 +106,24 @@ final class BufferedStore implements SegmentStore {
     }
     BufferedChanges layer = open;
     if (layer != null) {
-      int at = layer.find(lookup);
+      int at = layer.buffer.find(lookup);
       if (at != ABSENT) {
-        lookup.setPlace(layer.buffer().place(at));
-        return layer.read(at, owner.view(), lookup, withValue);
+        long place = layer.buffer.place(at);
+        lookup.setPlace(place);
+        return layer.read(at, place, lookup, withValue);
       }
-      if (layer.clears()) {
+      if (layer.clears) {
         return false;
       }
     }
-    layer = sealed;
-    if (layer != null) {
+    if (sealed != null) {
       // The drain may move the entry, so it has no known place.
-      int at = layer.find(lookup);
+      layer = sealed.changes;
+      int at = layer.buffer.find(lookup);
       if (at != ABSENT) {
-        return layer.read(at, owner.view(), lookup, withValue);
+        return layer.read(at, layer.buffer.place(at), lookup, withValue);
       }
-      if (clearDue) {
+      if (sealed.hidesMap()) {
         return false;
       }
     }
@@ -139,35 +132,32 @@ final class BufferedStore implements SegmentStore {
 
   @Override
   public byte[] range(Key key, int from, int to) {
-    BufferedChanges layer = open != null && open.hides(key) ? open : sealed;
-    int at = layer == null ? ABSENT : layer.find(key);
-    if (layer == null || at == ABSENT) {
-      return map.range(key, from, to);
+    if (open != null && open.has(key)) {
+      return open.range(key, from, to);
     }
-    EntryRecord record = layer.buffer().read(at, owner.view());
-    Objects.checkFromToIndex(from, to, record.valueLength);
-    return Arrays.copyOfRange(
-        record.keyBytes, record.valueOffset() + from, record.valueOffset() + to);
+    return sealed != null && sealed.changes.has(key)
+        ? sealed.changes.range(key, from, to)
+        : map.range(key, from, to);
   }
 
   private boolean hidesMap() {
-    return (open != null && open.clears()) || clearDue;
+    return (open != null && open.clears) || (sealed != null && sealed.hidesMap());
   }
 
   /** Whether the map's entry of this key is superseded. */
   boolean hides(Key key) {
     return hidesMap()
-        || (open != null && open.find(key) != ABSENT)
-        || (sealed != null && sealed.find(key) != ABSENT);
+        || (open != null && open.has(key))
+        || (sealed != null && sealed.changes.has(key));
   }
 
   @Override
   public void prefetch(long keyHash, long place, Prefetch group) {
     if (open != null) {
-      open.prefetch(keyHash, group);
+      open.buffer.prefetch(keyHash, group);
     }
     if (sealed != null) {
-      sealed.prefetch(keyHash, group);
+      sealed.changes.buffer.prefetch(keyHash, group);
     }
     map.prefetch(keyHash, place, group);
   }
@@ -195,9 +185,8 @@ final class BufferedStore implements SegmentStore {
       if (refusal != null) {
         throw lacksSpace() ? new StoreCannotGrowException() : refusal;
       }
-      long bytes = usedBytes + needed;
-      if (GROWTH_FACTOR * bytes + FILE_BYTES_MIN > owner.disk().spareBytes()
-          && !map.fits(entryCount + 1 - map.entryCount(), bytes - map.usedBytes(), longestValue)) {
+      if (!room.canHold(
+          entryCount + 1, usedBytes + needed, longestValue, owner.disk().spareBytes())) {
         throw new StoreCannotGrowException();
       }
     }
@@ -232,24 +221,31 @@ final class BufferedStore implements SegmentStore {
     if (held.present) {
       buffer(record, held.placeFor(record));
       usedBytes += record.valueLength - held.valueLength;
+      if (record.valueLength + held.valueLength > ChronicleSegmentStore.INLINE_LENGTH_MAX) {
+        room.replace(held.valueLength, record.valueLength);
+      }
     } else {
       buffer(record, Lookup.NO_PLACE);
       entryCount++;
       usedBytes += EntrySize.of(record);
+      room.replace(0, record.valueLength);
     }
   }
 
-  /** A tombstone leaves the map at once: that changes no value, and a purge removes millions. */
+  /**
+   * Unless the buffers have room, a tombstone leaves the map at once: that changes no value, and a
+   * purge removes millions.
+   */
   @Override
   public void remove(Key key) {
     owner.pages().evict(pageOwner, key.placementHash());
     EntryHeader held = readableHeader(key);
-    if (writesThrough || (held != null && held.isTombstone() && !hides(key))) {
+    if (writesThrough
+        || (held != null && held.isTombstone() && !owner.isRelaxed() && !hides(key))) {
       map.remove(key);
     } else {
-      BufferedChanges layer = openLayer();
-      layer.buffer().forget(layer.chain(), key);
-      owner.buffered();
+      buffer(EntryRecord.of(key, FORGOTTEN), EntryBuffer.REMOVAL);
+      room.replace(held == null ? 0 : held.valueLength(), 0);
     }
     discount(key, held);
   }
@@ -271,14 +267,20 @@ final class BufferedStore implements SegmentStore {
   }
 
   private void buffer(EntryRecord record, long place) {
-    (open == null ? openLayer() : open).put(record, place);
-    owner.buffered();
+    BufferedChanges layer = open == null ? openLayer(/* clears= */ false) : open;
+    owner.buffered(layer.buffer.put(record, place));
   }
 
-  private BufferedChanges openLayer() {
-    if (open == null) {
-      open = new BufferedChanges(owner.openBuffer(), /* clears= */ false);
+  /** Replaces the open changes, if there are any. */
+  private BufferedChanges openLayer(boolean clears) {
+    if (discarded) {
+      throw new IllegalStateException("the store of segment " + segment + " is closed");
     }
+    long from = open == null ? owner.recentPosition() : open.fromPosition;
+    freeOpen();
+    EntryBuffer buffer = new EntryBuffer(map.sliceCount(), lastCount, owner.probe());
+    open = new BufferedChanges(buffer, owner.probe(), clears, from);
+    owner.buffered(buffer.bytes());
     return open;
   }
 
@@ -288,8 +290,7 @@ final class BufferedStore implements SegmentStore {
     if (writesThrough) {
       map.clear();
     } else {
-      open = new BufferedChanges(owner.openBuffer(), /* clears= */ true);
-      owner.buffered();
+      openLayer(/* clears= */ true);
       owner.hurry();
     }
     entryCount = 0;
@@ -327,42 +328,24 @@ final class BufferedStore implements SegmentStore {
       return;
     }
     BufferedChanges top = open;
-    if (top != null && (!top.scan(slice, sliceCount(), visitor) || top.clears())) {
+    if (top != null && (!top.scan(slice, sliceCount(), visitor) || top.clears)) {
       return;
     }
     EntryVisitor belowOpen =
         (key, header, value) ->
             (top != null && top.hides(key)) || visitor.visit(key, header, value);
-    if ((sealed == null || sealed.scan(slice, sliceCount(), belowOpen)) && !clearDue) {
+    if ((sealed == null || sealed.changes.scan(slice, sliceCount(), belowOpen)) && !hidesMap()) {
       map.scan(slice, (key, header, value) -> hides(key) || visitor.visit(key, header, value));
     }
   }
 
-  /** Keys with buffered changes are omitted. */
   @Override
   public SliceImage image(int slice) {
-    Set<Key> buffered = new LinkedHashSet<>();
-    if (open != null) {
-      open.collectKeys(slice, sliceCount(), buffered);
+    SliceImage image = hidesMap() ? (entries, omitted) -> {} : map.image(slice);
+    if (sealed != null && (open == null || !open.clears)) {
+      image = sealed.changes.over(image, slice, sliceCount());
     }
-    if (sealed != null) {
-      sealed.collectKeys(slice, sliceCount(), buffered);
-    }
-    SliceImage mapped = hidesMap() ? (entries, omitted) -> {} : map.image(slice);
-    return (entries, omitted) -> {
-      mapped.read(
-          (key, entry) -> {
-            if (!buffered.contains(key)) {
-              entries.accept(key, entry);
-            }
-          },
-          key -> {
-            if (!buffered.contains(key)) {
-              omitted.accept(key);
-            }
-          });
-      buffered.forEach(omitted);
-    };
+    return open == null ? image : open.over(image, slice, sliceCount());
   }
 
   /** Syncs the map. Buffered changes are durable through the journal only. */
@@ -389,17 +372,54 @@ final class BufferedStore implements SegmentStore {
     return refusal != null && !(refusal instanceof StoreUnavailableException);
   }
 
-  /** Seals the open changes; false if there is nothing to drain. */
-  boolean seal() {
-    BufferedChanges layer = failure == null ? open : null;
-    open = null;
-    sealed = layer;
-    if (layer == null) {
+  int segment() {
+    return segment;
+  }
+
+  /** Of the open changes. */
+  long bufferedBytes() {
+    return open == null ? 0 : open.buffer.bytes();
+  }
+
+  /** An estimate of the pages that writing all changes would dirty, in bytes. */
+  long drainCost() {
+    long touched = open == null ? 0 : Drain.touchedBytes(open.buffer);
+    return Math.min(
+        usedBytes, touched + (sealed == null ? 0 : Drain.touchedBytes(sealed.changes.buffer)));
+  }
+
+  /** The open changes and what they delete, relative to the size of the map. */
+  double changedShare() {
+    long mapped = hidesMap() ? 0 : map.usedBytes();
+    return (double) (bufferedBytes() + Math.max(0, mapped - usedBytes)) / Math.max(1, mapped);
+  }
+
+  /**
+   * Whether the open changes need a larger file. They must not wait then: the disk may fill up, and
+   * a restart could not replay them.
+   */
+  boolean outgrowsMap() {
+    return open != null && room.isOutgrownBy(entryCount, usedBytes);
+  }
+
+  /** Of the journal, before the oldest change that the map lacks; the maximum if there is none. */
+  long unappliedPosition() {
+    long position = open == null ? lostPosition : Math.min(lostPosition, open.fromPosition);
+    return sealed == null ? position : Math.min(position, sealed.changes.fromPosition);
+  }
+
+  /** Seals the open changes; false if there is nothing to drain. See {@link Drain}. */
+  boolean seal(long position, boolean makesRoom) {
+    if (failure != null) {
+      freeOpen();
+    }
+    if (open == null) {
       return false;
     }
-    clearDue = layer.clears();
-    refusedInRound = false;
-    nextSealed = layer.buffer().first(layer.chain());
+    sealed = new Drain(open, map, owner.disk(), position, makesRoom && outgrowsMap());
+    lastCount = open.buffer.count();
+    open = null;
+    room.reset();
     return true;
   }
 
@@ -407,87 +427,69 @@ final class BufferedStore implements SegmentStore {
     return sealed != null;
   }
 
-  /**
-   * Writes some sealed changes to the map, and returns their size. Their records must be synced.
-   */
-  long drain(Prefetch prefetch) {
+  boolean hasBegunDraining() {
+    return sealed != null && sealed.hasBegun();
+  }
+
+  /** Writes some sealed changes to the map, and returns the work in bytes. */
+  long drain(Drain.Scratch scratch) {
+    Drain drain = Objects.requireNonNull(sealed);
+    EntryBuffer buffer = drain.changes.buffer;
+    long before = buffer.bytes();
     try {
-      if (clearDue) {
-        map.clear();
-        clearDue = false;
-        return GROUP_BYTES / 4; // It may have created a file.
-      }
-      if (map.catchUp()) {
-        return WriteBehind.STEP_BYTES;
-      }
-      long resizes = map.resizeCount();
-      long usedBefore = map.usedBytes();
-      long bytes = drainGroup(Objects.requireNonNull(sealed).buffer(), prefetch);
-      bytes += RESIZE_BYTES * (map.resizeCount() - resizes);
-      bytes += Math.max(0, usedBefore - map.usedBytes()); // Freed room is zeroed.
-      if (nextSealed == ABSENT) {
-        endDrain();
-      }
-      return bytes;
+      long work = drain.step(scratch, (record, full) -> keep(record, full, drain));
+      owner.released(before - buffer.bytes());
+      return drain.isComplete() ? work + finish(drain) : work;
     } catch (StoreFailedException failed) {
       // Reads fail from now on, and the journal keeps the changes.
       failure = failed;
-      sealed = null;
+      lostPosition = unappliedPosition();
+      freeSealed();
       return 0;
     }
   }
 
-  private long drainGroup(EntryBuffer buffer, Prefetch prefetch) {
-    int count = 0;
-    for (int at = nextSealed; at != ABSENT && count < GROUP_ENTRIES; at = buffer.next(at)) {
-      map.prefetch(buffer.keyHash(at), buffer.place(at), prefetch);
-      count++;
-    }
-    prefetch.run();
-    EntryRecord record = owner.drained();
-    long bytes = 0;
-    for (; count > 0 && bytes < GROUP_BYTES; count--) {
-      buffer.read(nextSealed, record);
-      long place = buffer.place(nextSealed);
-      if (place == EntryBuffer.REMOVAL) {
-        map.remove(record.key());
-      } else {
-        write(record, place);
-      }
-      bytes += record.end - record.start;
-      nextSealed = buffer.next(nextSealed);
-    }
-    return bytes;
-  }
-
-  private void write(EntryRecord record, long place) {
-    try {
-      map.put(record, place);
-    } catch (StoreFullException full) {
-      writeIntoReserve(record);
-    }
-  }
-
   /** What does not fit joins the open changes, where a later delete or flush can supersede it. */
-  private void writeIntoReserve(EntryRecord record) {
-    try {
-      owner.disk().usingReserve(() -> map.put(record, Lookup.NO_PLACE));
-    } catch (StoreFullException full) {
-      refusal = full;
-      refusedInRound = true;
-      if (open == null || !open.hides(record.key())) {
-        buffer(record, Lookup.NO_PLACE);
-      }
+  private void keep(EntryRecord record, StoreFullException full, Drain drain) {
+    refusal = full;
+    if (open == null || !open.hides(record.key())) {
+      buffer(record, Lookup.NO_PLACE);
     }
+    open = Objects.requireNonNull(open).reachingBackTo(drain.changes.fromPosition);
   }
 
-  private void endDrain() {
-    sealed = null;
-    if (!refusedInRound) {
+  private long finish(Drain drain) {
+    long work = drain.finish(segment);
+    freeSealed();
+    if (!drain.wasRefused()) {
       refusal = null;
     }
     if (open == null) {
       countMap();
+    }
+    return work;
+  }
+
+  /** Frees all changes, and takes no more. */
+  void discard() {
+    discarded = true;
+    freeOpen();
+    freeSealed();
+  }
+
+  private void freeOpen() {
+    if (open != null) {
+      owner.buffered(-open.buffer.bytes());
+      open.buffer.free();
+      open = null;
+    }
+  }
+
+  private void freeSealed() {
+    if (sealed != null) {
+      owner.released(sealed.changes.buffer.bytes());
+      sealed.changes.buffer.free();
+      sealed = null;
     }
   }
 }

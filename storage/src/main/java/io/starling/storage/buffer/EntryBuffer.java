@@ -1,278 +1,343 @@
 package io.starling.storage.buffer;
 
-import static io.starling.storage.record.RecordLayout.INT;
-import static io.starling.storage.record.RecordLayout.LONG;
-
-import io.starling.storage.entry.Entry;
-import io.starling.storage.entry.Key;
-import io.starling.storage.entry.Version;
 import io.starling.storage.mapfile.Prefetch;
 import io.starling.storage.record.EntryRecord;
 import io.starling.storage.record.EntryView;
-import java.util.ArrayList;
+import io.starling.storage.record.Lookup;
 import java.util.Arrays;
-import java.util.List;
+import net.openhft.chronicle.core.Memory;
+import net.openhft.chronicle.core.OS;
 
 /**
- * The latest change of each key of a loop's stores, as records in arrays that are reused. Changes
- * live until the next disk sync; as objects they would be copied by every young collection.
+ * The latest change of each key of one store, off the heap. It is a queue with an index: changes
+ * are added, and then removed from the oldest on, which frees their memory. Nothing is added after
+ * the first removal. The owner must call {@link #free}.
  *
- * <p>A change has an address: the number of its block and its offset there. The changes of one
- * store form a {@link Chain}. A rewrite replaces its change in place if it fits.
+ * <p>A change has an address: the number of its block and its offset there. Addresses rise in the
+ * order of the queue. A rewrite replaces its change in place if it fits. The changes of each slice
+ * of the store form a chain, newest first.
  */
 final class EntryBuffer {
   static final int ABSENT = -1;
 
-  // Offsets within a change. Its record follows, unless that is kept by reference.
-  private static final int KEY_HASH = 0;
-  private static final int PLACE = 8;
-  private static final int NEXT = 16;
-  private static final int CHAIN = 20;
-  private static final int CAPACITY = 24;
-  private static final int REFERENCE = 28;
-  private static final int RECORD = 32;
-
   /** In the place field: the key is forgotten. */
   static final long REMOVAL = -1;
 
-  /** In the chain field: a later change has taken its place. */
-  private static final int MOVED = 0;
+  /** In the place field: a later change has replaced this one. */
+  private static final long MOVED = -2;
 
-  private static final int BLOCK_BITS = 16;
-  private static final int BLOCK_BYTES = 1 << BLOCK_BITS;
-  private static final int OFFSET_MASK = BLOCK_BYTES - 1;
-  private static final int INLINE_BYTES_MAX = 8 << 10;
-  private static final int SLOTS_MIN = 64;
-  private static final int OVERSIZE_FACTOR = 8;
-  private static final int DECAY_DIVISOR = 16;
-  private static final Entry FORGOTTEN = Entry.tombstone(Version.ZERO, 0);
+  private static final Memory MEMORY = OS.memory();
 
-  /** The changes of one store in one buffer, oldest first. */
-  static final class Chain {
-    private final int id;
-    private int first = ABSENT;
-    private int last = ABSENT;
+  // Offsets within a change. Its record follows, or a pointer to it.
+  private static final int KEY_HASH = 0;
+  private static final int PLACE = 8;
+  private static final int OLDER = 16;
+  private static final int CAPACITY = 20;
+  private static final int RECORD = 24;
 
-    private Chain(int id) {
-      this.id = id;
-    }
-  }
+  /** In the capacity field: the record has memory of its own. No record is so short. */
+  private static final int POINTER = Long.BYTES;
 
-  /** Records that are too long for a block, each in an array of its own. */
-  private final List<byte[]> references = new ArrayList<>();
+  private static final int BLOCK_BITS = 15;
+  private static final int BLOCK_BYTES_MIN = 1 << 10;
+  private static final int BLOCK_BYTES_MAX = 1 << BLOCK_BITS;
+  private static final int OFFSET_MASK = BLOCK_BYTES_MAX - 1;
+  private static final int INLINE_BYTES_MAX = 4 << 10;
+  private static final int SLOTS_MIN = 16;
+  private static final int EXPECTED_COUNT_MAX = 256;
 
-  private byte[][] blocks = {};
+  private final RecordCopy probe;
+
+  /** The address of each chain's newest change, plus 1; or 0. */
+  private final int[] chains;
+
+  private long[] blocks = new long[4];
+
+  /** The used bytes of each block. */
+  private int[] lengths = new int[4];
+
+  private int lastBlock = -1;
+  private int roomInLastBlock;
 
   /** Linear probing. A slot is the high half of the key's hash and the address plus 1; or 0. */
-  private long[] slots = new long[SLOTS_MIN];
+  private long slots;
 
-  private int mask = SLOTS_MIN - 1;
-  private int end;
+  private int mask;
+
+  /** The slot at which the last search ended. */
+  private long lastSlot;
+
+  /** Changes before this address were removed. */
+  private int head;
+
   private int count;
-  private int chains;
-  private int recentBytes;
-  private int recentCount;
-  private long referencedBytes;
+  private long bytes;
+  private boolean hasPointers;
 
-  /** A chain that is valid until {@link #reset}. */
-  Chain newChain() {
-    return new Chain(++chains);
+  /**
+   * @param sliceCount of the store now; a power of two
+   * @param expectedCount of changes; only a hint
+   * @param probe is overwritten by every search
+   */
+  EntryBuffer(int sliceCount, int expectedCount, RecordCopy probe) {
+    this.probe = probe;
+    this.chains = new int[sliceCount];
+    int expected = Math.clamp(expectedCount, SLOTS_MIN / 2, EXPECTED_COUNT_MAX);
+    allocateSlots(Integer.highestOneBit(3 * expected));
+  }
+
+  private void allocateSlots(int slotCount) {
+    long length = (long) slotCount * Long.BYTES;
+    slots = MEMORY.allocate(length);
+    MEMORY.setMemory(slots, length, (byte) 0);
+    mask = slotCount - 1;
+    bytes += length;
   }
 
   void prefetch(long keyHash, Prefetch group) {
-    group.add(slots, (int) (keyHash >>> Integer.SIZE) & mask);
+    group.addAddress(slots + ((keyHash >>> Integer.SIZE) & mask) * Long.BYTES);
   }
 
-  /** The change of a key, or {@link #ABSENT}. */
-  int find(Chain chain, EntryView key) {
-    return (int) slots[slotOf(chain, key)] - 1;
-  }
-
-  private int slotOf(Chain chain, EntryView key) {
+  /** The change of a key, whose head is then in the probe; or {@link #ABSENT}. */
+  int find(EntryView key) {
     int tag = (int) (key.keyHash >>> Integer.SIZE);
     for (int slot = tag & mask; ; slot = (slot + 1) & mask) {
-      long held = slots[slot];
+      lastSlot = slots + (long) slot * Long.BYTES;
+      long held = MEMORY.readLong(lastSlot);
+      int address = (int) held - 1;
       if (held == 0
-          || ((int) (held >>> Integer.SIZE) == tag && hasKey((int) held - 1, chain, key))) {
-        return slot;
+          || ((int) (held >>> Integer.SIZE) == tag
+              && address >= head
+              && probe.loadHeadIfKeyIs(recordOf(address), key))) {
+        return address;
       }
     }
-  }
-
-  private boolean hasKey(int address, Chain chain, EntryView key) {
-    byte[] block = blocks[address >>> BLOCK_BITS];
-    int at = address & OFFSET_MASK;
-    if ((int) INT.get(block, at + CHAIN) != chain.id) {
-      return false;
-    }
-    int reference = (int) INT.get(block, at + REFERENCE);
-    return reference == ABSENT
-        ? EntryRecord.hasKey(block, at + RECORD, key.keyBytes, key.keyOffset, key.keyLength)
-        : EntryRecord.hasKey(
-            references.get(reference), 0, key.keyBytes, key.keyOffset, key.keyLength);
-  }
-
-  void forget(Chain chain, Key key) {
-    put(chain, EntryRecord.of(key, FORGOTTEN), REMOVAL);
-  }
-
-  /** Records what a key maps to, and where in its map that goes. May keep the record's array. */
-  void put(Chain chain, EntryRecord record, long place) {
-    int length = record.end - record.start;
-    int address = roomFor(chain, record, length > INLINE_BYTES_MAX ? 0 : length);
-    byte[] block = blocks[address >>> BLOCK_BITS];
-    int at = address & OFFSET_MASK;
-    LONG.set(block, at + PLACE, place);
-    if (length > INLINE_BYTES_MAX) {
-      byte[] bytes = record.keyBytes;
-      INT.set(block, at + REFERENCE, references.size());
-      references.add(
-          bytes.length == length ? bytes : Arrays.copyOfRange(bytes, record.start, record.end));
-      referencedBytes += length;
-    } else {
-      INT.set(block, at + REFERENCE, ABSENT);
-      System.arraycopy(record.keyBytes, record.start, block, at + RECORD, length);
-    }
-  }
-
-  /** A record that has outgrown its room gets twice its length, since it may keep growing. */
-  private int roomFor(Chain chain, EntryRecord record, int length) {
-    if (2 * count >= slots.length) {
-      growSlots();
-    }
-    long hash = record.keyHash;
-    int slot = slotOf(chain, record);
-    int old = (int) slots[slot] - 1;
-    if (old == ABSENT) {
-      count++;
-      return append(chain, slot, hash, length);
-    }
-    int reference = intAt(old, REFERENCE);
-    if (reference != ABSENT) {
-      referencedBytes -= references.set(reference, FORGOTTEN.value()).length;
-    }
-    if (length <= intAt(old, CAPACITY)) {
-      return old;
-    }
-    INT.set(blocks[old >>> BLOCK_BITS], (old & OFFSET_MASK) + CHAIN, MOVED);
-    return append(chain, slot, hash, 2 * length);
-  }
-
-  private int append(Chain chain, int slot, long keyHash, int capacity) {
-    int address = allocate(RECORD + capacity);
-    byte[] block = blocks[address >>> BLOCK_BITS];
-    int at = address & OFFSET_MASK;
-    LONG.set(block, at + KEY_HASH, keyHash);
-    INT.set(block, at + NEXT, ABSENT);
-    INT.set(block, at + CHAIN, chain.id);
-    INT.set(block, at + CAPACITY, capacity);
-    if (chain.last == ABSENT) {
-      chain.first = address;
-    } else {
-      INT.set(blocks[chain.last >>> BLOCK_BITS], (chain.last & OFFSET_MASK) + NEXT, address);
-    }
-    chain.last = address;
-    slots[slot] = (keyHash & -1L << Integer.SIZE) | (address + 1L);
-    return address;
-  }
-
-  private int allocate(int length) {
-    int left = BLOCK_BYTES - (end & OFFSET_MASK);
-    int address = length <= left ? end : Math.addExact(end, left);
-    if (address >>> BLOCK_BITS == blocks.length) {
-      blocks = Arrays.copyOf(blocks, blocks.length + 1);
-      blocks[blocks.length - 1] = new byte[BLOCK_BYTES];
-    }
-    end = Math.addExact(address, length);
-    return address;
-  }
-
-  private void growSlots() {
-    long[] old = slots;
-    slots = new long[2 * old.length];
-    mask = slots.length - 1;
-    for (long each : old) {
-      if (each != 0) {
-        int slot = (int) (each >>> Integer.SIZE) & mask;
-        while (slots[slot] != 0) {
-          slot = (slot + 1) & mask;
-        }
-        slots[slot] = each;
-      }
-    }
-  }
-
-  /** The first change of a chain, or {@link #ABSENT}. */
-  int first(Chain chain) {
-    int first = chain.first;
-    return first == ABSENT || intAt(first, CHAIN) != MOVED ? first : next(first);
-  }
-
-  /** The change after this one in its chain, or {@link #ABSENT}. */
-  int next(int address) {
-    int next = address;
-    do {
-      next = (int) INT.get(blocks[next >>> BLOCK_BITS], (next & OFFSET_MASK) + NEXT);
-    } while (next != ABSENT
-        && (int) INT.get(blocks[next >>> BLOCK_BITS], (next & OFFSET_MASK) + CHAIN) == MOVED);
-    return next;
-  }
-
-  long keyHash(int address) {
-    return (long) LONG.get(blocks[address >>> BLOCK_BITS], (address & OFFSET_MASK) + KEY_HASH);
-  }
-
-  /** Whether the change forgets its key. Only the key of its record means anything then. */
-  boolean isRemoval(int address) {
-    return place(address) == REMOVAL;
-  }
-
-  /** See {@link Lookup#placeFor}. That of a removal is valid in no map. */
-  long place(int address) {
-    return (long) LONG.get(blocks[address >>> BLOCK_BITS], (address & OFFSET_MASK) + PLACE);
-  }
-
-  /** Moves a view to the record of a change, until the buffer changes. */
-  EntryRecord read(int address, EntryRecord view) {
-    byte[] block = blocks[address >>> BLOCK_BITS];
-    int at = address & OFFSET_MASK;
-    int reference = (int) INT.get(block, at + REFERENCE);
-    long hash = (long) LONG.get(block, at + KEY_HASH);
-    return reference == ABSENT
-        ? view.read(block, at + RECORD, hash)
-        : view.read(references.get(reference), 0, hash);
-  }
-
-  long bytes() {
-    return end + referencedBytes;
   }
 
   /**
-   * Empties the buffer, and keeps the arrays that recent rounds have used. Rounds vary with the
-   * disk's latency, and replacing the arrays each time would fill the old generation with garbage.
+   * Records what a key maps to, and where in its map that goes. Copies the record.
+   *
+   * @return by how much {@link #bytes} has changed
    */
-  void reset() {
-    recentBytes =
-        Math.max(end, end == 0 ? recentBytes / 2 : recentBytes - recentBytes / DECAY_DIVISOR);
-    recentCount = Math.max(count, recentCount / 2);
-    int kept = Math.ceilDiv(recentBytes, BLOCK_BYTES);
-    if (kept < blocks.length) {
-      blocks = Arrays.copyOf(blocks, kept);
+  long put(EntryRecord record, long place) {
+    long before = bytes;
+    int length = record.end - record.start;
+    boolean inline = length <= INLINE_BYTES_MAX;
+    long change = roomFor(record, inline ? length : POINTER);
+    long target = change + RECORD;
+    if (!inline) {
+      target = MEMORY.allocate(length);
+      MEMORY.writeLong(change + RECORD, target);
+      bytes += length;
+      hasPointers = true;
     }
-    if (slots.length > SLOTS_MIN && slots.length / OVERSIZE_FACTOR > recentCount) {
-      slots = new long[slots.length / 2];
-      mask = slots.length - 1;
-    } else if (count > 0) {
-      Arrays.fill(slots, 0);
-    }
-    references.clear();
-    referencedBytes = 0;
-    end = 0;
-    count = 0;
-    chains = 0;
+    MEMORY.writeBytes(target, record.keyBytes, record.start, length);
+    MEMORY.writeLong(change + PLACE, place);
+    return bytes - before;
   }
 
-  private int intAt(int address, int field) {
-    return (int) INT.get(blocks[address >>> BLOCK_BITS], (address & OFFSET_MASK) + field);
+  /** A record that has outgrown its room gets twice its length, since it may keep growing. */
+  private long roomFor(EntryRecord record, int length) {
+    if (8L * count > 5L * mask) {
+      growSlots();
+    }
+    int old = find(record);
+    if (old == ABSENT) {
+      count++;
+      return append(record.keyHash, length);
+    }
+    long change = changeAt(old);
+    int capacity = MEMORY.readInt(change + CAPACITY);
+    if (length == POINTER || capacity == POINTER || length > capacity) {
+      discard(change);
+      if (length != capacity) {
+        return append(record.keyHash, length == POINTER ? POINTER : 2 * length);
+      }
+    }
+    return change;
+  }
+
+  private void discard(long change) {
+    if (MEMORY.readInt(change + CAPACITY) == POINTER) {
+      long record = MEMORY.readLong(change + RECORD);
+      int length = RecordCopy.lengthOf(record);
+      MEMORY.freeMemory(record, length);
+      bytes -= length;
+    }
+    MEMORY.writeLong(change + PLACE, MOVED);
+  }
+
+  /** Adds a change that is not valid yet, in the slot at which the last search ended. */
+  private long append(long keyHash, int length) {
+    int capacity = (length + Long.BYTES - 1) & -Long.BYTES;
+    int size = RECORD + capacity;
+    if (size > roomInLastBlock) {
+      addBlock(size);
+    }
+    int address = lastBlock << BLOCK_BITS | lengths[lastBlock];
+    lengths[lastBlock] += size;
+    roomInLastBlock -= size;
+    bytes += size;
+    long change = blocks[lastBlock] + (address & OFFSET_MASK);
+    int chain = (int) keyHash & (chains.length - 1);
+    MEMORY.writeLong(change + KEY_HASH, keyHash);
+    MEMORY.writeLong(change + PLACE, MOVED);
+    MEMORY.writeInt(change + OLDER, chains[chain]);
+    MEMORY.writeInt(change + CAPACITY, capacity);
+    chains[chain] = address + 1;
+    MEMORY.writeLong(lastSlot, (keyHash & -1L << Integer.SIZE) | (address + 1L));
+    return change;
+  }
+
+  private void addBlock(int neededBytes) {
+    int block = lastBlock + 1;
+    if (block >= Integer.MAX_VALUE >>> BLOCK_BITS) {
+      throw new IllegalStateException("a write buffer has no address left at " + bytes + " bytes");
+    }
+    if (block == blocks.length) {
+      blocks = Arrays.copyOf(blocks, 2 * block);
+      lengths = Arrays.copyOf(lengths, 2 * block);
+    }
+    int size = Math.clamp(2 * bytes, Math.max(BLOCK_BYTES_MIN, neededBytes), BLOCK_BYTES_MAX);
+    blocks[block] = MEMORY.allocate(size);
+    lastBlock = block;
+    roomInLastBlock = size;
+  }
+
+  private void growSlots() {
+    long old = slots;
+    long oldLength = (mask + 1L) * Long.BYTES;
+    allocateSlots(2 * (mask + 1));
+    for (long at = old; at < old + oldLength; at += Long.BYTES) {
+      long each = MEMORY.readLong(at);
+      if (each != 0) {
+        long slot = (each >>> Integer.SIZE) & mask;
+        while (MEMORY.readLong(slots + slot * Long.BYTES) != 0) {
+          slot = (slot + 1) & mask;
+        }
+        MEMORY.writeLong(slots + slot * Long.BYTES, each);
+      }
+    }
+    MEMORY.freeMemory(old, oldLength);
+    bytes -= oldLength;
+  }
+
+  /** The oldest changes of a buffer, until those are removed. */
+  static final class Group {
+    final int[] addresses;
+    final long[] keyHashes;
+    final long[] places;
+
+    /** For a {@link RecordCopy}. */
+    final long[] records;
+
+    int count;
+
+    Group(int countMax) {
+      addresses = new int[countMax + 1];
+      keyHashes = new long[countMax];
+      places = new long[countMax];
+      records = new long[countMax];
+    }
+  }
+
+  /** Fills a group. Its address after the last change is where the next group begins. */
+  void peek(Group group) {
+    int taken = 0;
+    int at = head;
+    for (; taken < group.places.length && at >>> BLOCK_BITS <= lastBlock; at = after(at)) {
+      long change = blocks[at >>> BLOCK_BITS] + (at & OFFSET_MASK);
+      long place = MEMORY.readLong(change + PLACE);
+      if (place != MOVED) {
+        boolean inline = MEMORY.readInt(change + CAPACITY) != POINTER;
+        group.addresses[taken] = at;
+        group.keyHashes[taken] = MEMORY.readLong(change + KEY_HASH);
+        group.places[taken] = place;
+        group.records[taken++] = inline ? change + RECORD : MEMORY.readLong(change + RECORD);
+      }
+    }
+    group.addresses[taken] = at;
+    group.count = taken;
+  }
+
+  /** Whether all changes were removed. */
+  boolean isEmpty() {
+    return head >>> BLOCK_BITS > lastBlock;
+  }
+
+  private int after(int address) {
+    int block = address >>> BLOCK_BITS;
+    int offset = address & OFFSET_MASK;
+    int end = offset + RECORD + MEMORY.readInt(blocks[block] + offset + CAPACITY);
+    return end < lengths[block] ? block << BLOCK_BITS | end : (block + 1) << BLOCK_BITS;
+  }
+
+  /** Removes the changes before an address of a {@link Group}. */
+  void removeBefore(int end) {
+    for (int at = head; hasPointers && at < end; at = after(at)) {
+      if (place(at) != MOVED) {
+        discard(changeAt(at));
+      }
+    }
+    for (int block = head >>> BLOCK_BITS; block < end >>> BLOCK_BITS; block++) {
+      MEMORY.freeMemory(blocks[block], lengths[block]);
+      bytes -= lengths[block];
+    }
+    head = end;
+  }
+
+  /** Frees all memory. The buffer must not be used afterwards. */
+  void free() {
+    removeBefore((lastBlock + 1) << BLOCK_BITS);
+    MEMORY.freeMemory(slots, (mask + 1L) * Long.BYTES);
+    bytes = 0;
+  }
+
+  /** Shows the changes of a slice until the visitor returns false; returns false if it did. */
+  boolean scan(int slice, int sliceCount, ChangeVisitor visitor) {
+    for (int chain = slice & (chains.length - 1); chain < chains.length; chain += sliceCount) {
+      for (int at = chains[chain] - 1; at >= head; at = MEMORY.readInt(changeAt(at) + OLDER) - 1) {
+        if (place(at) != MOVED && (keyHash(at) & (sliceCount - 1)) == slice && !visitor.visit(at)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+
+  @FunctionalInterface
+  interface ChangeVisitor {
+    boolean visit(int address);
+  }
+
+  private long changeAt(int address) {
+    return blocks[address >>> BLOCK_BITS] + (address & OFFSET_MASK);
+  }
+
+  /** Where the record of a change lies in memory, for a {@link RecordCopy}. */
+  long recordOf(int address) {
+    long change = blocks[address >>> BLOCK_BITS] + (address & OFFSET_MASK);
+    return MEMORY.readInt(change + CAPACITY) == POINTER
+        ? MEMORY.readLong(change + RECORD)
+        : change + RECORD;
+  }
+
+  long keyHash(int address) {
+    return MEMORY.readLong(changeAt(address) + KEY_HASH);
+  }
+
+  /** See {@link Lookup#placeFor}; or {@link #REMOVAL}, whose record holds only a key. */
+  long place(int address) {
+    return MEMORY.readLong(blocks[address >>> BLOCK_BITS] + (address & OFFSET_MASK) + PLACE);
+  }
+
+  /** The keys that were added. */
+  int count() {
+    return count;
+  }
+
+  /** The memory in use, index included. */
+  long bytes() {
+    return bytes;
   }
 }

@@ -1,21 +1,20 @@
 package io.starling.storage.buffer;
 
 import io.starling.storage.entry.Key;
-import io.starling.storage.mapfile.Prefetch;
-import io.starling.storage.record.EntryRecord;
 import io.starling.storage.record.Lookup;
 import io.starling.storage.record.WriteScratch;
 import io.starling.storage.segment.SegmentStore;
 import io.starling.storage.segment.StoreUnavailableException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.TreeMap;
 
 /**
  * Writes the changes of one loop's stores to their maps, in rounds.
  *
  * <pre>
- * idle     -> sealed:   changes are old enough, or many; in that case a sync is requested
+ * idle     -> sealed:   {@link DrainRule} has chosen stores; if much is buffered, a sync is requested
  * sealed   -> draining: the journal is synced up to where it ended at the seal
  * draining -> idle:     all sealed changes were written, a bounded step per turn of the loop
  * </pre>
@@ -25,6 +24,10 @@ import java.util.TreeMap;
 public final class WriteBehind {
   private static final long SEAL_AFTER_NANOS = 500_000_000;
   static final long STEP_BYTES = 512 << 10;
+
+  /** Most changes of a clean map cause a page fault, so steps are short while they may be. */
+  private static final long SHORT_STEP_BYTES = 32 << 10;
+
   private static final long NO_ROUND = -1;
   private static final int BULK_DIVISOR = 8;
 
@@ -45,10 +48,30 @@ public final class WriteBehind {
 
     /** Runs a write that was already accepted, and may take space from the reserve. */
     void usingReserve(Runnable write);
+
+    /** What memory and disk space allow now. */
+    default BufferAllowance allowance() {
+      return BufferAllowance.NONE;
+    }
+
+    /** Whether so many pages of maps await the disk that no further store should be drained. */
+    default boolean isBehind() {
+      return false;
+    }
+
+    /** Hears that the changes of a store have reached its map. */
+    default void drained(Drained store) {}
   }
 
   /**
-   * Bounds in bytes.
+   * @param position of the journal, before which the map lacks no change
+   * @param touchedBytes an estimate of the pages that were dirtied, if the map is that large
+   * @param storedBytes the size of the map
+   */
+  public record Drained(int segment, long position, long touchedBytes, long storedBytes) {}
+
+  /**
+   * Bounds in bytes. Those of buffered changes apply to what exceeds the {@link BufferAllowance}.
    *
    * @param syncAt of buffered changes, at which a sync is requested
    * @param journalSyncAt of journal growth with the same effect: rewrites take no buffer space, but
@@ -57,7 +80,7 @@ public final class WriteBehind {
    * @param refuseAt of buffered changes, at which writes are refused
    */
   public record Limits(long syncAt, long journalSyncAt, long delayAt, long refuseAt) {
-    /** One loop's share of the heap. */
+    /** One loop's share; the heap stands for the memory that the node was given. */
     public static Limits forOneOf(int loopCount, long heapBytes) {
       long delayAt =
           Math.clamp(Math.min(64L << 20, heapBytes / 16) / loopCount, 4L << 20, 32L << 20);
@@ -72,30 +95,41 @@ public final class WriteBehind {
   private final long refuseAt;
   private final TreeMap<Integer, BufferedStore> stores = new TreeMap<>();
   private final Deque<BufferedStore> draining = new ArrayDeque<>();
-  private final Prefetch prefetch = new Prefetch(BufferedStore.GROUP_ENTRIES);
+  private final Drain.Scratch forDrains = new Drain.Scratch();
   private final WriteScratch scratch = new WriteScratch();
   private final PageCache pages = new PageCache();
   private final Lookup lookup = new Lookup();
-  private final EntryRecord view = new EntryRecord();
-  private final EntryRecord drained = new EntryRecord();
-  private EntryBuffer open = new EntryBuffer();
-  private EntryBuffer sealed = new EntryBuffer();
+  private final RecordCopy probe = new RecordCopy();
+  private BufferAllowance allowance = BufferAllowance.NONE;
 
-  /** Of both buffers. */
-  private long bytes;
+  /** The bytes that may stay buffered. */
+  private long budget;
+
+  /** The budget; or more after it has fallen, since writers need not wait for that. */
+  private long tolerated;
+
+  /** The buffered bytes beyond those that are tolerated; negative if there is room. */
+  private long excess;
 
   private long sealedBytes;
   private long sealedPosition = NO_ROUND;
+
+  /** Of the journal, at a recent moment between writes. */
+  private long recentPosition;
+
+  /** Of the journal, when the stores of the last completed round were chosen. */
+  private long roundPosition;
+
   private long sealedAtNanos;
-  private long shrunkAtNanos;
   private long nowNanos;
-  private boolean dirty;
+  private boolean changed;
   private boolean hurried;
   private boolean stuck;
   private boolean stopped;
   private boolean awaitsSync;
   private boolean awaitsTurn;
   private volatile long appliedPosition;
+  private volatile long publishedBytes;
   private volatile boolean lacksSpace;
 
   public WriteBehind(Disk disk, Limits limits, long nowNanos) {
@@ -106,13 +140,14 @@ public final class WriteBehind {
     this.refuseAt = limits.refuseAt();
     this.nowNanos = nowNanos;
     this.sealedAtNanos = nowNanos;
-    this.shrunkAtNanos = nowNanos;
-    this.appliedPosition = disk.journalPosition();
+    this.recentPosition = disk.journalPosition();
+    this.roundPosition = recentPosition;
+    this.appliedPosition = recentPosition;
   }
 
   /** The buffered view of a segment's map. Each change must be journalled before it is made. */
   public SegmentStore open(int segment, SegmentStore map) {
-    return stores.computeIfAbsent(segment, unused -> new BufferedStore(map, this));
+    return stores.computeIfAbsent(segment, unused -> new BufferedStore(segment, map, this));
   }
 
   /** Discards the changes of a segment whose map is being deleted. */
@@ -120,6 +155,8 @@ public final class WriteBehind {
     BufferedStore store = stores.remove(segment);
     if (store != null) {
       draining.remove(store);
+      store.discard();
+      changed = true;
     }
   }
 
@@ -131,7 +168,7 @@ public final class WriteBehind {
 
   /** Whether writers should wait for the disk. Waiting does not help a map that cannot grow. */
   public boolean isBacklogged() {
-    return bytes >= delayAt && !stuck;
+    return excess >= delayAt && !stuck;
   }
 
   /**
@@ -139,12 +176,17 @@ public final class WriteBehind {
    * starts with room for them.
    */
   public boolean isRoundFull() {
-    return open.bytes() >= Math.max(syncAt, delayAt / BULK_DIVISOR) && !stuck;
+    return excess - sealedBytes >= Math.max(syncAt, delayAt / BULK_DIVISOR) && !stuck;
   }
 
   /** The journal position up to which every change is in its map. For any thread. */
   public long appliedPosition() {
     return appliedPosition;
+  }
+
+  /** The memory that changes took at the last tick. For any thread. */
+  public long bufferedBytes() {
+    return publishedBytes;
   }
 
   /**
@@ -158,58 +200,75 @@ public final class WriteBehind {
   /** Call between writes, many times a second, with the monotonic time. */
   public void tick(long nanos) {
     nowNanos = nanos;
-    if (dirty) {
-      step();
+    recentPosition = disk.journalPosition();
+    tolerate();
+    if (bytes() == 0 && !hasWork()) {
+      appliedPosition = recentPosition;
+      roundPosition = recentPosition;
     } else {
-      appliedPosition = disk.journalPosition();
-      shrinkIfIdle();
+      step();
     }
+    publishedBytes = bytes();
   }
 
-  private void shrinkIfIdle() {
-    if (nowNanos - shrunkAtNanos >= SEAL_AFTER_NANOS) {
-      shrunkAtNanos = nowNanos;
-      open.reset();
-      sealed.reset();
-    }
+  private long bytes() {
+    return tolerated + excess;
   }
 
-  /** Whether {@link #tick} may have anything to do. */
+  private void tolerate() {
+    long bytes = bytes();
+    tolerated = Math.max(budget, Math.min(tolerated, bytes));
+    excess = bytes - tolerated;
+  }
+
+  /** Whether {@link #tick} should be called soon. Otherwise about once a second is enough. */
   public boolean hasWork() {
-    return dirty;
+    return changed || sealedPosition != NO_ROUND;
   }
 
-  /** Refuses further writes and takes no more steps, ahead of the {@link #flush}. */
+  /** Refuses further writes and takes no more steps, ahead of {@link #flush} or {@link #close}. */
   public void stop() {
     stopped = true;
   }
 
+  /** An estimate of what the disk would have to write after a {@link #flush}, in bytes. */
+  public long flushCost() {
+    return stores.values().stream().mapToLong(BufferedStore::drainCost).sum();
+  }
+
   /** Writes all changes at once, after the journal's last sync; false if some did not fit. */
   public boolean flush() {
-    drain(Long.MAX_VALUE);
-    sealed.reset();
-    seal();
-    drain(Long.MAX_VALUE);
-    endRound();
-    return !dirty;
+    finishRound();
+    recentPosition = disk.journalPosition();
+    seal(List.copyOf(stores.values()));
+    finishRound();
+    return stores.values().stream().allMatch(store -> store.isClean() && !store.isStuck());
+  }
+
+  private void finishRound() {
+    if (sealedPosition != NO_ROUND) {
+      while (!draining.isEmpty()) {
+        drainGroup();
+      }
+      endRound();
+    }
+  }
+
+  /** Stops, and frees the memory of all changes. Only the journal has them afterwards. */
+  public void close() {
+    stop();
+    draining.clear();
+    stores.values().forEach(BufferedStore::discard);
   }
 
   private void step() {
-    if (stopped) {
+    if (stopped || (sealedPosition == NO_ROUND && !beginRound())) {
       return;
     }
-    if (sealedPosition == NO_ROUND) {
-      if (!dirty || !(isUrgent() || nowNanos - sealedAtNanos >= SEAL_AFTER_NANOS)) {
-        return;
-      }
-      seal();
-    }
     if (disk.syncedPosition() >= sealedPosition) {
-      drain(STEP_BYTES);
-      if (draining.isEmpty()) {
-        endRound();
+      if (drainStep()) {
+        stepLater();
       }
-      stepLater();
     } else if (!awaitsSync && isUrgent()) {
       awaitsSync = true;
       disk.sync(
@@ -223,53 +282,80 @@ public final class WriteBehind {
   private boolean isUrgent() {
     return hurried
         || (!stuck
-            && (bytes >= syncAt || disk.journalPosition() - appliedPosition >= journalSyncAt));
+            && (bytes() - budget >= syncAt
+                || disk.journalPosition() - roundPosition >= journalSyncAt));
   }
 
-  private void seal() {
-    sealedPosition = disk.journalPosition();
+  /** Returns whether there are sealed changes now. */
+  private boolean beginRound() {
+    if (!isUrgent() && nowNanos - sealedAtNanos < SEAL_AFTER_NANOS) {
+      return false;
+    }
+    recentPosition = disk.journalPosition();
+    BufferAllowance current = disk.allowance();
+    if (!changed && recentPosition == roundPosition && current.equals(allowance)) {
+      return false;
+    }
+    allowance = current;
+    long stored = stores.values().stream().mapToLong(BufferedStore::usedBytes).sum();
+    budget = (long) (allowance.share() * (double) stored);
+    tolerate();
+    seal(DrainRule.choose(stores.values(), allowance, budget, recentPosition));
+    if (draining.isEmpty()) {
+      endRound();
+    }
+    return sealedPosition != NO_ROUND;
+  }
+
+  private void seal(List<BufferedStore> chosen) {
+    sealedPosition = recentPosition;
     sealedAtNanos = nowNanos;
-    EntryBuffer empty = sealed;
-    sealed = open;
-    open = empty;
-    sealedBytes = sealed.bytes();
-    bytes = sealedBytes;
-    for (BufferedStore store : stores.values()) {
-      if (store.seal()) {
+    changed = false;
+    for (BufferedStore store : chosen) {
+      long bytes = store.bufferedBytes();
+      if (store.seal(sealedPosition, /* makesRoom= */ allowance.share() > 0)) {
+        sealedBytes += bytes;
         draining.add(store);
       }
     }
   }
 
-  private void drain(long bytesMax) {
-    long left = bytesMax;
+  /** Returns false if the rest has to wait for the disk. */
+  private boolean drainStep() {
+    long left = isRelaxed() ? SHORT_STEP_BYTES : STEP_BYTES;
     while (left > 0 && !draining.isEmpty()) {
-      left -= draining.element().drain(prefetch);
-      if (!draining.element().isDraining()) {
-        draining.remove();
+      if (!draining.element().hasBegunDraining() && disk.isBehind()) {
+        return false;
       }
+      left -= drainGroup();
     }
+    if (draining.isEmpty()) {
+      endRound();
+    }
+    return true;
+  }
+
+  private long drainGroup() {
+    long work = draining.element().drain(forDrains);
+    if (!draining.element().isDraining()) {
+      draining.remove();
+    }
+    return work;
   }
 
   private void endRound() {
-    sealed.reset();
-    view.release();
-    drained.release();
-    sealedBytes = 0;
-    bytes = open.bytes();
+    long applied = sealedPosition;
     boolean refused = false;
     stuck = false;
-    dirty = bytes > 0;
     for (BufferedStore store : stores.values()) {
       refused |= store.lacksSpace();
       stuck |= store.isStuck();
-      dirty |= !store.isClean();
+      applied = Math.min(applied, store.unappliedPosition());
     }
     lacksSpace = refused;
-    dirty |= stuck;
-    if (!stuck) {
-      appliedPosition = sealedPosition;
-    }
+    changed |= stuck;
+    appliedPosition = applied;
+    roundPosition = sealedPosition;
     sealedPosition = NO_ROUND;
     hurried = false;
   }
@@ -289,17 +375,23 @@ public final class WriteBehind {
     return disk;
   }
 
+  /** Whether changes wait by choice, and not because the disk or the loop lags. */
+  boolean isRelaxed() {
+    return allowance.share() > 0 && excess < syncAt;
+  }
+
   void requireRoom() {
     if (stopped) {
       throw new StoreUnavailableException("the node is stopping");
     }
-    if (bytes >= refuseAt) {
+    if (excess >= refuseAt) {
       throw new StoreUnavailableException("too many writes are waiting for the disk");
     }
   }
 
-  EntryBuffer openBuffer() {
-    return open;
+  /** A position of the journal before the record of the change that is being made. */
+  long recentPosition() {
+    return recentPosition;
   }
 
   WriteScratch scratch() {
@@ -315,23 +407,24 @@ public final class WriteBehind {
     return lookup;
   }
 
-  /** For a store to read a buffered record. */
-  EntryRecord view() {
-    return view;
+  /** For the searches of all buffers. */
+  RecordCopy probe() {
+    return probe;
   }
 
-  /** For a store to read the record that it writes to its map. */
-  EntryRecord drained() {
-    return drained;
-  }
-
-  /** The open buffer has changed. */
-  void buffered() {
-    bytes = sealedBytes + open.bytes();
-    dirty = true;
-    if (!awaitsSync && !awaitsTurn && bytes >= syncAt) {
+  /** Open changes take more memory, or less. */
+  void buffered(long moreBytes) {
+    excess += moreBytes;
+    changed = true;
+    if (excess >= syncAt && !awaitsSync && !awaitsTurn) {
       stepLater();
     }
+  }
+
+  /** Sealed changes have left their buffer. */
+  void released(long bytes) {
+    excess -= bytes;
+    sealedBytes -= bytes;
   }
 
   /** A flush frees disk space only once it reaches the map. */

@@ -1,6 +1,7 @@
 /**
- * Keeps changes out of the mapped stores until their journal records are on disk
- * (docs/design/storage-format.md#write-behind). Everything here belongs to one event loop.
+ * Keeps changes out of the mapped stores until their journal records are on disk, and until many
+ * can be written together (docs/design/write-buffers.md). Everything here belongs to one event
+ * loop.
  */
 @NullMarked
 package io.starling.storage.buffer;

@@ -160,6 +160,17 @@ public final class ChronicleSegmentStore implements SegmentStore {
     return at != null && at.table().fits(0, moreBytes) && entries.fits(moreEntries, 0);
   }
 
+  @Override
+  public void growIfNearlyFull() {
+    ValueParts at = parts;
+    if (isUsable()) {
+      entries.growIfNearlyFull();
+      if (at != null) {
+        at.table().growIfNearlyFull();
+      }
+    }
+  }
+
   /** Finds the record of a key and reads its head. */
   private @Nullable StoredValue lookUp(Key key) {
     StoredValue found = entries.find(key.bytes(), key.placementHash());

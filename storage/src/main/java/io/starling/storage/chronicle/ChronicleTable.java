@@ -33,6 +33,11 @@ final class ChronicleTable {
   /** Slices fill unevenly; the first may overflow from this fill on. */
   private static final double FULL_AT = 0.82;
 
+  /** A small table has one slice or two. */
+  private static final double SMALL_FULL_AT = 0.92;
+
+  private static final double NEARLY_FULL_MARGIN = 0.04;
+
   /** One slice may be this much fuller than the whole table before it counts for the whole. */
   private static final double SLICE_FILL_MARGIN = 0.08;
 
@@ -387,8 +392,23 @@ final class ChronicleTable {
   /** Estimates whether so much more fits into the present file. */
   boolean fits(long moreEntries, long moreBytes) {
     TableShape shape = table.shape();
-    return entryCount() + moreEntries <= FULL_AT * shape.entriesPerSlice() * shape.slices()
-        && takenBytes() + moreBytes <= FULL_AT * shape.capacityBytes();
+    return entryCount() + moreEntries <= fullAt() * shape.entriesPerSlice() * shape.slices()
+        && takenBytes() + moreBytes <= fullAt() * shape.capacityBytes();
+  }
+
+  private double fullAt() {
+    return isLarge(table) ? FULL_AT : SMALL_FULL_AT;
+  }
+
+  /** Starts to grow if little more {@link #fits}. */
+  void growIfNearlyFull() {
+    if (resize == null && table.fill() > fullAt() - NEARLY_FULL_MARGIN) {
+      if (isLarge(table)) {
+        startGrowth(0);
+      } else {
+        startResize(grownFor(table.entryCount(), table.chunkCount(), 0), space);
+      }
+    }
   }
 
   long entryCount() {

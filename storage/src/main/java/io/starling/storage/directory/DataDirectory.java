@@ -17,6 +17,7 @@ import java.util.Optional;
  * boot        the boot id of the machine when the directory was last used
  * shm         the id of /dev/shm at that time; optional
  * clean-stop  there between a clean stop and the next start
+ * synced-stop the same, if the stop has left changes to the journal
  * ballast     space that is given up when the disk is full; expendable
  * history     what load was; nothing is lost with it but forecasts
  * dimensions  load history by key dimension; expendable
@@ -36,12 +37,20 @@ public final class DataDirectory implements AutoCloseable {
   private static final String BOOT = "boot";
   private static final String SHM = "shm";
   private static final String RECOVERING = "recovering";
+
+  /**
+   * A hard link to the boot file, which needs no free block. Every start replaces that file and so
+   * voids the link, also the start of a release that does not know it.
+   */
+  private static final String SYNCED_STOP = "synced-stop";
+
   static final String CLEAN_STOP = "clean-stop";
 
   private final Path path;
   private final DirectoryLock lock;
 
   private final PreviousStop previousStop;
+  private final boolean wasSyncedStop;
   private final Host host;
   private volatile Identity identity;
 
@@ -49,11 +58,13 @@ public final class DataDirectory implements AutoCloseable {
   private record Host(Optional<String> bootId, Optional<String> shmId) {}
 
   private DataDirectory(
-      Path path, DirectoryLock lock, Identity identity, PreviousStop previousStop, Host host) {
+      Path path, DirectoryLock lock, Identity identity, PreviousStop previousStop, Host host)
+      throws IOException {
     this.path = path;
     this.lock = lock;
     this.identity = identity;
     this.previousStop = previousStop;
+    this.wasSyncedStop = previousStop == PreviousStop.PROCESS_DIED && isSyncedStop(path);
     this.host = host;
   }
 
@@ -109,11 +120,19 @@ public final class DataDirectory implements AutoCloseable {
       // Never used, or whoever used it nobody knows how long ago.
       return PreviousStop.MACHINE_STOPPED;
     }
+    if (isSyncedStop(path)) {
+      return PreviousStop.PROCESS_DIED;
+    }
     boolean sameBoot = host.bootId().filter(Files.readString(boot)::equals).isPresent();
     Path shm = path.resolve(SHM);
     boolean sameShm =
         !Files.exists(shm) || host.shmId().filter(Files.readString(shm)::equals).isPresent();
     return sameBoot && sameShm ? PreviousStop.PROCESS_DIED : PreviousStop.MACHINE_STOPPED;
+  }
+
+  private static boolean isSyncedStop(Path path) throws IOException {
+    Path mark = path.resolve(SYNCED_STOP);
+    return Files.exists(mark) && Files.isSameFile(mark, path.resolve(BOOT));
   }
 
   /** Who this node is. */
@@ -195,6 +214,7 @@ public final class DataDirectory implements AutoCloseable {
       Files.createDirectories(journal());
       Files.createDirectories(segments());
       Files.deleteIfExists(path.resolve(CLEAN_STOP));
+      Files.deleteIfExists(path.resolve(SYNCED_STOP));
       DurableFiles.forceNames(path);
     } catch (IOException e) {
       throw new UncheckedIOException("could not write to " + path, e);
@@ -239,6 +259,27 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("could not write to " + path, e);
     }
+  }
+
+  /**
+   * Says that everything was synced and closed, but that the stores lack changes which the journal
+   * has. The next start finds {@link PreviousStop#PROCESS_DIED}, also after a reboot.
+   *
+   * @return false if the file system refuses; the stop then counts as a crash
+   */
+  public boolean markSyncedStop() {
+    try {
+      Files.createLink(path.resolve(SYNCED_STOP), path.resolve(BOOT));
+      DurableFiles.forceNames(path);
+      return true;
+    } catch (IOException | UnsupportedOperationException refused) {
+      return false;
+    }
+  }
+
+  /** Whether the process before this one ended with {@link #markSyncedStop}. */
+  public boolean wasSyncedStop() {
+    return wasSyncedStop;
   }
 
   /** Lets another process have the directory. */

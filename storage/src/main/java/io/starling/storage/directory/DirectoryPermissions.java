@@ -22,7 +22,7 @@ public final class DirectoryPermissions {
   private static final Pattern OWN =
       Pattern.compile(
           "(lock|identity|boot|shm|clean-stop|sync-failed|removed|catalog|history|dimensions"
-              + "|decisions|learned|demand|demand-import|metadata|journal|segments|reserve)"
+              + "|synced-stop|decisions|learned|demand|demand-import|metadata|journal|segments|reserve)"
               + "(\\.unfinished)?");
 
   /** The same for a directory that a link leads to. */

@@ -48,6 +48,11 @@ public final class Checkpoint {
     return round.position();
   }
 
+  /** The position up to which a checkpoint that began now would let the journal be cut. */
+  public long appliedPosition() {
+    return appliedPosition.getAsLong();
+  }
+
   /** Begins to sync the stores, for somebody who has something else to do between two of them. */
   public Round begin() {
     long position = appliedPosition.getAsLong();

@@ -284,11 +284,12 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
     }
   }
 
-  /** Whether {@link #cutBefore} the present position would give up a file. */
-  public boolean hasFileToCut() {
+  /** Whether {@link #cutBefore} a position would give up a file. */
+  public boolean hasFileBefore(long position) {
     lock.lock();
     try {
-      return finished.size() > (active == null ? 1 : 0);
+      return finished.size() > (active == null ? 1 : 0)
+          && finished.getFirst().endPosition() <= position;
     } finally {
       lock.unlock();
     }
@@ -345,14 +346,17 @@ public final class FileJournal implements WriteAheadLog, AutoCloseable {
 
   /** The file that was open may have got records since, whether it is full by now or not. */
   void endSync(SyncTurn turn) {
+    List<JournalFile> complete = turn.files().stream().filter(file -> file != turn.open()).toList();
     lock.lock();
     try {
-      unsynced.removeIf(file -> file != turn.open() && turn.files().contains(file));
+      unsynced.removeAll(complete);
 
       syncedPosition = turn.position();
     } finally {
       lock.unlock();
     }
+    // A long journal has thousands of files.
+    complete.stream().filter(file -> !inherited.contains(file)).forEach(JournalFile::close);
   }
 
   private void force(SyncTurn turn) {

@@ -38,8 +38,8 @@ final class JournalFile {
   /** The JDK copies what is written from the heap into a buffer of that size, which it keeps. */
   private static final int WRITE_BYTES_MAX = 256 << 10;
 
-  private final RandomAccessFile file;
   private final int length;
+  private RandomAccessFile file;
   private Path path;
   private long base;
   private int end;
@@ -114,6 +114,18 @@ final class JournalFile {
                   end + done);
     }
     end += count;
+  }
+
+  /** Opens the file again if it was closed; false if that fails. */
+  boolean reopen() {
+    try {
+      if (!file.getChannel().isOpen()) {
+        file = new RandomAccessFile(path.toFile(), "rw");
+      }
+      return file.length() == length;
+    } catch (IOException noDescriptor) {
+      return false;
+    }
   }
 
   /** Makes a file that is no longer needed a spare one. */

@@ -102,7 +102,7 @@ final class JournalFileSupply {
   }
 
   private synchronized boolean recycle(JournalFile file) {
-    if (spare != null || file.length() != fileLength) {
+    if (spare != null || file.length() != fileLength || !file.reopen()) {
       return false;
     }
     try {

@@ -23,18 +23,20 @@ public final class Prefetch {
   /** Of an entry: all of a small one. On a longer one the processor goes ahead by itself. */
   private static final int ENTRY_BYTES = 3 * CACHE_LINE;
 
-  /** The Merkle leaves and the indexes of two write buffers. */
-  private static final int TABLES_PER_KEY = 3;
+  /** The indexes of the open and the sealed changes. */
+  private static final int BUFFERS_PER_KEY = 2;
 
   private final EntryFinder[] finders;
   private final long[] keyHashes;
   private final long[] addresses;
   private final long[] entryAddresses;
+  private final long[] bufferAddresses;
   private final long[][] tables;
   private final int[] tableIndexes;
 
   private int count;
   private int entryCount;
+  private int bufferCount;
   private int tableCount;
 
   /** Keeps the compiler from leaving out what is read only to have it in the cache. */
@@ -49,7 +51,8 @@ public final class Prefetch {
     keyHashes = new long[keysMax];
     addresses = new long[keysMax];
     entryAddresses = new long[2 * keysMax];
-    tables = new long[TABLES_PER_KEY * keysMax][];
+    bufferAddresses = new long[BUFFERS_PER_KEY * keysMax];
+    tables = new long[keysMax][];
     tableIndexes = new int[tables.length];
   }
 
@@ -71,6 +74,13 @@ public final class Prefetch {
   private void addEntry(long address) {
     if (address != EntryFinder.NOWHERE) {
       entryAddresses[entryCount++] = address;
+    }
+  }
+
+  /** Memory off the heap is going to be used; it must not be freed before {@link #run}. */
+  public void addAddress(long address) {
+    if (bufferCount < bufferAddresses.length) {
+      bufferAddresses[bufferCount++] = address;
     }
   }
 
@@ -111,6 +121,10 @@ public final class Prefetch {
     for (int i = 0; i < tableCount; i++) {
       sum += (int) tables[i][tableIndexes[i]];
     }
+    for (int i = 0; i < bufferCount; i++) {
+      sum += MEMORY.readByte(bufferAddresses[i]);
+    }
+    bufferCount = 0;
 
     read += sum;
     Arrays.fill(tables, 0, tableCount, null);

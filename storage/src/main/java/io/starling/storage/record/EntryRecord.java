@@ -19,9 +19,10 @@ import java.util.zip.CRC32C;
  * The head is that of {@link RecordLayout}, so head and value go into a map as they are.
  */
 public final class EntryRecord extends EntryView {
-  private static final int KEY_LENGTH = 0;
-  private static final int STORED_LENGTH = 4;
-  private static final int KEY = 8;
+  // Offsets within a record.
+  public static final int KEY_LENGTH = 0;
+  public static final int STORED_LENGTH = 4;
+  public static final int KEY = 8;
 
   /** Where in {@link #keyBytes} the record begins, where its head does, and where it ends. */
   public int start;

@@ -116,6 +116,9 @@ public interface SegmentStore extends AutoCloseable {
     return true;
   }
 
+  /** Starts to move into a larger file if little more {@link #fits}. */
+  default void growIfNearlyFull() {}
+
   /** Sets whether changes bypass any buffer, as those must that are not journalled. */
   default void writeThrough(boolean wanted) {}
 

@@ -268,6 +268,7 @@ public final class Cluster implements Post {
   /** The run is over: frees the threads of suspended large requests. */
   public void close() {
     machines.stream().map(Machine::process).filter(Objects::nonNull).forEach(NodeProcess::end);
+    machines.forEach(machine -> machine.disk().stores().close());
   }
 
   public StepFaults stepFaults() {

@@ -317,6 +317,7 @@ public final class Machine implements SimulatedDisk.Observer {
   public void wipe() {
     end();
     disk.lostProcess();
+    disk.stores().close();
     disk = newDisk();
     wipes++;
     id = newId();

@@ -15,43 +15,43 @@ public final class KnownSeeds {
     return switch (bug) {
       case UNCOUNTED_PAUSE,
           MAJORITY_FOR_ALL,
-          RENEWAL_KEEPS_THE_BASE,
-          IGNORED_DEADLINE,
           FALSE_FAILURE,
           MERGE_BELIEVES_ALL,
           FORGOTTEN_EPOCH,
           FORGOTTEN_GAP,
           FORWARDED_AGAIN,
           LOST_FETCHED_PAGES,
-          IMMORTAL_STAGED_FILE ->
+          IMMORTAL_STAGED_FILE,
+          LEASE_OF_THE_WEDGED,
+          LEASE_OF_AN_UNKNOWN_LIST,
+          COUNTED_BEFORE_THE_STORE_IS_SYNCED,
+          REPEATED_REQUEST ->
           OptionalLong.of(2);
-      case SPOKEN_BEFORE_THE_SYNC, HIDDEN_GAP -> OptionalLong.of(3);
-      case DROPPED_BATCH -> OptionalLong.of(4);
-      case PARTIAL_TRANSACTION,
-          UNDISCARDED_SCRIPT,
-          UNLOCKED_SNAPSHOT,
-          OUTDATED_LOCK,
-          UNGROUPED_TAG ->
+      case HIDDEN_GAP, FORGOTTEN_TOMBSTONES -> OptionalLong.of(3);
+      case IGNORED_DEADLINE, DROPPED_BATCH, UNRECORDED_LOG -> OptionalLong.of(4);
+      case PARTIAL_TRANSACTION, UNDISCARDED_SCRIPT, UNLOCKED_SNAPSHOT, OUTDATED_LOCK ->
           OptionalLong.of(5);
-      case DECIDED_ALONE, REORDERED_QUEUE -> OptionalLong.of(6);
-      case UNSYNCED_SWITCH -> OptionalLong.of(8);
-      case EARLY_HANDOVER, SKIPPED_SEGMENT, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
-      case HALVED_DEADLINE, UNCHECKED_GENERATION -> OptionalLong.of(10);
-      case UNRECORDED_LOG -> OptionalLong.of(11);
+      case REORDERED_QUEUE -> OptionalLong.of(6);
+      case EARLY_HANDOVER, EXPIRED_STAGED_FILE -> OptionalLong.of(9);
+      case HALVED_DEADLINE -> OptionalLong.of(10);
       case IGNORED_WATCH -> OptionalLong.of(12);
       case OWN_CLOCK -> OptionalLong.of(13);
       case FORGOTTEN_MOVE -> OptionalLong.of(14);
+      case SKIPPED_SEGMENT -> OptionalLong.of(16);
+      case UNGROUPED_TAG -> OptionalLong.of(17);
       case UNLOCKED_LOG -> OptionalLong.of(18);
+      case SPOKEN_BEFORE_THE_SYNC -> OptionalLong.of(20);
+      case UNSYNCED_SWITCH -> OptionalLong.of(32);
       case SEPARATE_EXPIRY -> OptionalLong.of(34);
       case WORD_OF_ANOTHER, UNRENEWED_WAIT -> OptionalLong.of(37);
       case UNCHECKED_EARLIER_KEYS, UNGUARDED_FIRST_PASS, TRUSTED_EMPTY_LINE -> OptionalLong.of(39);
       case IGNORED_RECEIPT -> OptionalLong.of(42);
       case STALE_READ -> OptionalLong.of(49);
-      case TRUSTED_ROLLBACK -> OptionalLong.of(57);
       case UNCHECKED_SPLIT_READ -> OptionalLong.of(59);
+      case DECIDED_ALONE -> OptionalLong.of(66);
+      case OUTDATED_FLUSH -> OptionalLong.of(67);
       case INCOMPLETE_SOURCE -> OptionalLong.of(90);
-      case TWO_PROPOSALS_IN_A_BALLOT -> OptionalLong.of(113);
-      case OUTDATED_FLUSH -> OptionalLong.of(209);
+      case RENEWAL_KEEPS_THE_BASE -> OptionalLong.of(96);
       case MAP_BEFORE_JOURNAL -> OptionalLong.of(243);
       default -> OptionalLong.empty();
     };

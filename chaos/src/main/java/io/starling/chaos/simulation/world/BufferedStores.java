@@ -1,5 +1,6 @@
 package io.starling.chaos.simulation.world;
 
+import io.starling.storage.buffer.BufferAllowance;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.entry.Key;
 import io.starling.storage.entry.Version;
@@ -22,19 +23,35 @@ public final class BufferedStores {
   private static final int SYNC_BYTES_DOUBLINGS = 10;
   private static final int DELAY_FACTOR = 8;
 
+  /** Simulated stores are tiny, so shares far above the server's keep changes buffered as long. */
+  private static final double[] SHARES = {0, 0, 0, 1.0 / 6, 1, 4};
+
+  private static final int JOURNAL_RECORDS_DOUBLINGS = 13;
+
+  /** Memory and disk space allow nothing in one period of so many. */
+  private static final int PERIODS = 4;
+
+  private static final long PERIOD_NANOS = 3_000_000_000L;
+
   private final SimulatedDisk disk;
   private final EventQueue queue;
   private final SimulatedDisk.Observer node;
   private final WriteBehind buffer;
   private final TreeMap<Integer, SimulatedStore> maps = new TreeMap<>();
+  private final BufferAllowance allowance;
   private boolean ended;
+  private boolean syncsMaps;
 
   BufferedStores(
       SimulatedDisk disk, EventQueue queue, SimulatedDisk.Observer node, RandomGenerator random) {
     this.disk = disk;
     this.queue = queue;
     this.node = node;
-    long syncAt = (long) SYNC_BYTES_MIN << random.nextInt(SYNC_BYTES_DOUBLINGS);
+    int drawn = random.nextInt(SYNC_BYTES_DOUBLINGS * SHARES.length * JOURNAL_RECORDS_DOUBLINGS);
+    long syncAt = (long) SYNC_BYTES_MIN << (drawn % SYNC_BYTES_DOUBLINGS);
+    drawn /= SYNC_BYTES_DOUBLINGS;
+    this.allowance =
+        new BufferAllowance(SHARES[drawn % SHARES.length], 1L << (drawn / SHARES.length));
     long delayAt = DELAY_FACTOR * syncAt;
     this.buffer =
         new WriteBehind(
@@ -108,6 +125,11 @@ public final class BufferedStores {
     buffer.stop();
   }
 
+  /** Frees the buffers, which are off the heap. */
+  public void close() {
+    buffer.close();
+  }
+
   /** Whether an entry has reached its map, so that the system may have written its page. */
   boolean isMapped(int segment, Write.KeyedEntry written) {
     SimulatedStore map = maps.get(segment);
@@ -172,6 +194,25 @@ public final class BufferedStores {
     @Override
     public long spareBytes() {
       return Long.MAX_VALUE;
+    }
+
+    @Override
+    public BufferAllowance allowance() {
+      return queue.nowNanos() / PERIOD_NANOS % PERIODS == 0 ? BufferAllowance.NONE : allowance;
+    }
+
+    @Override
+    public boolean isBehind() {
+      return syncsMaps;
+    }
+
+    /** The disk takes as long as a sync for the pages of every fourth segment. */
+    @Override
+    public void drained(WriteBehind.Drained store) {
+      if (allowance.share() > 0 && store.segment() % 4 == 0 && !syncsMaps) {
+        syncsMaps = true;
+        disk.whenFileMade(() -> syncsMaps = false);
+      }
     }
 
     @Override

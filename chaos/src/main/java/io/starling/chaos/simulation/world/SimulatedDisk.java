@@ -112,6 +112,7 @@ public final class SimulatedDisk implements WriteAheadLog {
   /** A process starts. As a real one, it syncs the journal before it replays it. */
   public void startProcess() {
     syncAtOnce();
+    stores.close();
     stores = new BufferedStores(this, queue, observer, random);
   }
 

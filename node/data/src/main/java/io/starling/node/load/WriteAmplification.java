@@ -15,7 +15,7 @@ public final class WriteAmplification {
   /** A 4 KiB page for a 16-byte entry. Anything beyond it is taken for background I/O. */
   private static final double MAX = 256;
 
-  /** Pages are dirtied in a burst after each checkpoint, so seconds would be too short. */
+  /** Pages are dirtied in bursts, so seconds would be too short. */
   private static final Smoothing WINDOW = new Smoothing(Duration.ofMinutes(2));
 
   private double payloadRate;

@@ -7,17 +7,28 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Reads disk traffic from the kernel, or estimates it from the journal where there is no count. */
+/**
+ * Reads disk traffic from the kernel, or estimates it from the journal where there is no count.
+ *
+ * <p>A buffered change may reach its file hours later, in a burst. Its cost is counted when it is
+ * buffered, so that the traffic follows the load.
+ */
 final class DiskTrafficSensor {
   private final Path root;
   private final LongSupplier journalBytes;
+  private final LongSupplier owedBytes;
   private final boolean kernelCounts;
   private DiskTraffic last = DiskTraffic.NONE;
   private boolean wasScratch;
   private long ignoredReadBytes;
   private long ignoredWrittenBytes;
+  private long reportedWrittenBytes;
 
-  DiskTrafficSensor(Path root, LongSupplier journalBytes) {
+  /**
+   * @param owedBytes that the disk will get for the changes that are buffered now
+   */
+  DiskTrafficSensor(Path root, LongSupplier journalBytes, LongSupplier owedBytes) {
+    this.owedBytes = owedBytes;
     this.root = root;
     this.journalBytes = journalBytes;
     this.kernelCounts = readKernel();
@@ -40,8 +51,13 @@ final class DiskTrafficSensor {
       ignoredWrittenBytes += last.writtenBytes() - before.writtenBytes();
     }
     wasScratch = scratch;
-    return new DiskTraffic(
-        last.readBytes() - ignoredReadBytes, last.writtenBytes() - ignoredWrittenBytes);
+    long written = last.writtenBytes() - ignoredWrittenBytes + owedBytes.getAsLong();
+    if (written < reportedWrittenBytes) {
+      // Changes have cost less than was counted for them. That must not hide later traffic.
+      ignoredWrittenBytes -= reportedWrittenBytes - written;
+    }
+    reportedWrittenBytes = Math.max(written, reportedWrittenBytes);
+    return new DiskTraffic(last.readBytes() - ignoredReadBytes, reportedWrittenBytes);
   }
 
   private boolean readKernel() {

@@ -73,7 +73,8 @@ record LiveInput(
   @Override
   public long writableDiskBytes() {
     long usable = node.settings().data().directory().toFile().getUsableSpace();
-    return Math.max(0, usable - node.settings().durability().diskReserveBytes());
+    long yielding = node.disk().pendingChanges().journalBytes();
+    return Math.max(0, usable + yielding - node.settings().durability().diskReserveBytes());
   }
 
   @Override

@@ -62,7 +62,11 @@ final class NodeSensors {
 
   NodeSensors(NodeParts node) {
     this.node = node;
-    this.diskTraffic = new DiskTrafficSensor(Path.of("/"), node.disk()::journalPosition);
+    this.diskTraffic =
+        new DiskTrafficSensor(
+            Path.of("/"),
+            node.disk()::journalPosition,
+            () -> node.disk().pendingChanges().owedBytes());
     this.directory = node.settings().data().directory().toFile();
     this.machine = MachineResources.resources(directory);
     this.cpu = cpuCapacity(node, cores);
@@ -107,7 +111,10 @@ final class NodeSensors {
     cpu = cpuCapacity(node, cores);
     long total = directory.getTotalSpace();
     if (total > 0) { // Zero means that the call failed: keep the previous value.
-      diskUsedBytes = total - directory.getUsableSpace();
+      // That part of the journal shrinks as the disk fills, so its growth predicts nothing.
+      diskUsedBytes =
+          Math.max(
+              0, total - directory.getUsableSpace() - node.disk().pendingChanges().journalBytes());
     }
     return new LoadSample(
         capacity(),

@@ -16,8 +16,9 @@ import java.util.random.RandomGenerator;
  * members of a segment write the same to their journals, each node waits for another length of it:
  * they would all be slow in the same second otherwise, and no majority in time.
  *
- * <p>A checkpoint also begins once a file of the journal has been full for some time. Only whole
- * files are cut, so a node without one to give up syncs nothing, however long it runs.
+ * <p>A checkpoint also begins once a file of the journal could have been cut for some time. Only
+ * whole files are cut, so a node without one to give up syncs nothing, however long it runs. And it
+ * begins, without pauses, when the stores have many pages to write ({@link DirtyStores}).
  *
  * <p>Belongs to the thread that syncs the journal, but for what it has the thread of the stores do.
  */
@@ -32,11 +33,17 @@ final class Checkpoints {
 
   private final FileJournal journal;
   private final Checkpoint checkpoint;
+  private final DirtyStores dirty;
+  private final DirtyStores.Synced notes;
   private final StoreThread storeThread;
   private final RandomGenerator random;
   private final Limits limits;
   private volatile boolean underWay;
   private long cutAt;
+
+  /** Where the journal ended when the last checkpoint began. */
+  private long begunAt;
+
   private long cutAtNanos = System.nanoTime();
 
   /** When there last was no file to cut, or the journal was cut. */
@@ -51,7 +58,10 @@ final class Checkpoints {
   /** The position up to which the stores are durable; none: negative. */
   private volatile long storedUpTo = NONE;
 
-  /** The disk is short; or the journal is that of a process that died, as this one may soon. */
+  /**
+   * The disk is short; or many pages are dirty; or the journal is that of a process that died, as
+   * this one may soon.
+   */
   private volatile boolean pressing;
 
   /**
@@ -63,21 +73,31 @@ final class Checkpoints {
   record Limits(ToLongFunction<Duration> growthBytes, Duration age) {}
 
   /**
+   * What a checkpoint works on.
+   *
+   * @param notes records durably, with the next sync of the metadata, what a replay may skip
+   */
+  record Stores(Checkpoint checkpoint, DirtyStores dirty, DirtyStores.Synced notes) {}
+
+  /**
    * @param random another one on each node
    */
   Checkpoints(
       FileJournal journal,
-      Checkpoint checkpoint,
+      Stores stores,
       StoreThread storeThread,
       RandomGenerator random,
       Limits limits) {
     this.journal = journal;
-    this.checkpoint = checkpoint;
+    this.checkpoint = stores.checkpoint();
+    this.dirty = stores.dirty();
+    this.notes = stores.notes();
     this.storeThread = storeThread;
     this.random = random;
     this.limits = limits;
     // What processes before this one left goes with the first record that comes after it.
     this.cutAt = journal.firstPosition();
+    this.begunAt = cutAt;
     this.pressing = grownBytes() > 0;
     this.inheritedLimit = pressing ? grownBytes() + 1 : NONE;
     this.cutFromShare = drawn();
@@ -99,35 +119,53 @@ final class Checkpoints {
    * @param syncMetadata called before the journal is cut
    */
   void goOn(long lengthMax, Runnable syncMetadata) {
-    if (grownBytes() >= lengthMax) {
+    if (storedUpTo >= 0) {
+      end(syncMetadata);
+    }
+    long grown = grownBytes();
+    boolean manyDirty = dirty.isPressing();
+    if (grown >= lengthMax || manyDirty) {
       pressing = true;
     }
     long allowed =
         limits.growthBytes().applyAsLong(Duration.ofNanos(System.nanoTime() - cutAtNanos));
     long cutFrom =
         inheritedLimit == NONE ? (long) Math.ceil(cutFromShare * allowed) : inheritedLimit;
-    if (!underWay && (grownBytes() >= Math.min(lengthMax, cutFrom) || hasOldFile())) {
+    if (!underWay && (grown >= Math.min(lengthMax, cutFrom) || manyDirty || hasOldFile())) {
       underWay = true;
+      begunAt = journal.position();
+      dirty.beginSync();
       long growthBytes = Math.max(1, allowed / SPREAD_PART);
-      CheckpointPace pace = new CheckpointPace(System.nanoTime(), journal.position(), growthBytes);
+      CheckpointPace pace = new CheckpointPace(System.nanoTime(), begunAt, growthBytes);
       storeThread.execute(() -> syncNext(checkpoint.begin(), pace));
-    } else if (storedUpTo >= 0) {
-      syncMetadata.run();
-      checkpoint.cut(storedUpTo);
-      cutAt = storedUpTo;
-      cutAtNanos = System.nanoTime();
-      nothingToCutAtNanos = cutAtNanos;
-      cutFromShare = drawn();
-      inheritedLimit = NONE;
-      storedUpTo = NONE;
-      underWay = false;
-      pressing = false;
     }
+  }
+
+  private void end(Runnable syncMetadata) {
+    long position = storedUpTo;
+    // The floors must be durable before their records are cut or skipped.
+    syncMetadata.run();
+    checkpoint.cut(position);
+    dirty.endSync(
+        (segment, upTo) -> {
+          if (upTo > position) {
+            notes.upTo(segment, upTo);
+          }
+        });
+    cutAt = position;
+    cutAtNanos = System.nanoTime();
+    nothingToCutAtNanos = cutAtNanos;
+    cutFromShare = drawn();
+    inheritedLimit = NONE;
+    storedUpTo = NONE;
+    underWay = false;
+    pressing = false;
+    syncMetadata.run();
   }
 
   private boolean hasOldFile() {
     long now = System.nanoTime();
-    if (!journal.hasFileToCut()) {
+    if (!journal.hasFileBefore(checkpoint.appliedPosition())) {
       nothingToCutAtNanos = now;
       return false;
     }
@@ -137,17 +175,19 @@ final class Checkpoints {
   private void syncNext(Checkpoint.Round round, CheckpointPace pace) {
     long begin = System.nanoTime();
     Runnable next = () -> syncNext(round, pace);
-    if (!pressing && pace.isAhead(round.done(), journal.position(), begin)) {
+    if (!pressing && !dirty.isPressing() && pace.isAhead(round.done(), journal.position(), begin)) {
       storeThread.executeAfter(REST_NANOS_MAX, next);
     } else if (round.syncNext()) {
-      storeThread.executeAfter(Math.min(System.nanoTime() - begin, REST_NANOS_MAX), next);
+      dirty.progress(round.done());
+      long rest = dirty.isPressing() ? 0 : Math.min(System.nanoTime() - begin, REST_NANOS_MAX);
+      storeThread.executeAfter(rest, next);
     } else {
       storedUpTo = round.position();
     }
   }
 
-  /** Bytes that the journal has grown by since it was last cut. */
+  /** Bytes that the journal has grown by since the last checkpoint, or that a new one would cut. */
   long grownBytes() {
-    return journal.position() - cutAt;
+    return Math.max(journal.position() - begunAt, checkpoint.appliedPosition() - cutAt);
   }
 }

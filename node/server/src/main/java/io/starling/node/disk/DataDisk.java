@@ -58,7 +58,6 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   private final DiskSettings settings;
   private final DataDirectory directory;
   private final NodeLevel level;
-  private final DiskSpace space;
   private final Ballast ballast;
   private final NodeQuota quota;
   private final FileMetadataStore metadata;
@@ -92,11 +91,11 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     this.errors = new DiskErrors(failure.isDiskError());
     Recovery recovery = new Recovery(directory, metadata, segments, settings, failure);
     recovery.markSuspects();
-    boolean pageCacheSurvived = directory.isSameBoot() && !failure.isDiskError();
+    boolean pageCacheSurvived =
+        (directory.isSameBoot() || directory.wasSyncedStop()) && !failure.isDiskError();
     directory.beginUse();
     this.quota = context.quota();
     this.ballast = settings.ballast();
-    this.space = DiskSpace.of(settings.directory(), settings.reserveBytes());
     recovery.settleJournal();
     this.journal =
         FileJournal.open(
@@ -141,19 +140,24 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     forStores.set(buffers);
     fileOperations.start();
 
-    this.thread = new DiskThread(new Syncs(), settings.syncInterval().toNanos(), onFailure);
     this.storeThread = new StoreThread("starling-stores", onFailure);
     storeThread.execute(new ReplacedFiles(stores, storeThread)::run);
     this.checkpoints =
         new Checkpoints(
             journal,
-            new Checkpoint(journal, stores, context.loops(), buffers::appliedPosition),
+            new Checkpoints.Stores(
+                new Checkpoint(journal, stores, context.loops(), buffers::appliedPosition),
+                buffers.dirtyStores(),
+                loads::raise),
             storeThread,
             new SplittableRandom(directory.nodeId().low()),
             new Checkpoints.Limits(
                 sinceLast ->
                     settings.checkpointBytesFor(quota.usedBytes(), buffers.spareBytes(), sinceLast),
                 DiskSettings.CHECKPOINT_AGE));
+    DiskUpkeep.Files files = new DiskUpkeep.Files(journal, metadata, stores, ballast);
+    DiskUpkeep upkeep = new DiskUpkeep(settings, files, buffers, checkpoints, quota);
+    this.thread = new DiskThread(upkeep, settings.syncInterval().toNanos(), onFailure);
   }
 
   private boolean hasRoomForJournal(long bytes) {
@@ -262,7 +266,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
   /** Whether the process before this one, or its machine, has ended without being asked to. */
   public boolean failedBefore() {
     PreviousStop stop = directory.previousStop();
-    return stop == PreviousStop.PROCESS_DIED || stop == PreviousStop.MACHINE_STOPPED;
+    return (stop == PreviousStop.PROCESS_DIED && !directory.wasSyncedStop())
+        || stop == PreviousStop.MACHINE_STOPPED;
   }
 
   /** A number that rises whenever the journal or the record of a segment is written. */
@@ -415,6 +420,11 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     return Math.max(0, usable - 2 * settings.reserveBytes());
   }
 
+  /** What the writes that have not reached their maps take. */
+  public PendingChanges pendingChanges() {
+    return buffers.pending();
+  }
+
   /** Syncs and closes everything; the next start then need not repair anything. */
   @Override
   public void close() {
@@ -424,7 +434,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     thread.close();
 
     try {
-      buffers.flush();
+      buffers.close();
       metadata.sync();
       stores.close();
     } catch (UncheckedIOException e) {
@@ -437,6 +447,8 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     if (buffers.appliedPosition() == journal.position()) {
       directory.markCleanStop();
       LOG.info("Node stopped cleanly");
+    } else if (journal.syncedPosition() == journal.position() && directory.markSyncedStop()) {
+      LOG.info("Node stopped cleanly; the next start replays the journal");
     } else {
       LOG.warn("Some writes have not reached the stores; the next start replays the journal");
     }
@@ -444,45 +456,6 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
       fileOperations.finish();
     } finally {
       directory.close();
-    }
-  }
-
-  /** What the disk thread does. */
-  private final class Syncs implements DiskThread.Disk {
-    private boolean wasShort;
-
-    @Override
-    public void syncLog() {
-      stores.syncNames();
-      long unused = journal.sync();
-    }
-
-    @Override
-    public void syncMetadata() {
-      try {
-        long unused = metadata.sync();
-      } catch (StoreFullException full) {
-        boolean unused = ballast.makeRoomFor(0);
-        throw full;
-      }
-    }
-
-    @Override
-    public void housekeeping() {
-      buffers.measureSpace();
-      ballast.refill(settings.reserveBytes());
-      boolean isShort = !space.hasRoomFor(0) || buffers.lacksSpace();
-      quota.diskShort(isShort);
-      if (isShort && !wasShort) {
-        LOG.warn("Free disk space is down to the reserve; rejecting writes until space is freed");
-      } else if (!isShort && wasShort) {
-        LOG.info("Disk space is available again; accepting writes");
-      }
-      wasShort = isShort;
-      // The journal is cut before it lacks room for its next file: deletes need one, too.
-      long fileLength = settings.journal().fileLength();
-      long lengthMax = space.hasRoomFor(2 * fileLength) ? Long.MAX_VALUE : fileLength;
-      checkpoints.goOn(lengthMax, metadata::sync);
     }
   }
 }

@@ -8,7 +8,8 @@ import java.util.Map;
 /**
  * Up to where the journal says nothing about a store any more: the store was filled past it and
  * synced. What was recorded before then was of an earlier store of the segment, and done again it
- * would empty this one.
+ * would empty this one. A checkpoint notes the same for a store that holds its older records, which
+ * shortens a replay.
  */
 final class LoadRecords {
   private static final String PREFIX = "loaded/";
@@ -22,6 +23,14 @@ final class LoadRecords {
   /** Notes that a segment's store needs no record that begins before a position of the journal. */
   void note(int segment, long journalPosition) {
     put(PREFIX + segment, journalPosition);
+  }
+
+  /** The same, unless a later position is noted. */
+  void raise(int segment, long journalPosition) {
+    byte[] noted = metadata.get(PREFIX + segment);
+    if (noted == null || ByteBuffer.wrap(noted).getLong() < journalPosition) {
+      note(segment, journalPosition);
+    }
   }
 
   private void put(String name, long journalPosition) {

@@ -152,7 +152,10 @@ final class Recovery {
         .filter(segment -> stores.find(segment).isEmpty())
         .forEach(segment -> notes.loads().note(segment, journal.position()));
     if (!wasCleanStop() && summary.records() > 0) {
-      LOG.info("Replayed {} journal records after an unclean shutdown", summary.records());
+      LOG.info(
+          "Replayed {} journal records{}",
+          summary.records(),
+          directory.wasSyncedStop() ? "" : " after an unclean shutdown");
     }
     if (summary.isDamaged(directory.previousStop())) {
       LOG.warn("The journal is damaged; verifying all local replicas: {}", summary);
@@ -223,7 +226,7 @@ final class Recovery {
    * @param torn entries that the journal has given back
    */
   private boolean isDamaged(Recovered recovered, int torn) {
-    return switch (directory.previousStop()) {
+    return switch (directory.wasSyncedStop() ? PreviousStop.CLEAN : directory.previousStop()) {
       case CLEAN -> recovered.missing() + recovered.unindexed() + recovered.torn() > 0;
       case NONE, PROCESS_DIED ->
           recovered.missing() > torn || recovered.unindexed() > TORN_ENTRIES_MAX;

@@ -4,7 +4,9 @@ import io.netty.util.concurrent.EventExecutor;
 import io.starling.node.heap.HeapSize;
 import io.starling.node.loop.DiskThread;
 import io.starling.node.loop.LoopBuffers;
+import io.starling.node.platform.PageCacheState;
 import io.starling.node.shard.Shard.LoopPlace;
+import io.starling.storage.buffer.BufferAllowance;
 import io.starling.storage.buffer.WriteBehind;
 import io.starling.storage.chronicle.DiskSpace;
 import io.starling.storage.chronicle.StoreCatalogue;
@@ -21,11 +23,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 
 /** The {@link LoopBuffers} of each event loop, and the disk space that their stores may take. */
 final class WriteBuffers implements DiskSpace {
   private static final long FLUSH_SECONDS_MAX = 10;
+
+  /** A stop writes at most so many times the length of a short checkpoint interval. */
+  private static final int FLUSHED_CHECKPOINTS_MAX = 5;
+
+  private static final long MEMORY_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final DiskSettings settings;
   private final FileJournal journal;
@@ -34,7 +42,11 @@ final class WriteBuffers implements DiskSpace {
   private final Map<Integer, JournalBuffer> journals = new ConcurrentHashMap<>();
   private final Map<Integer, EventExecutor> loops = new ConcurrentHashMap<>();
   private final Set<Thread> usingReserve = ConcurrentHashMap.newKeySet();
+  private final HeapSize memory = HeapSize.ofProcess();
+  private final DirtyStores dirtyStores = DirtyStores.forMemory(memory.memoryBytes());
   private volatile int loopCount = 1;
+  private volatile BufferAllowance allowance = BufferAllowance.NONE;
+  private long allowanceDueNanos = System.nanoTime();
   private volatile long spareBytes;
 
   /** Of the journal, when the disk last had room for an ordinary file. */
@@ -53,7 +65,7 @@ final class WriteBuffers implements DiskSpace {
     WriteBehind buffer =
         new WriteBehind(
             new LoopDisk(loop, thread, records),
-            WriteBehind.Limits.forOneOf(loopCount, HeapSize.ofProcess().usableBytes()),
+            WriteBehind.Limits.forOneOf(loopCount, memory.usableBytes()),
             nowNanos);
     loops.put(place.loop(), loop);
     byLoop.put(place.loop(), buffer);
@@ -78,6 +90,33 @@ final class WriteBuffers implements DiskSpace {
 
   void drop(int segment) {
     of(segment).ifPresent(buffer -> buffer.drop(segment));
+    dirtyStores.drop(segment);
+  }
+
+  DirtyStores dirtyStores() {
+    return dirtyStores;
+  }
+
+  /** In the disk thread, after {@link #measureSpace}. */
+  void updateAllowance(long storedBytes) {
+    if (System.nanoTime() - allowanceDueNanos >= 0) {
+      allowanceDueNanos = System.nanoTime() + MEMORY_PERIOD_NANOS;
+      long memoryBytes = PageCacheState.usableBytes(memory.memoryBytes()) + bufferedBytes();
+      long journalBytes = journal.position() - journal.firstPosition();
+      allowance = AllowanceRule.of(storedBytes, memoryBytes, spareBytes, journalBytes);
+    }
+  }
+
+  private long bufferedBytes() {
+    return byLoop.values().stream().mapToLong(WriteBehind::bufferedBytes).sum();
+  }
+
+  /** A store is written whole when its buffer has reached twice the share. */
+  PendingChanges pending() {
+    long buffered = bufferedBytes();
+    long applied = appliedPosition();
+    return new PendingChanges(
+        buffered, journal.position() - applied, (long) (buffered / (2 * AllowanceRule.SHARE_MAX)));
   }
 
   /** Reports damage only in entries that are not about to be replaced. */
@@ -96,12 +135,18 @@ final class WriteBuffers implements DiskSpace {
   }
 
   /**
-   * Has each loop write everything to its maps; {@link #appliedPosition} tells how far they got.
+   * Syncs the journal, and frees the buffers. Unless that would keep the disk busy for long, they
+   * are written to their maps first; {@link #appliedPosition} tells how far that got.
    */
-  void flush() {
+  void close() {
     inEachLoop(index -> Objects.requireNonNull(journals.get(index)).flush());
     long unused = journal.sync();
-    inEachLoop(index -> Objects.requireNonNull(byLoop.get(index)).flush());
+    AtomicLong cost = new AtomicLong();
+    inEachLoop(index -> cost.addAndGet(Objects.requireNonNull(byLoop.get(index)).flushCost()));
+    if (cost.get() <= FLUSHED_CHECKPOINTS_MAX * settings.checkpointBytes()) {
+      inEachLoop(index -> Objects.requireNonNull(byLoop.get(index)).flush());
+    }
+    inEachLoop(index -> Objects.requireNonNull(byLoop.get(index)).close());
   }
 
   private void inEachLoop(IntConsumer task) {
@@ -206,6 +251,21 @@ final class WriteBuffers implements DiskSpace {
     @Override
     public long spareBytes() {
       return spareBytes;
+    }
+
+    @Override
+    public BufferAllowance allowance() {
+      return allowance;
+    }
+
+    @Override
+    public boolean isBehind() {
+      return dirtyStores.isAtLimit();
+    }
+
+    @Override
+    public void drained(WriteBehind.Drained store) {
+      dirtyStores.add(store);
     }
 
     @Override

@@ -165,10 +165,13 @@ final class Inbox {
     taking = true;
     try {
       Now now = clock.get();
-      for (int i = 0; i < inputs.size(); i++) {
-        inputs.get(i).prefetch(this);
+      try {
+        for (int i = 0; i < inputs.size(); i++) {
+          inputs.get(i).prefetch(this);
+        }
+      } finally {
+        prefetch.run(); // The addresses must not outlast this turn.
       }
-      prefetch.run();
       for (int i = 0; i < inputs.size(); i++) {
         take(inputs.get(i), now);
       }

@@ -193,6 +193,14 @@ final class ClientServer {
     pubSub.register(metrics);
     tracking.register(metrics);
     NodeGauges.register(metrics, picture, facts);
+    metrics.gauge(
+        "write.buffer.bytes",
+        "Memory of the changes that have not reached the segment files.",
+        () -> parts.disk().pendingChanges().memoryBytes());
+    metrics.gauge(
+        "journal.pending.bytes",
+        "Journal since the oldest change that has not reached the segment files.",
+        () -> parts.disk().pendingChanges().journalBytes());
     TransactionGauges.register(metrics, parts.loops(), services.memory());
     metrics.gauge(
         "argument.memory.bytes",

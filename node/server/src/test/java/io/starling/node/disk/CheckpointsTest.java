@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.node.loop.StoreThread;
+import io.starling.storage.buffer.WriteBehind.Drained;
 import io.starling.storage.chronicle.StoreCatalogue;
 import io.starling.storage.directory.PreviousStop;
 import io.starling.storage.journal.Checkpoint;
@@ -12,7 +13,9 @@ import io.starling.storage.journal.FileJournal;
 import io.starling.storage.journal.JournalSettings;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CheckpointsTest {
   private static final int GROWTH_MAX = 4_000;
   private static final int RECORD_MAX = 100;
+  private static final long DIRTY_BYTES_MAX = 1 << 20;
   private static final long ROOMY = Long.MAX_VALUE;
   private static final Duration A_WHILE = Duration.ofMillis(500);
 
@@ -33,6 +37,7 @@ final class CheckpointsTest {
   private static final Duration SOON = Duration.ofSeconds(15);
 
   @TempDir private Path directory;
+  private volatile long dirtyOnMachine = Long.MAX_VALUE;
 
   private final StoreThread thread =
       new StoreThread(
@@ -100,8 +105,51 @@ final class CheckpointsTest {
 
       disk.fillAFile();
       assertTrue(disk.isCutWithin(SOON, ROOMY));
-      assertFalse(disk.journal.hasFileToCut());
+      assertFalse(disk.journal.hasFileBefore(Long.MAX_VALUE));
       assertFalse(disk.isCutWithin(A_WHILE, ROOMY));
+    }
+  }
+
+  @Test
+  void aFileThatBufferedChangesNeedStartsNoCheckpoint() throws InterruptedException {
+    try (Disk disk = new Disk(0, 1, new Checkpoints.Limits(sinceLast -> ROOMY, Duration.ZERO))) {
+      disk.applied = 0;
+      disk.fillAFile();
+      assertFalse(disk.isCutWithin(A_WHILE, ROOMY));
+    }
+  }
+
+  @Test
+  void manyDirtyPagesHoldDrainsUntilAnUnpacedCheckpointHasSyncedThem() throws InterruptedException {
+    try (Disk disk = new Disk(0, 4)) {
+      disk.applied = 0;
+      disk.dirty.add(new Drained(1, 40, DIRTY_BYTES_MAX, DIRTY_BYTES_MAX / 4));
+      disk.dirty.add(new Drained(1, 50, DIRTY_BYTES_MAX, DIRTY_BYTES_MAX / 4));
+      assertFalse(disk.isCutWithin(A_WHILE, ROOMY), "a store is written at most once");
+
+      disk.dirty.add(new Drained(2, 60, DIRTY_BYTES_MAX, DIRTY_BYTES_MAX));
+      dirtyOnMachine = 0;
+      assertFalse(disk.dirty.isPressing(), "the kernel has written them");
+      dirtyOnMachine = Long.MAX_VALUE;
+      assertTrue(disk.dirty.isAtLimit());
+      assertTrue(disk.isCutWithin(SOON, ROOMY));
+      assertFalse(disk.dirty.isAtLimit());
+      assertEquals(Map.of(1, 50L, 2, 60L), disk.noted);
+    }
+  }
+
+  /** Its sync does nothing, and its successor may need all of the journal. */
+  @Test
+  void nothingIsNotedOfAStoreThatIsDroppedDuringACheckpoint() throws InterruptedException {
+    try (Disk disk = new Disk(0, 4)) {
+      disk.applied = 0;
+      disk.dirty.add(new Drained(1, 40, DIRTY_BYTES_MAX, DIRTY_BYTES_MAX));
+      disk.checkpoints.goOn(ROOMY, () -> {});
+      disk.dirty.drop(1);
+      disk.dirty.add(new Drained(1, 90, 1, 1));
+
+      assertTrue(disk.isCutWithin(SOON, ROOMY));
+      assertEquals(Map.of(), disk.noted);
     }
   }
 
@@ -141,6 +189,9 @@ final class CheckpointsTest {
     private final FileJournal journal;
     private final StoreCatalogue stores;
     private final Checkpoints checkpoints;
+    private final DirtyStores dirty = new DirtyStores(DIRTY_BYTES_MAX, () -> dirtyOnMachine);
+    private final Map<Integer, Long> noted = new TreeMap<>();
+    private volatile long applied = Long.MAX_VALUE;
 
     Disk(int node, int segments) {
       this(node, segments, new Checkpoints.Limits(sinceLast -> GROWTH_MAX, Duration.ofHours(1)));
@@ -160,7 +211,14 @@ final class CheckpointsTest {
       checkpoints =
           new Checkpoints(
               journal,
-              new Checkpoint(journal, stores, begun::countDown),
+              new Checkpoints.Stores(
+                  new Checkpoint(
+                      journal,
+                      stores,
+                      begun::countDown,
+                      () -> Math.min(applied, journal.position())),
+                  dirty,
+                  noted::put),
               thread,
               new SplittableRandom(node),
               limits);
@@ -172,7 +230,7 @@ final class CheckpointsTest {
     }
 
     void fillAFile() {
-      while (!journal.hasFileToCut()) {
+      while (!journal.hasFileBefore(Long.MAX_VALUE)) {
         long unused = journal.appendReset(0);
       }
     }

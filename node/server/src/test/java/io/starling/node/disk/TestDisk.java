@@ -15,6 +15,10 @@ public final class TestDisk {
   private TestDisk() {}
 
   public static DataDisk open(DiskSettings settings, NodeId node) {
+    return open(settings, node, NodeQuota.unlimited(1));
+  }
+
+  static DataDisk open(DiskSettings settings, NodeId node, NodeQuota quota) {
     DiskContext context =
         new DiskContext(
             (segment, key) -> {},
@@ -22,7 +26,7 @@ public final class TestDisk {
             failure -> {
               throw failure;
             },
-            NodeQuota.unlimited(1));
+            quota);
     return DataDisk.open(settings, node, context);
   }
 

@@ -1,0 +1,119 @@
+package io.starling.node.disk;
+
+import io.starling.node.platform.PageCacheState;
+import io.starling.storage.buffer.WriteBehind.Drained;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * The stores that have got changes since a checkpoint last synced them: how much they will write,
+ * and which journal records they no longer need afterwards. Thread-safe.
+ *
+ * <p>Linux puts a thread to sleep that dirties pages while about 15% of the memory is dirty. The
+ * loops stop draining well before that, so that only writers wait for the disk.
+ */
+final class DirtyStores {
+  private static final int MEMORY_DIVISOR = 16;
+
+  /** With less, the syncs of a checkpoint would cost more than its pages. */
+  private static final long LIMIT_BYTES_MIN = 256 << 20;
+
+  private record Dirty(long position, long bytes) {}
+
+  /** Hears that a store needs no journal record before a position. */
+  @FunctionalInterface
+  interface Synced {
+    void upTo(int segment, long position);
+  }
+
+  private final long limitBytes;
+  private final LongSupplier dirtyOnMachine;
+  private Map<Integer, Dirty> waiting = new TreeMap<>();
+  private Map<Integer, Dirty> syncing = new TreeMap<>();
+  private volatile long waitingBytes;
+  private volatile long syncingBytes;
+  private volatile double syncedShare;
+
+  /**
+   * @param dirtyOnMachine the kernel's count for all processes. It bounds the estimate, which is
+   *     far too high if the same pages are changed again and again
+   */
+  DirtyStores(long limitBytes, LongSupplier dirtyOnMachine) {
+    this.dirtyOnMachine = dirtyOnMachine;
+    this.limitBytes = limitBytes;
+  }
+
+  static DirtyStores forMemory(long memoryBytes) {
+    return new DirtyStores(Math.max(LIMIT_BYTES_MIN, memoryBytes / MEMORY_DIVISOR), new Sampled());
+  }
+
+  synchronized void add(Drained store) {
+    Dirty before = waiting.get(store.segment());
+    long held = before == null ? 0 : before.bytes();
+    long bytes = Math.min(held + store.touchedBytes(), store.storedBytes());
+    waiting.put(store.segment(), new Dirty(store.position(), bytes));
+    waitingBytes += bytes - held;
+  }
+
+  /** Call before the store is closed: a closed store is not synced. */
+  synchronized void drop(int segment) {
+    Dirty dropped = waiting.remove(segment);
+    waitingBytes -= dropped == null ? 0 : dropped.bytes();
+    syncing.remove(segment);
+  }
+
+  /** Whether a checkpoint should run without pauses. */
+  boolean isPressing() {
+    return dirtyBytes() >= limitBytes / 2;
+  }
+
+  /** Whether no further store should be drained. */
+  boolean isAtLimit() {
+    return dirtyBytes() >= limitBytes;
+  }
+
+  private long dirtyBytes() {
+    long estimate = waitingBytes + (long) ((1 - syncedShare) * (double) syncingBytes);
+    return estimate < limitBytes / 2 ? estimate : Math.min(estimate, dirtyOnMachine.getAsLong());
+  }
+
+  /** A checkpoint is about to sync all stores. */
+  synchronized void beginSync() {
+    syncing = waiting;
+    waiting = new TreeMap<>();
+    syncedShare = 0;
+    syncingBytes = waitingBytes;
+    waitingBytes = 0;
+  }
+
+  /** The part of the stores that the checkpoint has synced, 0 to 1. */
+  void progress(double share) {
+    syncedShare = share;
+  }
+
+  /** The checkpoint has synced all stores. */
+  synchronized void endSync(Synced listener) {
+    syncing.forEach((segment, store) -> listener.upTo(segment, store.position()));
+    syncing.clear();
+    syncingBytes = 0;
+  }
+
+  /** Reads the kernel's count at most every few milliseconds. */
+  private static final class Sampled implements LongSupplier {
+    private static final long PERIOD_NANOS = 20_000_000;
+
+    private volatile long dueNanos = System.nanoTime();
+    private volatile long bytes;
+
+    @Override
+    public long getAsLong() {
+      long now = System.nanoTime();
+      if (now - dueNanos >= 0) {
+        dueNanos = now + PERIOD_NANOS;
+        bytes = PageCacheState.dirtyBytes();
+      }
+      return bytes;
+    }
+  }
+}
