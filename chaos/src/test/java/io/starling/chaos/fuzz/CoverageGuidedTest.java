@@ -19,7 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Jazzer on each target for some seconds: the same command runs it for hours. */
 class CoverageGuidedTest {
   private static final int SECONDS = 10;
-  private static final int SECONDS_MAX = 120;
+
+  /** Instrumenting the thousand classes of the peer messages takes minutes on a busy machine. */
+  private static final int SECONDS_MAX = 400;
 
   @TempDir Path directory;
 
