@@ -43,6 +43,9 @@ public final class Lineages implements LineageGate {
   /** A connection whose process has ended is closed within so many ticks. */
   private static final int DISPUTE_TICKS = 15;
 
+  /** For so long, progress may still arrive that a process sent before it ended. */
+  private static final int IN_FLIGHT_TICKS = 3;
+
   /** The effects. No method blocks. */
   public interface Output {
     /** Stores the record after all that the node has written so far, and then runs a task. */
@@ -248,7 +251,7 @@ public final class Lineages implements LineageGate {
             witnessed.remove(node);
             witnessed.put(node, lineage);
             witnessedMore = true;
-            if (node.equals(from)) {
+            if (node.equals(from) && disputeTicks <= DISPUTE_TICKS - IN_FLIGHT_TICKS) {
               disputed.remove(node); // It makes progress, so it is still running.
             }
             if (lineage.disowns(known)) {

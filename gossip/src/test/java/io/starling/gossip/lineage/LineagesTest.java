@@ -179,10 +179,24 @@ final class LineagesTest implements Lineages.Output {
   void aNodeThatMakesProgressEndsTheDisputeAboutIt() {
     connected = true;
     node.receive(THIRD, Map.of(PEER, LATER.withRun(5, true)));
+    for (int tick = 0; tick < 3; tick++) {
+      node.tick(false, true);
+    }
     node.receive(PEER, Map.of(PEER, LATER.advanced()));
     connected = false;
     node.tick(false, true);
     assertEquals(LATER.advanced(), node.witnessed(PEER));
+  }
+
+  @Test
+  void progressThatWasStillInFlightEndsNoDispute() {
+    connected = true;
+    Lineage repaired = LATER.withRun(5, true);
+    node.receive(THIRD, Map.of(PEER, repaired));
+    node.receive(PEER, Map.of(PEER, LATER.advanced()));
+    connected = false;
+    node.tick(false, true);
+    assertEquals(repaired, node.witnessed(PEER));
   }
 
   @Test

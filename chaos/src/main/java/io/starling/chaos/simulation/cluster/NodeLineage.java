@@ -9,6 +9,7 @@ import io.starling.gossip.lineage.LineageRecord;
 import io.starling.gossip.lineage.Lineages;
 import io.starling.storage.id.FeatureLevel;
 import io.starling.storage.id.NodeId;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -38,15 +39,18 @@ final class NodeLineage implements Lineages.Output {
 
   void start() {
     process.shard().setRepairing(lineages.isRepairing());
-    for (Machine other : context.post().machines()) {
-      if (other != machine && other.stay().isHere()) {
-        LineageRecord known = knownAt(other);
-        lineages.testified(
-            new Testimony(other.id(), known.own(), known.of(machine.id()), Twin.NONE));
-      }
+    List<Machine> others =
+        context.post().machines().stream()
+            .filter(other -> other != machine && other.stay().isHere())
+            .toList();
+    for (Machine other : others) {
+      LineageRecord known = knownAt(other);
+      lineages.testified(new Testimony(other.id(), known.own(), known.of(machine.id()), Twin.NONE));
     }
     lineages.endInquiry();
-    boolean unused = lineages.admit(machine.id(), lineages.own());
+    for (Machine other : others) {
+      boolean unused = lineages.admit(other.id(), knownAt(other).own());
+    }
   }
 
   private static LineageRecord knownAt(Machine other) {
