@@ -45,7 +45,7 @@ final class CurrentSslContext extends SslContext {
 
   @Override
   protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls) {
-    return new SslHandler(newEngine(allocator), startTls, HandshakeThreads.SHARED);
+    return new OffLoopSslHandler(newEngine(allocator), startTls);
   }
 
   @Override
