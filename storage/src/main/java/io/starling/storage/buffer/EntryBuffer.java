@@ -123,10 +123,11 @@ final class EntryBuffer {
     long before = bytes;
     int length = record.end - record.start;
     boolean inline = length <= INLINE_BYTES_MAX;
+    // Allocations come first, so that one which fails leaves the earlier change whole.
+    long own = inline ? 0 : MEMORY.allocate(length);
     long change = roomFor(record, inline ? length : POINTER);
-    long target = change + RECORD;
+    long target = inline ? change + RECORD : own;
     if (!inline) {
-      target = MEMORY.allocate(length);
       MEMORY.writeLong(change + RECORD, target);
       bytes += length;
       hasPointers = true;
@@ -143,16 +144,19 @@ final class EntryBuffer {
     }
     int old = find(record);
     if (old == ABSENT) {
+      long added = append(record.keyHash, length);
       count++;
-      return append(record.keyHash, length);
+      return added;
     }
     long change = changeAt(old);
     int capacity = MEMORY.readInt(change + CAPACITY);
     if (length == POINTER || capacity == POINTER || length > capacity) {
+      long room =
+          length == capacity
+              ? change
+              : append(record.keyHash, length == POINTER ? POINTER : 2 * length);
       discard(change);
-      if (length != capacity) {
-        return append(record.keyHash, length == POINTER ? POINTER : 2 * length);
-      }
+      return room;
     }
     return change;
   }

@@ -183,6 +183,7 @@ final class Checkpoints {
       storeThread.executeAfter(rest, next);
     } else {
       storedUpTo = round.position();
+      dirty.allSynced();
     }
   }
 

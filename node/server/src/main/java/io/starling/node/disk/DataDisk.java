@@ -158,6 +158,7 @@ public final class DataDisk implements NodeDisk, AutoCloseable {
     DiskUpkeep.Files files = new DiskUpkeep.Files(journal, metadata, stores, ballast);
     DiskUpkeep upkeep = new DiskUpkeep(settings, files, buffers, checkpoints, quota);
     this.thread = new DiskThread(upkeep, settings.syncInterval().toNanos(), onFailure);
+    buffers.dirtyStores().onCheckpointWork(thread::wake);
   }
 
   private boolean hasRoomForJournal(long bytes) {

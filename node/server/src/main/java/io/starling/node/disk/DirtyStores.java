@@ -1,6 +1,6 @@
 package io.starling.node.disk;
 
-import io.starling.node.platform.PageCacheState;
+import io.starling.node.platform.DirtyPages;
 import io.starling.storage.buffer.WriteBehind.Drained;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,8 +16,10 @@ import java.util.function.LongSupplier;
 final class DirtyStores {
   private static final int MEMORY_DIVISOR = 16;
 
-  /** With less, the syncs of a checkpoint would cost more than its pages. */
-  private static final long LIMIT_BYTES_MIN = 256 << 20;
+  /** With less, the syncs of a checkpoint cost more than its pages. */
+  private static final long AMPLE_BYTES = 256 << 20;
+
+  private static final int SMALL_MEMORY_DIVISOR = 10;
 
   private record Dirty(long position, long bytes) {}
 
@@ -28,24 +30,32 @@ final class DirtyStores {
   }
 
   private final long limitBytes;
-  private final LongSupplier dirtyOnMachine;
+  private final LongSupplier kernelCount;
   private Map<Integer, Dirty> waiting = new TreeMap<>();
   private Map<Integer, Dirty> syncing = new TreeMap<>();
   private volatile long waitingBytes;
   private volatile long syncingBytes;
   private volatile double syncedShare;
+  private volatile Runnable checkpointWork = () -> {};
 
   /**
-   * @param dirtyOnMachine the kernel's count for all processes. It bounds the estimate, which is
-   *     far too high if the same pages are changed again and again
+   * @param kernelCount the kernel's count, which may include other processes. It bounds the
+   *     estimate, which is far too high if the same pages are changed again and again
    */
-  DirtyStores(long limitBytes, LongSupplier dirtyOnMachine) {
-    this.dirtyOnMachine = dirtyOnMachine;
+  DirtyStores(long limitBytes, LongSupplier kernelCount) {
+    this.kernelCount = kernelCount;
     this.limitBytes = limitBytes;
   }
 
   static DirtyStores forMemory(long memoryBytes) {
-    return new DirtyStores(Math.max(LIMIT_BYTES_MIN, memoryBytes / MEMORY_DIVISOR), new Sampled());
+    long limitBytes =
+        Math.clamp(AMPLE_BYTES, memoryBytes / MEMORY_DIVISOR, memoryBytes / SMALL_MEMORY_DIVISOR);
+    return new DirtyStores(limitBytes, new Sampled());
+  }
+
+  /** Sets what runs when a checkpoint should begin or can end, since writers may wait for that. */
+  void onCheckpointWork(Runnable task) {
+    checkpointWork = task;
   }
 
   synchronized void add(Drained store) {
@@ -54,6 +64,9 @@ final class DirtyStores {
     long bytes = Math.min(held + store.touchedBytes(), store.storedBytes());
     waiting.put(store.segment(), new Dirty(store.position(), bytes));
     waitingBytes += bytes - held;
+    if (syncingBytes == 0 && isPressing()) {
+      checkpointWork.run();
+    }
   }
 
   /** Call before the store is closed: a closed store is not synced. */
@@ -75,7 +88,7 @@ final class DirtyStores {
 
   private long dirtyBytes() {
     long estimate = waitingBytes + (long) ((1 - syncedShare) * (double) syncingBytes);
-    return estimate < limitBytes / 2 ? estimate : Math.min(estimate, dirtyOnMachine.getAsLong());
+    return estimate < limitBytes / 2 ? estimate : Math.min(estimate, kernelCount.getAsLong());
   }
 
   /** A checkpoint is about to sync all stores. */
@@ -92,7 +105,12 @@ final class DirtyStores {
     syncedShare = share;
   }
 
-  /** The checkpoint has synced all stores. */
+  /** The checkpoint has synced all stores, and can end. */
+  void allSynced() {
+    checkpointWork.run();
+  }
+
+  /** The checkpoint has ended. */
   synchronized void endSync(Synced listener) {
     syncing.forEach((segment, store) -> listener.upTo(segment, store.position()));
     syncing.clear();
@@ -103,6 +121,7 @@ final class DirtyStores {
   private static final class Sampled implements LongSupplier {
     private static final long PERIOD_NANOS = 20_000_000;
 
+    private final DirtyPages pages = new DirtyPages();
     private volatile long dueNanos = System.nanoTime();
     private volatile long bytes;
 
@@ -111,7 +130,7 @@ final class DirtyStores {
       long now = System.nanoTime();
       if (now - dueNanos >= 0) {
         dueNanos = now + PERIOD_NANOS;
-        bytes = PageCacheState.dirtyBytes();
+        bytes = pages.bytes();
       }
       return bytes;
     }

@@ -61,6 +61,7 @@ public final class DiskThread implements AutoCloseable {
   private List<Waiting> forMetadata = new ArrayList<>();
   private long logSyncedNanos = System.nanoTime();
   private boolean closing;
+  private boolean woken;
   private long workingNanos;
   private long syncs;
   private final AtomicLong longestNanos = new AtomicLong();
@@ -130,6 +131,17 @@ public final class DiskThread implements AutoCloseable {
     }
   }
 
+  /** Has the housekeeping run now; any thread. */
+  public void wake() {
+    lock.lock();
+    try {
+      woken = true;
+      work.signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Time spent with the disk so far, in nanoseconds; read by any thread. */
   public long workingNanos() {
     lock.lock();
@@ -183,6 +195,7 @@ public final class DiskThread implements AutoCloseable {
       while (isIdle() && !closing && leftNanos > 0) {
         leftNanos = work.awaitNanos(leftNanos);
       }
+      woken = false;
       log = forLog;
       metadata = forMetadata;
       forLog = new ArrayList<>();
@@ -223,7 +236,7 @@ public final class DiskThread implements AutoCloseable {
   }
 
   private boolean isIdle() {
-    return forLog.isEmpty() && forMetadata.isEmpty();
+    return forLog.isEmpty() && forMetadata.isEmpty() && !woken;
   }
 
   /** Whether there was room on the disk. */

@@ -18,11 +18,4 @@ public final class PageCacheState {
         KernelFiles.bytes(KernelFiles.read(MEMINFO), "MemAvailable").orElse(Long.MAX_VALUE);
     return Math.min(available, limitBytes - ResidentMemory.read().ownBytes());
   }
-
-  /** What all processes have yet to write to their disks; the maximum if that is not known. */
-  public static long dirtyBytes() {
-    String memory = KernelFiles.read(MEMINFO);
-    long underWay = KernelFiles.bytes(memory, "Writeback").orElse(0);
-    return KernelFiles.bytes(memory, "Dirty").orElse(Long.MAX_VALUE - underWay) + underWay;
-  }
 }
