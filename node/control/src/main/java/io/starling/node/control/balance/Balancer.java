@@ -148,6 +148,7 @@ public final class Balancer {
     planner.load.observe(around, nowNanos, nowMillis);
     planner.stall.observe(state.needsRelief(around.load(self)), nowNanos);
     followMoves(around, nowNanos, nowMillis);
+    planner.spreading.observeHealth(around);
     tooFewNodes = planner.spreading.hasTooFewNodes(around);
     ProjectedCluster cluster = project(around, structural, nowNanos, nowMillis).orElse(null);
     if (!suspension().isEmpty()) {

@@ -145,6 +145,11 @@ final class SpreadDecisions {
         || (last != null && nowNanos - last < UnreportedMoves.REPORT_DELAY.toNanos());
   }
 
+  /** Call it also while balancing is suspended, as it is when one of three nodes ails. */
+  void observeHealth(BalancerInput around) {
+    spreading.observeHealth(around);
+  }
+
   boolean hasTooFewNodes(BalancerInput around) {
     return spreading.hasTooFewNodes(around);
   }

@@ -110,6 +110,15 @@ final class Spreading {
     }
   }
 
+  void observeHealth(BalancerInput around) {
+    for (NodeStatus status : around.statuses()) {
+      if (status.report().leave().isForHealth()) {
+        underfilled.ails(status.nodeId());
+        warmUp.ails(status.nodeId());
+      }
+    }
+  }
+
   /**
    * The moves that fill underfilled nodes, including those of other primaries.
    *
@@ -260,9 +269,6 @@ final class Spreading {
     double size = 0;
     for (int i = 0; i < peers.size(); i++) {
       size += peers.get(i).stays() ? Strength.size(loads.report(i)) : 0;
-      if (loads.report(i).leave().isForHealth()) {
-        underfilled.ails(peers.get(i).id());
-      }
     }
     boolean candidates = underfilled.isFilling();
     for (int i = 0; i < peers.size() && !candidates; i++) {

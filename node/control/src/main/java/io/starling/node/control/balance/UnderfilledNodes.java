@@ -84,6 +84,7 @@ final class UnderfilledNodes {
 
   /** A node that gives up its share for its health gets it back as soon as it has recovered. */
   void ails(NodeId node) {
+    filling.remove(node);
     restsUntilNanos.remove(node);
   }
 

@@ -44,6 +44,9 @@ final class WarmUp {
    */
   private static final Duration CALM_MAX = Duration.ofMinutes(2);
 
+  /** Of no incarnation. */
+  private static final Runner AILED = new Runner(Long.MIN_VALUE, 0, 0);
+
   private final Duration length;
   private final PerNode<Runner> runners = new PerNode<>();
   private long calmNanos;
@@ -89,13 +92,16 @@ final class WarmUp {
       Runner before = runners.get(status.nodeId());
       runners.put(
           status.nodeId(),
-          before == null
-                  || before.incarnation != status.stamp().incarnation()
-                  || status.report().leave().isForHealth()
+          before == null || before.incarnation != status.stamp().incarnation()
               ? new Runner(status.stamp().incarnation(), nowNanos + COLD.toNanos(), 0)
               : next(before, status.report(), late, nowNanos));
     }
     runners.forgetAbsent(statuses);
+  }
+
+  /** It is cold when it is next observed. */
+  void ails(NodeId node) {
+    runners.put(node, AILED);
   }
 
   private static int doublingsTo(int fairShare) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.starling.forecast.shed.Placement;
 import io.starling.gossip.agreement.Configuration;
+import io.starling.gossip.status.NodeLifecycle;
 import io.starling.node.control.migration.MigrationMessage.TakeBack;
 import io.starling.node.control.migration.MigrationRequest;
 import io.starling.node.control.migration.MoveEvent;
@@ -69,6 +70,28 @@ class BalancerDecisionsTest extends BalancerFixture {
     pending.forEach((segment, wanted) -> comesTrue(world, segment, wanted));
     decide(world, 30);
     assertEquals(new TreeMap<>(), pending(world, MoveKind.BALANCE));
+  }
+
+  /** Balancing is suspended while one of three nodes ails. */
+  @Test
+  void aNodeThatWasJustFilledGetsItsRolesBackAfterAnAilment() {
+    World world = three(48, 0);
+    for (int round = 0; round < 2; round++) {
+      world.leaves.put(id(3), NodeLifecycle.YIELDS);
+      for (int segment = 0; segment < 48; segment++) {
+        world.place(segment, 1 + 10 * round, 0, segment < 32 ? 1 : 2, 1, 2, 3);
+      }
+      decide(world, 5);
+      world.leaves.remove(id(3));
+      decide(world);
+      assertFalse(pending(world, MoveKind.SPREAD).isEmpty(), "round " + round);
+      pending(world, MoveKind.SPREAD).forEach((segment, to) -> comesTrue(world, segment, to));
+      decide(world);
+      for (int segment = 0; segment < 48; segment++) {
+        world.place(segment, 5 + 10 * round, 0, 1 + segment % 3, 1, 2, 3);
+      }
+      decide(world, 5);
+    }
   }
 
   @Test

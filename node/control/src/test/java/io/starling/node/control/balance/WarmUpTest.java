@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.starling.gossip.status.NodeLifecycle;
 import io.starling.gossip.status.NodeStatus;
 import java.time.Duration;
 import java.util.List;
@@ -85,9 +84,10 @@ class WarmUpTest {
   void getsItsRolesBackStepByStepWhenItIsWellAgain() {
     rolesAfter(60);
     assertFalse(warmUp.isWarming(id(4)));
-    world.leaves.put(id(4), NodeLifecycle.AILS);
-    assertEquals(0, rolesAfter(300));
-    world.leaves.remove(id(4));
+    for (int second = 0; second < 300; second++) {
+      warmUp.ails(id(4));
+      assertEquals(0, rolesAfter(1));
+    }
     assertEquals(0, rolesAfter(9));
     assertEquals(1, rolesAfter(1));
     assertEquals(3, rolesAfter(2));

@@ -122,6 +122,10 @@ final class World {
     cores.put(segment, ofCores);
   }
 
+  private boolean stays(NodeId node) {
+    return !leaves.getOrDefault(node, NodeLifecycle.STAYS).isLeaving();
+  }
+
   /** Where everything is, as the placement rule would leave it. */
   SortedMap<Integer, MigrationRequest> structural() {
     TreeMap<Integer, MigrationRequest> all = new TreeMap<>();
@@ -141,7 +145,7 @@ final class World {
     return new BalancerInput(
         self,
         nodes.stream()
-            .map(node -> new Peer(node, zones.getOrDefault(node, "zone" + node.low()), true))
+            .map(node -> new Peer(node, zones.getOrDefault(node, "zone" + node.low()), stays(node)))
             .toList(),
         nodes.stream().map(this::status).toList(),
         own(self),
