@@ -105,8 +105,12 @@
       -Dchronicle.announcer.disable=true
       -Dchronicle.analytics.disable=true
       -Xmx1g</starling.test.jvm>
-    <!-- Test JVMs are short-lived and share the processors: the optimizing compiler costs more than it saves. -->
-    <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</starling.test.tuning>
+    <!--
+      Test JVMs are short-lived and share the processors: the optimizing compiler costs more than it saves,
+      and verifying bytecode takes a seventh of a node's start.
+    -->
+    <starling.test.tuning>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseTransparentHugePages
+      -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</starling.test.tuning>
     <starling.test.forks>2</starling.test.forks>
     <starling.it.forks>2</starling.it.forks>
     <!-- The profile long-tests adds the tests with this tag, and enlarges the samples that read this property. -->

@@ -49,6 +49,10 @@ build_step() {
   chroot $state/image env -i PATH="$1" JAVA_HOME="$2" /bin/sh -c "$3"
 }
 
+# save_layer FILE, load_layer FILE: the installation, with the times that its cache depends on.
+save_layer() { tar -C $state/image -cf "$1" opt/starling; }
+load_layer() { tar -C $state/image -xpf "$1"; }
+
 # mount_system ROOT: what a container engine adds to an image.
 mount_system() {
   mount -t proc proc "$1/proc"

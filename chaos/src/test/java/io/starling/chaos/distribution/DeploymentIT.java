@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class DeploymentIT {
   private static final int ADMIN_PORT = 9379;
 
+  @TempDir private static Path layers;
+
   private final List<Host> hosts = new ArrayList<>();
   private Path home;
   @AutoClose private Sandbox sandbox;
@@ -43,7 +45,7 @@ final class DeploymentIT {
 
   @Test
   void theComposeServicesFormACluster() throws Exception {
-    Image image = new Image(sandbox, home, /* withCache= */ true);
+    Image image = image();
     ComposeFile file = ComposeFile.parse(read("node/deploy/docker/compose.yaml"));
     for (String name : file.services().keySet()) {
       hosts.add(file.start(name, sandbox, image));
@@ -179,8 +181,12 @@ final class DeploymentIT {
     }
   }
 
+  private Image image() throws Exception {
+    return new Image(sandbox, home, layers.resolve("installation.tar"));
+  }
+
   private Pods pods(Manifest manifest) throws Exception {
-    return new Pods(sandbox, new Image(sandbox, home, /* withCache= */ false), manifest);
+    return new Pods(sandbox, image(), manifest);
   }
 
   /** A command in the container finds the secret by itself. */

@@ -25,9 +25,9 @@ final class Image {
   private static final String CREATE_CACHE = "starling create-cache";
 
   /**
-   * @param withCache false saves the minute that the start-up cache takes
+   * @param layer keeps the installation with its start-up cache, which takes a minute to create
    */
-  Image(Sandbox sandbox, Path context, boolean withCache) throws Exception {
+  Image(Sandbox sandbox, Path context, Path layer) throws Exception {
     String text =
         Files.readString(context.resolve("node/deploy/docker/Dockerfile")).replace("\\\n", "");
     for (String line : text.lines().filter(each -> !each.matches("(#.*)?")).toList()) {
@@ -38,9 +38,14 @@ final class Image {
         case "ENV" ->
             environment.put(operands[0], operands[1].replace("$PATH", environment.get("PATH")));
         case "RUN" -> {
-          // The sandbox uses this machine's packages.
-          if (!operands[0].equals("apt-get") && (withCache || !parts[1].startsWith(CREATE_CACHE))) {
+          boolean createsCache = parts[1].startsWith(CREATE_CACHE);
+          if (createsCache && Files.exists(layer)) {
+            sandbox.run("load_layer", layer.toString());
+          } else if (!operands[0].equals("apt-get")) { // The sandbox uses this machine's packages.
             sandbox.run("build", environment.get("PATH"), environment.get("JAVA_HOME"), parts[1]);
+            if (createsCache) {
+              sandbox.run("save_layer", layer.toString());
+            }
           }
         }
         case "FROM", "USER", "WORKDIR", "VOLUME", "EXPOSE", "HEALTHCHECK", "ENTRYPOINT", "CMD" ->

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CoverageGuidedTest {
   private static final int SECONDS = 10;
 
-  /** Instrumenting the thousand classes of the peer messages takes minutes on a busy machine. */
-  private static final int SECONDS_MAX = 400;
+  private static final int SECONDS_MAX = 120;
 
   @TempDir Path directory;
 
@@ -58,6 +57,10 @@ class CoverageGuidedTest {
     command.add("com.code_intelligence.jazzer.Jazzer");
     command.add("--target_class=" + target.getName());
     command.add("--instrumentation_includes=io.starling.**");
+    if (target == PeerMessageFuzz.class) {
+      // With the hooks that trace comparisons, its thousand classes take minutes to instrument.
+      command.add("--trace=cov");
+    }
     command.add("-max_total_time=" + SECONDS);
     command.add(inputs.toString());
     return command;
