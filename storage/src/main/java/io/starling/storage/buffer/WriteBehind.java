@@ -28,6 +28,9 @@ public final class WriteBehind {
   /** Most changes of a clean map cause a page fault, so steps are short while they may be. */
   private static final long SHORT_STEP_BYTES = 32 << 10;
 
+  /** Ends a step early if its pages have to be read from the disk. */
+  private static final long STEP_NANOS_MAX = 20_000_000;
+
   private static final long NO_ROUND = -1;
   private static final int BULK_DIVISOR = 8;
 
@@ -57,6 +60,11 @@ public final class WriteBehind {
     /** Whether so many pages of maps await the disk that no further store should be drained. */
     default boolean isBehind() {
       return false;
+    }
+
+    /** The monotonic time, which passes while the loop waits for a page. */
+    default long nanoTime() {
+      return 0;
     }
 
     /** Hears that the changes of a store have reached its map. */
@@ -323,11 +331,15 @@ public final class WriteBehind {
   /** Returns false if the rest has to wait for the disk. */
   private boolean drainStep() {
     long left = isRelaxed() ? SHORT_STEP_BYTES : STEP_BYTES;
+    long endNanos = disk.nanoTime() + STEP_NANOS_MAX;
     while (left > 0 && !draining.isEmpty()) {
       if (!draining.element().hasBegunDraining() && disk.isBehind()) {
         return false;
       }
       left -= drainGroup();
+      if (disk.nanoTime() - endNanos >= 0) {
+        break;
+      }
     }
     if (draining.isEmpty()) {
       endRound();

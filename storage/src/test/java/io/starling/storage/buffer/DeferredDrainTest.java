@@ -51,6 +51,8 @@ final class DeferredDrainTest implements WriteBehind.Disk {
   private long synced;
   private long nanos;
   private long rewrittenBytes;
+  private long waitedNanos;
+  private long pageReadNanos;
 
   @AfterEach
   void close() {
@@ -101,6 +103,21 @@ final class DeferredDrainTest implements WriteBehind.Disk {
       }
     }
     assertTrue(replayedStores > 1_000, "the maps lagged " + replayedStores + " times");
+  }
+
+  @Test
+  void aStepEndsEarlyWhenPagesAreSlowToCome() {
+    allowance = BufferAllowance.NONE;
+    load(0);
+    for (int number = 0; number < 10 * SEGMENTS; number++) {
+      put(number, VALUE_BYTES);
+    }
+    pageReadNanos = 100_000_000;
+    synced = journal.size();
+    buffer.tick(nanos += 1_000_000_000);
+    assertEquals(1, maps.stream().filter(map -> map.usedBytes() > 0).count());
+    settle();
+    assertEquals(journal.size(), buffer.appliedPosition());
   }
 
   /** Returns the number of maps that lacked something. */
@@ -297,6 +314,11 @@ final class DeferredDrainTest implements WriteBehind.Disk {
   @Override
   public void later(Runnable task) {
     tasks.add(task);
+  }
+
+  @Override
+  public long nanoTime() {
+    return waitedNanos += pageReadNanos;
   }
 
   @Override

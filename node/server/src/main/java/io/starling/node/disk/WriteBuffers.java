@@ -264,6 +264,11 @@ final class WriteBuffers implements DiskSpace {
     }
 
     @Override
+    public long nanoTime() {
+      return System.nanoTime();
+    }
+
+    @Override
     public void drained(WriteBehind.Drained store) {
       dirtyStores.add(store);
     }
