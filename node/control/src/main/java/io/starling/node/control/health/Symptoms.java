@@ -41,8 +41,9 @@ public record Symptoms(
   Ailment ailment() {
     // A process that stalls also measures long syncs.
     boolean starves = answersSlowly() && peers.lateMillis() >= LATE_MILLIS;
-    if (hasSlowDisk() && (!starves || own.syncMillis() >= HUNG_MILLIS)) {
-      return Ailment.DISK;
+    if (hasSlowDisk()) {
+      boolean stalls = starves || (long) RATIO * peers.lateMillis() >= own.syncMillis();
+      return stalls && own.syncMillis() < HUNG_MILLIS ? Ailment.PROCESSOR : Ailment.DISK;
     }
     if (answersSlowly()) {
       return starves ? Ailment.PROCESSOR : Ailment.NETWORK;

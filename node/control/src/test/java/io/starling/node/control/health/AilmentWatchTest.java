@@ -39,6 +39,15 @@ final class AilmentWatchTest {
   }
 
   @Test
+  void syncsThatAreSlowBecauseTheProcessStallsAreNotBlamedOnTheDisk() {
+    Ping ping = new Ping(0, USUAL, 1, 1);
+    PeerExperience peers = new PeerExperience(List.of(ping, ping), List.of(), 80, 0);
+    Symptoms stalled =
+        new Symptoms(new NodeId(0, 1), new Vitals(0, 0, 200), true, false, peers, List.of());
+    assertEquals(Ailment.PROCESSOR, stalled.ailment());
+  }
+
+  @Test
   void aMomentIsNoAilmentAndEachRelapseDoublesTheRecovery() {
     pass(SLOW, 2);
     pass(WELL, 1);
